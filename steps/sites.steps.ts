@@ -12,7 +12,9 @@ import {
   assertSiteCannotWrite,
   awaitSiteWrites,
 } from '../tools/lab/assertions/messages/site-writes.ts';
+import { allClientKinds, type ClientKind } from '../tools/lab/check/client-kinds.ts';
 import { readTopology } from '../tools/lab/settings/topology.ts';
+import { ClientProbes } from '../tools/lab/stock-clients/probes/client-probes.ts';
 import { withOwnTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';
 import { readUserCluster } from '../tools/lab/user-cluster/read-cluster.ts';
 import { after, afterLostMaster, afterTraffic, beforeCluster } from './support/after.ts';
@@ -65,8 +67,11 @@ Given(
   })),
   async function (this: SwitchlabWorld, folder: string, traffic: boolean) {
     const request = { base: this.featureFolder, path: folder, sites: this.sites, hosts: [] };
-    const release = await this.brokerRelease();
-    const { topology, notes } = ofUser(() => readUserCluster({ ...request, release }));
+    const read = (release: string | null) => ofUser(() => readUserCluster({ ...request, release }));
+    // As in every scenario, controller mode runs on the new release, even if the target names only an old one.
+    const onNew = read(await this.brokerRelease('new'));
+    const isElected = onNew.topology.brokers.some(({ roles }) => roles === 'elected');
+    const { topology, notes } = isElected ? onNew : read(await this.brokerRelease());
     this.profile = withOwnTimeouts(this.profile, topology);
     await startGroup(this, topology, traffic);
     for (const note of [`The servers have the timeouts of ${folder}, not those of the run's profile.`, ...notes])
@@ -137,5 +142,31 @@ Then(
   afterTraffic,
   async function (this: SwitchlabWorld) {
     await this.trial.with(OutageMeter).countLosses();
+  },
+);
+
+const probing = 'stock clients of the kinds {string}';
+
+Given(probing, after(measuring), async function (this: SwitchlabWorld, list: string) {
+  const kinds = [...new Set(list.trim().split(/[\s,]+/))] as ClientKind[];
+  const stranger = kinds.find((kind) => !allClientKinds.includes(kind));
+  if (stranger !== undefined)
+    throw new ScenarioError(`"${stranger}" is no kind of client. Choose from ${allClientKinds.join(', ')}.`);
+  await this.trial.with(ClientProbes).start(kinds);
+});
+
+Then(
+  'the outage of each stock client is measured',
+  after(`${probing}, and the outage is measured`),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(ClientProbes).measure();
+  },
+);
+
+Then(
+  'the messages of each stock client are counted',
+  after('the outage of each stock client is measured, and the recovery'),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(ClientProbes).count();
   },
 );

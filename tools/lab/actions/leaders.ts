@@ -4,7 +4,7 @@ import { ControllerRecord } from '../assertions/controllers/controller-record.ts
 import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
-import { addressOf } from '../cluster/plan-servers.ts';
+import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { areaOf } from '../trial/areas.ts';
 import type { Trial } from '../trial/trial.ts';
 import { leadingController } from '../trial/who.ts';
@@ -13,6 +13,7 @@ import { leadingController } from '../trial/who.ts';
 export async function moveMasterInto(trial: Trial, phrase: string): Promise<void> {
   const { name, servers } = areaOf(trial, phrase);
   if (servers.includes(await trial.master())) return;
+  if (trial.options.topology.brokers[0]!.roles === 'dledger') return swapInto(trial, phrase, await trial.master());
   const next = trial.replicas.find((one) => servers.includes(one) && !isOn(trial.cluster.configOf(one).asyncLearner));
   if (next === undefined || !trial.isElected)
     throw new ScenarioError(`${name} has no replica of ${trial.group} that the controllers can elect.`);
@@ -34,20 +35,26 @@ async function storeOneMessage(trial: Trial): Promise<void> {
   await awaitCaughtUp(trial);
 }
 
-/**
- * Puts the leading controller into a host or site. The lab cannot choose the winner of the election, so this function
- * swaps the leader's placement with that of a controller there that has the same settings.
- */
 export async function moveLeaderInto(trial: Trial, phrase: string): Promise<void> {
+  swapInto(trial, phrase, await leadingController(trial));
+}
+
+/**
+ * Puts the leader of a Raft group into a host or site. The lab cannot choose the winner of the election, so this function
+ * swaps the leader's placement with that of a member there that has the same settings.
+ */
+function swapInto(trial: Trial, phrase: string, leader: PlannedServer): void {
   const { name, servers } = areaOf(trial, phrase);
   const { placement } = trial.cluster;
-  const leader = await leadingController(trial);
   if (servers.includes(leader)) return;
   if (trial.faults.all.length > 0 || trial.cluster.links.some(({ fault }) => fault !== 'none'))
-    throw new ScenarioError('This step places the leading controller, so it must come before the first fault.');
-  const twin = servers.find(({ process }) => placement.of(process).kind === placement.of(leader.process).kind);
+    throw new ScenarioError(`This step places the leading ${leader.role}, so it must come before the first fault.`);
+  const twin = servers.find(
+    ({ process, member }) =>
+      member?.group === leader.member?.group && placement.of(process).kind === placement.of(leader.process).kind,
+  );
   if (twin === undefined)
-    throw new ScenarioError(`${name} has no controller with the same settings as the leading one.`);
+    throw new ScenarioError(`${name} has no ${leader.role} with the same settings as the leading one.`);
   placement.swap(leader.process, twin.process);
   trial.observe('placed', leader.process, `${leader.process} leads, and takes the place of ${twin.process} in ${name}`);
 }

@@ -4,6 +4,8 @@ import type { Trial } from '../trial/trial.ts';
 
 type BrokerInterval =
   | 'haMaxTimeSlaveNotCatchup'
+  | 'haHousekeepingInterval'
+  | 'brokerNotActiveTimeoutMillis'
   | 'checkSyncStateSetPeriod'
   | 'cleanResourceInterval'
   | 'brokerHeartbeatInterval'

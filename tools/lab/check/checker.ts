@@ -136,7 +136,7 @@ export function mayBeLost(
   return evidence.mayLose.some(
     (window) =>
       isIn(window, answeredMs, sentMs <= window.untilMs ? arrivalMs : 0) &&
-      (window.broker === undefined || window.broker === storedBy(attempt, evidence)),
+      (window.broker === undefined || attempt.isProxied === true || window.broker === storedBy(attempt, evidence)),
   );
 }
 

@@ -46,6 +46,8 @@ export interface SendAttempt {
    * previous one.
    */
   readonly sentAs?: 'batch' | 'large' | 'ordered';
+  /** Sent through the Proxy, which does not say which broker stored it. Only its time decides whether its loss is allowed. */
+  readonly isProxied?: true;
 }
 
 /**

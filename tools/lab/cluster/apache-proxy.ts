@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../base/errors.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
 import { secretFile } from '../access/home-files.ts';
 import { consoleLogback } from '../targets/apache-installation.ts';
 import { jarsOfArtifact } from '../targets/apache-library.ts';
@@ -26,7 +27,11 @@ export interface ProxySetup {
   readonly home: string;
   /** The content of the hosts file, which is the JVM's only resolver. */
   readonly hosts: string;
+  readonly settings?: Settings;
 }
+
+/** Refreshes routes every second instead of every 20 s, so that clients find a new master quickly. */
+const quickSettings: Settings = { topicRouteServiceCacheRefreshSeconds: 1 };
 
 const javaOptions = [
   '-Xms64m',
@@ -50,12 +55,19 @@ export async function installProxy(version = '5.3.3'): Promise<InstalledProxy> {
 }
 
 /** Writes the Proxy's files, and returns how to start it. It needs running brokers. */
-export function prepareProxy({ installed: { version, lib }, plan, ports, home, hosts }: ProxySetup) {
+export function prepareProxy({
+  installed: { version, lib },
+  plan,
+  ports,
+  home,
+  hosts,
+  settings = quickSettings,
+}: ProxySetup) {
   const [configFile, hostsFile, logback] = [`${proxyName}.json`, 'hosts', 'logback.xml'].map((file) =>
     path.join(home, file),
   );
   mkdirSync(home, { recursive: true });
-  writeFileSync(configFile!, proxyConfig(plan.processes, plan.account, ports), secretFile);
+  writeFileSync(configFile!, proxyConfig(plan.processes, plan.account, { ...settings, ...ports }), secretFile);
   writeFileSync(hostsFile!, hosts);
   writeFileSync(logback!, consoleLogback(version));
   const args = [
@@ -78,7 +90,7 @@ export interface ProxyPorts {
 }
 
 /** The Proxy's configuration. Its cluster name must be that of the brokers, or it exits at once. */
-function proxyConfig(processes: readonly PlannedProcess[], account: Account | null, ports: ProxyPorts): string {
+function proxyConfig(processes: readonly PlannedProcess[], account: Account | null, settings: Settings): string {
   const broker = processes.find(({ role }) => role === 'broker');
   if (broker === undefined) throw new SetupError('--proxy needs a cluster with brokers.');
   const rocketMQClusterName = broker.config.brokerClusterName;
@@ -91,9 +103,7 @@ function proxyConfig(processes: readonly PlannedProcess[], account: Account | nu
     namesrvAddr: namesrvs.map(addressOf).join(';'),
     localServeAddr: '127.0.0.1',
     rocketmqMQClientNum: 1,
-    // Refresh routes every second instead of every 20 s, so that clients find a new master quickly.
-    topicRouteServiceCacheRefreshSeconds: 1,
-    ...ports,
+    ...settings,
     ...(account === null ? {} : { innerClientAuthenticationCredentials: JSON.stringify(account) }),
   };
   return `${JSON.stringify(config, null, 1)}\n`;

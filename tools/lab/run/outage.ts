@@ -1,6 +1,7 @@
 // <evidence folder>/outage.json holds an `Outage`. It is written after the outage is measured, and again after losses are counted.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { ClientKind, ClientRecord } from '../check/client-kinds.ts';
 import type { WriteRecord } from '../check/writes.ts';
 
 export interface Outage {
@@ -21,6 +22,29 @@ export interface Outage {
   readonly stranded: number | null;
   /** Absent until the cluster has recovered and its messages have been read. */
   readonly messages?: { readonly acknowledged: number; readonly lost: number };
+  /** The messages of the production workload, which `messages` does not include. */
+  readonly workload?: readonly KindCount[];
+  /** Absent unless stock clients were measured. */
+  readonly stockClients?: readonly ClientOutage[];
+}
+
+export interface KindCount {
+  readonly kind: string;
+  readonly acknowledged: number;
+  readonly lost: number;
+}
+
+export interface ClientOutage extends ClientRecord {
+  readonly kind: ClientKind;
+  /** Absent until the cluster has recovered. */
+  readonly afterwards?: {
+    readonly resumes: boolean;
+    /** The number of its acknowledged messages that the masters lack. */
+    readonly lost: number;
+    /** For a consumer, the number of stored messages that it has not received, although it has later ones. */
+    readonly skipped: number;
+    readonly repeated: number;
+  };
 }
 
 /** The name of the observation that marks an outage as measured on an overloaded machine. */

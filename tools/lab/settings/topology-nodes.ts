@@ -24,7 +24,7 @@ export interface ControllerNode extends OnHost {
 
 /**
  * The brokers that share one broker name. With `fixed` roles, the first is configured as master and the others as
- * slaves. `elected` is controller mode. `dledger` is Raft on the commit log, in the old release.
+ * slaves. `elected` is controller mode. `dledger` is Raft on the commit log.
  */
 export interface TopologyGroup {
   readonly group: string;
@@ -47,6 +47,8 @@ export interface Topology {
   readonly namesrvs: readonly NamesrvNode[];
   readonly controllers: readonly ControllerNode[];
   readonly brokers: readonly TopologyGroup[];
+  /** Apache's Proxy, which is started by the steps whose clients need it. */
+  readonly proxy?: { readonly config: Settings };
   /** If sites are defined, each host belongs to exactly one. */
   readonly sites?: Sites;
 }

@@ -12,7 +12,7 @@ const harmlessText = new Set(['controllerType', 'storeType', 'configManagerVersi
 
 /** Keys for what the lab always assigns itself: ports, roles, names, addresses and folders. */
 const assigned =
-  /Port$|^(brokerId|brokerRole|enableControllerMode|enableControllerInNamesrv|brokerName|brokerClusterName|brokerIP\d|bindAddress|namesrvAddr|controllerAddr|rocketmqHome)$|^(storePath|controllerDLeger|jRaft(GroupId|ServerId|InitConf|ControllerRPCAddr))|(Store|Config)Path$/;
+  /Port$|^(brokerId|brokerRole|enableControllerMode|enableDLegerCommitLog|enableControllerInNamesrv|brokerName|brokerClusterName|brokerIP\d|bindAddress|namesrvAddr|controllerAddr|rocketmqHome)$|^(storePath|controllerDLeger|dLeger(Group|Peers|SelfId)|jRaft(GroupId|ServerId|InitConf|ControllerRPCAddr))|(Store|Config)Path$/;
 
 /** Keys that make a server contact other machines, need files of the user's, fill the disk, or lock out the lab's consumers. */
 const unsuitable =
@@ -33,17 +33,19 @@ export function keptSettings(file: ConfFile, role: Role): KeptSettings {
     if (unsuitable.test(key) || Object.hasOwn(keepAllMessagesSettings, key)) return false;
     return kind !== 'string' || harmlessText.has(key);
   };
-  const open = keys.find((key) => isKept(key) && file.isUnresolved(key));
-  if (open !== undefined) {
-    const { path, line } = file.place(open);
-    throw new SetupError(
-      `${path}:${line} ${open} gets its value when the server starts. Write the value into a copy of the file.`,
-    );
-  }
+  for (const key of keys.filter(isKept)) assertResolved(file, key);
   const kept = keys.filter((key) => isKept(key) && file.given(key) !== undefined);
   return {
     config: Object.fromEntries(kept.map((key) => [key, file.text(key)])),
     // Report only known RocketMQ keys, because any other text in the file could be a secret.
     omitted: keys.filter((key) => file.keys.has(key) && !kept.includes(key)),
   };
+}
+
+export function assertResolved(file: ConfFile, key: string): void {
+  if (!file.isUnresolved(key)) return;
+  const { path, line } = file.place(key);
+  throw new SetupError(
+    `${path}:${line} ${key} gets its value when the server starts. Write the value into a copy of the file.`,
+  );
 }

@@ -14,10 +14,10 @@ import { readUserCluster } from './read-cluster.ts';
 const broker = (host: string, more = '') =>
   `brokerName=orders\nbrokerIP1=${host}\nnamesrvAddr=n1:9876;n2:9876\nenableControllerMode=true\ncontrollerAddr=n1:9878;n2:9878;c3:9878\n${more}`;
 
-function read(files: Readonly<Record<string, string>>, sites: Sites = {}) {
+function read(files: Readonly<Record<string, string>>, sites: Sites = {}, release = '5.3.3') {
   using folder = mkdtempDisposableSync(path.join(tmpdir(), 'switchlab-test-'));
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder.path, name), text);
-  return readUserCluster({ base: folder.path, path: '.', sites, hosts: [], release: '5.3.3' });
+  return readUserCluster({ base: folder.path, path: '.', sites, hosts: [], release });
 }
 
 test('the two-site sample becomes a valid topology with its hosts and sites', () => {
@@ -73,11 +73,63 @@ test('servers without a file are taken from the lists of the others, and noted',
   assert.match(notes.join('\n'), /No file was given.*n1, c3/);
 });
 
-test('a broker with a fixed role is refused with its place', () => {
-  assert.throws(
-    () => read({ 'broker.conf': 'brokerName=a\nenableControllerMode=false\n' }),
-    /broker\.conf:2 enableControllerMode is not true/,
+const fixed = (role: string, id: number, more = '') =>
+  `brokerName=orders\nbrokerRole=${role}\nbrokerId=${id}\nbrokerIP1=b${id}\nnamesrvAddr=n1:9876;n2:9876\n${more}`;
+const pair = { 'broker-1.conf': fixed('SLAVE', 1), 'broker-2.conf': fixed('SYNC_MASTER', 0) };
+const member = (id: string) =>
+  `brokerName=orders\nnamesrvAddr=n1:9876\nenableDLegerCommitLog=true\ndLegerGroup=g\ndLegerPeers=n0-b0:40911;n1-b1:40911;n2-b2:40911\ndLegerSelfId=${id}\n`;
+
+test('a pair with fixed roles keeps its roles and its release, and its master comes first', () => {
+  const { topology } = read(pair, {}, '4.9.7');
+  assert.ok(topologyPart.safeParse(topology).success);
+  assert.partialDeepStrictEqual(topology, {
+    namesrvs: [{ release: 'old' }, { release: 'old' }],
+    brokers: [{ release: 'old', roles: 'fixed', hosts: ['b0', 'b1'], configs: [{ brokerRole: 'SYNC_MASTER' }, {}] }],
+  });
+  assert.equal(topology.proxy, undefined);
+});
+
+test('one NameServer file applies to the NameServers that have none', () => {
+  const { namesrvs } = read({ ...pair, 'namesrv.conf': 'supportActingMaster=true\n' }).topology;
+  assert.deepEqual(
+    namesrvs.map(({ config }) => config.supportActingMaster),
+    ['true', 'true'],
   );
+});
+
+test('a DLedger group has every member of its list', () => {
+  const { topology, notes } = read({ 'broker-1.conf': member('n1') });
+  assert.partialDeepStrictEqual(topology.brokers, [{ roles: 'dledger', replicas: 3, hosts: ['b0', 'b1', 'b2'] }]);
+  assert.match(notes.join(), /No file was given.*b0, b2/);
+});
+
+test('brokers that cannot form a group are refused with their place', () => {
+  const refused = [
+    [fixed('SLAVE', 1), fixed('SLAVE', 2), /broker-1\.conf:2 This slave has no master/],
+    [fixed('SYNC_MASTER', 0), fixed('ASYNC_MASTER', 1), /broker-2\.conf:2 This is a second master/],
+    [fixed('SYNC_MASTER', 0), fixed('SLAVE', 0), /broker-2\.conf:3 Give this slave a brokerId/],
+    [broker('b0'), fixed('SLAVE', 1), /broker-2\.conf of the same group has a fixed role/],
+    [member('n0'), member('n7'), /broker-2\.conf:6 .*dLegerSelfId/],
+    [member('n0'), member('n1').replace('true', 'true '), /broker-2\.conf:3 .*whitespace/],
+  ] as const;
+  for (const [one, other, message] of refused)
+    assert.throws(() => read({ 'broker-1.conf': one, 'broker-2.conf': other }), message);
+  assert.throws(() => read({ 'broker.conf': broker('b0') }, {}, '4.9.7'), /4\.9\.7 has no enableControllerMode/);
+});
+
+test('the Proxy keeps its numbers and switches, but no address or secret', () => {
+  const proxy = {
+    namesrvAddr: 'n1:9876;n2:9876',
+    grpcServerPort: 8081,
+    metricCollectorAddress: 'hunter2',
+    topicRouteServiceCacheRefreshSeconds: 5,
+  };
+  const cluster = read({ ...pair, 'rmq-proxy.json': JSON.stringify(proxy) });
+  assert.deepEqual(cluster.topology.proxy, { config: { topicRouteServiceCacheRefreshSeconds: '5' } });
+  assert.doesNotMatch(JSON.stringify(cluster), /hunter2/);
+  assert.ok(!topologyPart.safeParse({ proxy: { config: { namesrvAddr: 'n1:9876' } } }).success);
+  assert.match(read({ ...pair, 'rmq-proxy.json': '{"proxyMode":"local"}' }).notes.join(), /inside a broker/);
+  assert.throws(() => read({ ...pair, 'rmq-proxy.json': '{"proxyMode":' }), /rmq-proxy\.json/);
 });
 
 test('a mode that only looks true is refused with the cause', () => {

@@ -4,20 +4,21 @@ import { resolveSites, type Sites } from '../../base/sites.ts';
 import { listText } from '../../base/text/list.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
-import { type Deployment, hasEmbeddedController, inControllerMode } from '../../model/deployment/deployment.ts';
+import { type Deployment, hasEmbeddedController, isHostInferred } from '../../model/deployment/deployment.ts';
 import { namesrvsOf } from '../../model/deployment/namesrvs.ts';
 import {
   atAddress,
   hostsWithFiles,
   type PlacedServer,
   placedControllers,
-  placedReplicas,
   podsOf,
 } from '../../model/deployment/placed-servers.ts';
 import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import type { Role } from '../settings/role.ts';
 import type { Topology, TopologyGroup } from '../settings/topology.ts';
+import { placedGroup, rolesOf } from './group-roles.ts';
 import { keptSettings } from './kept-settings.ts';
+import { readProxy } from './read-proxy.ts';
 
 export interface UserClusterRequest {
   /** The folder against which paths are resolved. */
@@ -40,16 +41,21 @@ export interface UserCluster {
 export function readUserCluster({ base, path, sites, hosts, release }: UserClusterRequest): UserCluster {
   const versions = release === null ? [] : [release];
   const { deployment, clusters, leftOut } = readDeployment({ base, paths: [path], hosts, versions });
-  for (const file of deployment.files) assertUnderstood(file);
-  assertOneCluster(path, deployment, clusters.length);
+  for (const file of deployment.brokers) assertUnderstood(file);
+  const hasControllers = deployment.brokers.map(rolesOf).includes('elected');
+  for (const file of [...deployment.namesrvs, ...(hasControllers ? deployment.controllers : [])])
+    assertUnderstood(file);
+  assertOneCluster(path, deployment, clusters.filter(({ brokers }) => hasControllers || brokers.length > 0).length);
+  const generation = deployment.brokers[0]!.release;
   const namesrvs = placedNamesrvs(deployment);
-  const controllers = placedControllers(deployment, deployment.controllers);
-  if (controllers.length === 0)
+  const controllers = hasControllers ? placedControllers(deployment, deployment.controllers) : [];
+  if (hasControllers && controllers.length === 0)
     throw new SetupError(`${path}: nothing says how many controllers there are. Add their configuration files.`);
-  const groups = deployment.groups.map((group) => ({ name: group.name, replicas: placedReplicas(deployment, group) }));
+  const groups = deployment.groups.map((group) => placedGroup(deployment, group));
   const all = [...namesrvs, ...controllers, ...groups.flatMap(({ replicas }) => replicas)];
 
-  const omitted = new Set<string>();
+  const front = readProxy(deployment);
+  const omitted = new Set(front?.omitted);
   const settingsOf = (file: ConfFile | null | undefined, role: Role) => {
     const kept = file ? keptSettings(file, role) : { config: {}, omitted: [] };
     for (const key of kept.omitted) omitted.add(key);
@@ -57,14 +63,16 @@ export function readUserCluster({ base, path, sites, hosts, release }: UserClust
   };
   // Controllers without a file are assumed to have the settings of the first controller.
   const [typical] = deployment.controllers;
+  // A NameServer's file seldom names its host, and is usually the same on all of them.
+  const plainNamesrv = deployment.namesrvs.find((file) => !hasEmbeddedController(file));
   const carriers = carriersOf(controllers, namesrvs, typical);
-  const names = groupNames(groups.map(({ name }) => name));
+  const names = groupNames(deployment.groups.map(({ name }) => name));
   const resolved = Object.entries(resolveSites(sites, hostsWithFiles(all)));
   const topology: Topology = {
     namesrvs: namesrvs.map((server) => {
       const controller = [...carriers.values()].includes(server);
-      const config = settingsOf(server.file ?? (controller ? typical : null), 'namesrv');
-      return { release: 'new', controller, guest: false, config, host: hostName(server.host) };
+      const config = settingsOf(server.file ?? (controller ? typical : plainNamesrv), 'namesrv');
+      return { release: generation, controller, guest: false, config, host: hostName(server.host) };
     }),
     controllers: controllers
       .filter((server) => !carriers.has(server))
@@ -73,19 +81,30 @@ export function readUserCluster({ base, path, sites, hosts, release }: UserClust
         config: settingsOf(file ?? typical, 'controller'),
         host: hostName(host),
       })),
-    brokers: groups.map(({ replicas }, i) =>
+    brokers: groups.map(({ roles, replicas }, i) =>
       groupOf(
-        names[i]!,
-        replicas.map(({ file, host }) => ({ host: hostName(host), config: settingsOf(file, 'broker') })),
+        { group: names[i]!, release: generation, roles },
+        replicas.map(({ file, host }) => ({
+          host: hostName(host),
+          config: {
+            ...settingsOf(file ?? deployment.groups[i]!.replicas[0], 'broker'),
+            ...(roles === 'fixed' && { brokerRole: file!.text('brokerRole') }),
+          },
+        })),
       ),
     ),
+    ...(front && { proxy: front.proxy }),
     ...(resolved.length === 0
       ? {}
       : { sites: Object.fromEntries(resolved.map(([site, own]) => [site, own.map(hostName)])) }),
   };
   const unread = leftOut.map(({ path: file, line, why }) => `Not read: ${oneLine(`${file}:${line}: ${why}`)}.`);
   const unused = omitted.size === 0 ? [] : [`Settings that the lab does not use: ${[...omitted].sort().join(', ')}.`];
-  return { topology, notes: [...unread, ...assumptionsAbout(all), ...unused] };
+  const idle =
+    hasControllers || typical === undefined
+      ? []
+      : ['The controllers are not run, because no broker is in controller mode.'];
+  return { topology, notes: [...unread, ...assumptionsAbout(all), ...idle, ...(front?.notes ?? []), ...unused] };
 }
 
 /**
@@ -110,25 +129,6 @@ function assertOneCluster(path: string, { brokers, controllerGroups }: Deploymen
       `${path} has the files of ${Math.max(clusters, controllerGroups.length)} clusters or controller groups. Specify a folder with just one.`,
     );
   if (brokers.length === 0) throw new SetupError(`${path} has no configuration of a broker. Add the brokers' files.`);
-  const other = brokers.find((broker) => !inControllerMode(broker));
-  if (other !== undefined)
-    throw new SetupError(`${other.path}:${other.line(modeKey)} ${whyNotInControllerMode(other)}`);
-}
-
-const modeKey = 'enableControllerMode';
-
-function whyNotInControllerMode({ facts, keys, version }: ConfFile): string {
-  const written =
-    facts.pairs
-      .findLast(({ key }) => key === modeKey)
-      ?.value.trim()
-      .toLowerCase() ?? 'false';
-  if (written === 'false')
-    return `${modeKey} is not true, and only clusters in controller mode can be read from their files. Leave this broker out, or describe it in a topology.`;
-  if (!keys.has(modeKey)) return `${version} has no ${modeKey}. Choose a release with controller mode.`;
-  return written === 'true'
-    ? `${modeKey} has whitespace after "true", so RocketMQ reads it as false. Remove the whitespace.`
-    : `RocketMQ reads anything but the word true as false. Write ${modeKey}=true, with nothing after it.`;
 }
 
 function placedNamesrvs(deployment: Deployment): PlacedServer[] {
@@ -141,8 +141,10 @@ function placedNamesrvs(deployment: Deployment): PlacedServer[] {
     throw new SetupError(
       `${brokers[0]!.path}: nothing says how many NameServers there are. Add their files, or set namesrvAddr in each broker's file.`,
     );
+  // Loopback addresses such as 127.0.0.11 can stand for hosts, which only the brokers' list then tells apart.
+  const isAssumedLocal = (file: ConfFile) => isHostInferred(file) && deployment.hostOf(file) === '127.0.0.1';
   return namesrvsOf(deployment, []).map(({ address, file, hasFile }) =>
-    hasFile && deployment.hostOf(file) !== null
+    hasFile && deployment.hostOf(file) !== null && !isAssumedLocal(file)
       ? podsOf(deployment, file)[0]!
       : atAddress(address, hasFile ? file : null),
   );
@@ -170,7 +172,10 @@ function carriersOf(
 
 type Replica = Required<Pick<Topology['controllers'][number], 'host' | 'config'>>;
 
-function groupOf(group: string, given: readonly Replica[]): TopologyGroup {
+function groupOf(
+  identity: Pick<TopologyGroup, 'group' | 'release' | 'roles'>,
+  given: readonly Replica[],
+): TopologyGroup {
   // Sort learners last: the first replica starts before the others, and a learner cannot start without a master.
   const replicas = given.toSorted((a, b) => Number(isOn(a.config.asyncLearner)) - Number(isOn(b.config.asyncLearner)));
   const shared = Object.entries(replicas[0]!.config).filter(([key, value]) =>
@@ -181,9 +186,7 @@ function groupOf(group: string, given: readonly Replica[]): TopologyGroup {
     Object.fromEntries(Object.entries(one.config).filter(([key]) => !(key in config))),
   );
   return {
-    group,
-    release: 'new',
-    roles: 'elected',
+    ...identity,
     replicas: replicas.length,
     guests: [],
     hosts: replicas.map(({ host }) => host),

@@ -3,9 +3,11 @@
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import { type PlacedProcess, placedProcesses } from '../../lab/settings/placement.ts';
 import type { Role } from '../../lab/settings/role.ts';
-import type { Topology } from '../../lab/settings/topology.ts';
+import type { Topology, TopologyGroup } from '../../lab/settings/topology.ts';
 
 export type FailureKind = 'killed' | 'paused' | 'disconnected' | 'lost' | 'isolated' | 'switched';
+
+type Roles = TopologyGroup['roles'];
 
 /** The numbers of servers in the failed part of the cluster, or in the rest. */
 export interface Side {
@@ -22,6 +24,9 @@ export interface FailureCase {
   readonly area: { readonly kind: 'host' | 'site'; readonly name: string } | null;
   /** The group that is run. */
   readonly group: string;
+  /** These two are absent in the plans of earlier versions, whose groups were all in controller mode. */
+  readonly roles?: Roles;
+  readonly release?: TopologyGroup['release'];
   /** The other hosts and groups that are equivalent, and are therefore covered by this case. */
   readonly alike: { readonly hosts: readonly string[]; readonly groups: readonly string[] };
   readonly hasMaster: boolean;
@@ -40,16 +45,22 @@ interface Draft extends Pick<FailureCase, 'title' | 'kind' | 'area' | 'given' | 
 }
 
 export function failureCases(topology: Topology): FailureCase[] {
-  const all = topology.brokers.flatMap(({ group }) => {
-    const processes = placedProcesses(topologyOfGroup(topology, group));
+  const all = topology.brokers.flatMap(({ group, roles, release }) => {
+    const processes = placedProcesses(topology).filter((one) => one.group === null || one.group === group);
     const sites = Object.keys(topology.sites ?? {});
-    const drafts = [...roleCases(processes), ...hostCases(processes), ...siteCases(processes, sites)];
-    return drafts.map((draft) => ({ draft, group, processes }));
+    const drafts = [
+      ...roleCases(processes, roles),
+      ...hostCases(processes, roles),
+      ...siteCases(processes, roles, sites),
+    ];
+    return drafts.map((draft) => ({ draft, group, roles, release, processes }));
   });
-  const distinct = [...Map.groupBy(all, ({ draft, processes }) => signatureOf(draft, processes)).values()];
+  const distinct = [
+    ...Map.groupBy(all, ({ draft, roles, processes }) => roles + signatureOf(draft, processes)).values(),
+  ];
   const hasSeveralGroups = new Set(distinct.map(([first]) => first!.group)).size > 1;
   return distinct.map((same) => {
-    const { draft, group, processes } = same[0]!;
+    const { draft, group, roles, release, processes } = same[0]!;
     const { title, kind, area, given, when, master, hit } = draft;
     const others = (names: readonly string[]) => [...new Set(names)].slice(1);
     return {
@@ -57,6 +68,8 @@ export function failureCases(topology: Topology): FailureCase[] {
       kind,
       area,
       group,
+      roles,
+      release,
       alike: {
         hosts: others(same.flatMap((one) => (one.draft.area?.kind === 'host' ? one.draft.area.name : []))),
         groups: others(same.map((one) => one.group)),
@@ -71,15 +84,28 @@ export function failureCases(topology: Topology): FailureCase[] {
   });
 }
 
-/** The topology without the other groups, and without the hosts that only they use. */
+/** The part of the topology that the cases of one group run. */
 export function topologyOfGroup(topology: Topology, name: string): Topology {
-  const own = { ...topology, brokers: topology.brokers.filter(({ group }) => group === name) };
+  const tested = topology.brokers.find(({ group }) => group === name)!;
+  const own = { ...topology, brokers: [tested, ...neighbourOf(topology, tested)] };
   if (topology.sites === undefined) return own;
   const used = new Set(placedProcesses(own).map(({ host }) => host));
   const sites = Object.entries(topology.sites).map(
     ([site, hosts]) => [site, hosts.filter((host) => used.has(host))] as const,
   );
   return { ...own, sites: Object.fromEntries(sites) };
+}
+
+/**
+ * A group with fixed roles relies on other groups while its master is down: producers turn to them, and an acting master forwards
+ * messages to them. One of their masters is therefore run too, without its slaves, and preferably from another host.
+ */
+function neighbourOf({ brokers }: Topology, tested: TopologyGroup): TopologyGroup[] {
+  const others = brokers.filter((one) => one !== tested && one.roles === 'fixed');
+  const other = others.find(({ hosts }) => hosts?.[0] !== tested.hosts?.[0]) ?? others[0];
+  if (tested.roles !== 'fixed' || other === undefined) return [];
+  const alone = { brokerRole: 'ASYNC_MASTER', totalReplicas: 1, inSyncReplicas: 1, minInSyncReplicas: 1 };
+  return [{ ...other, replicas: 1, hosts: other.hosts?.slice(0, 1), configs: [{ ...other.configs?.[0], ...alone }] }];
 }
 
 const withRole = (processes: readonly PlacedProcess[], role: Role) =>
@@ -95,11 +121,11 @@ function sideOf(processes: readonly PlacedProcess[]): Side {
   };
 }
 
-function roleCases(processes: readonly PlacedProcess[]): Draft[] {
+function roleCases(processes: readonly PlacedProcess[], roles: Roles): Draft[] {
   const master = electable(processes)[0]!;
   const slave = withRole(processes, 'broker').find((replica) => replica !== master);
   const controllers = withRole(processes, 'controller');
-  const roles = [
+  const servers = [
     ['master', 'the master', master],
     ['slave', 'a slave', slave],
     ['leading controller', 'the leading controller', controllers[0]],
@@ -109,16 +135,17 @@ function roleCases(processes: readonly PlacedProcess[]): Draft[] {
     title,
     kind,
     area: null,
-    given: [`the master is on host "${master.host}"`],
+    given: roles === 'dledger' ? [] : [`the master is on host "${master.host}"`],
     when,
     master,
     hit,
   });
-  const ofRoles = roles.flatMap(([name, who, process]) =>
+  const ofRoles = servers.flatMap(([name, who, process]) =>
     (process === undefined ? [] : (['killed', 'paused', 'disconnected'] as const)).map((kind) =>
       draft(`${name} ${kind}`, kind, `${who} is ${kind}`, [process!]),
     ),
   );
+  if (roles !== 'elected') return ofRoles;
   const majority = Math.floor(controllers.length / 2) + 1;
   const title = `${majority} of ${controllers.length} controllers lost`;
   const when = majority === 1 ? 'the controller is lost' : `${majority} controllers are lost`;
@@ -127,9 +154,9 @@ function roleCases(processes: readonly PlacedProcess[]): Draft[] {
   return [...ofRoles, ...planned, draft(title, 'lost', when, controllers.slice(-majority))];
 }
 
-function hostCases(processes: readonly PlacedProcess[]): Draft[] {
+function hostCases(processes: readonly PlacedProcess[], roles: Roles): Draft[] {
   return [...Map.groupBy(processes, ({ host }) => host)].flatMap(([host, hit]) =>
-    mastersFor(processes, hit).map((master): Draft => {
+    mastersFor(processes, roles, hit).map((master): Draft => {
       const held = hit.flatMap((one) => (one.group === null ? one.roles : one === master ? 'master' : 'slave'));
       return {
         title: `host ${host} lost (${held.join(', ').replaceAll('namesrv', 'NameServer')})`,
@@ -144,10 +171,10 @@ function hostCases(processes: readonly PlacedProcess[]): Draft[] {
   );
 }
 
-function siteCases(processes: readonly PlacedProcess[], sites: readonly string[]): Draft[] {
+function siteCases(processes: readonly PlacedProcess[], roles: Roles, sites: readonly string[]): Draft[] {
   const inSite = (site: string) => processes.filter((process) => process.site === site);
   const casesOf = (site: string, kind: 'lost' | 'isolated', title: string) =>
-    mastersFor(processes, inSite(site)).map(
+    mastersFor(processes, roles, inSite(site)).map(
       (master): Draft => ({
         title: `${title}, master in ${master.site}`,
         kind,
@@ -167,8 +194,9 @@ function siteCases(processes: readonly PlacedProcess[], sites: readonly string[]
   return [...lost, ...casesOf(smaller!, 'isolated', `link between ${sites.join(' and ')} cut`)];
 }
 
-/** Any replica can be the master when the failure occurs, so one inside the failed area and one outside are tried. */
-function mastersFor(processes: readonly PlacedProcess[], hit: readonly PlacedProcess[]): PlacedProcess[] {
+/** Unless roles are fixed, any replica can be the master when the failure occurs, so one inside the failed area and one outside are tried. */
+function mastersFor(processes: readonly PlacedProcess[], roles: Roles, hit: readonly PlacedProcess[]): PlacedProcess[] {
+  if (roles === 'fixed') return electable(processes).slice(0, 1);
   const outside = electable(processes).filter((replica) => !hit.includes(replica));
   return [...electable(hit).slice(0, 1), ...outside.slice(0, 1)];
 }

@@ -1,23 +1,34 @@
+import { workloadParts } from '../../lab/workload/kinds.ts';
 import type { FailureCase } from './cases.ts';
+import { clientsOf, type GroupTraffic } from './traffic.ts';
 
 export function topologyFile(group: string): string {
   return `topology-${group}.yaml`;
 }
 
-export function featureOf(cases: readonly FailureCase[]): string {
-  const scenarios = cases.map(({ title, kind, hasMaster, group, given, when }) => {
+/** @param traffic by group */
+export function featureOf(cases: readonly FailureCase[], traffic: Readonly<Record<string, GroupTraffic>> = {}): string {
+  const scenarios = cases.map((failure) => {
+    const { title, kind, hasMaster, group, roles, given, when } = failure;
+    const clients = clientsOf(failure, traffic[group]);
+    const without = workloadParts.filter((part) => traffic[group]?.workload.includes(part) === false);
+    const withClients = (step: string) => (clients.length > 0 ? [step] : []);
     // Clients still reach a disconnected master, and lose what it acknowledges until they refresh their routes.
-    const withOldRoute = (step: string) => (kind === 'disconnected' && hasMaster ? [step] : []);
+    const withOldRoute = (step: string) => (kind === 'disconnected' && hasMaster && roles !== 'fixed' ? [step] : []);
     return [
       `  Scenario: ${title}`,
       `Given the topology "${topologyFile(group)}"`,
       ...given.map((step) => `And ${step}`),
       'And producers that measure outages',
+      ...withClients(`And stock clients of the kinds "${clients.join(', ')}"`),
+      `And the production workload runs${without.length === 0 ? '' : ` without ${without.join(', ')}`}`,
       ...withOldRoute('And a producer that knows only the master'),
       `When ${when}`,
       'Then the outage is measured',
       ...withOldRoute('And that producer stops when a stock client must have found the new master'),
+      ...withClients('And the outage of each stock client is measured'),
       'And the cluster recovers once all faults are cleared',
+      ...withClients('And the messages of each stock client are counted'),
       'And lost messages are counted, and the settings allow their loss',
     ].join('\n    ');
   });

@@ -18,7 +18,7 @@ export interface ClusterInput {
   readonly hosts: readonly string[];
 }
 
-/** Reads a topology or configuration files. Throws `SetupError` unless the cluster can fail over by its controllers. */
+/** Reads a topology or configuration files. Throws `SetupError` unless the cluster can run. */
 export function readInputCluster(input: ClusterInput, release: string | null): UserCluster {
   const { path, sites, hosts } = input;
   if (!isTopologyFile(path)) return checked(path, readUserCluster({ ...input, base: userFolder(), release }));
@@ -59,15 +59,11 @@ function isTopologyFile(path: string): boolean {
 function checked(path: string, cluster: UserCluster): UserCluster {
   const { brokers } = cluster.topology;
   const processes = placedProcesses(cluster.topology);
-  const lacking = (['namesrv', 'controller', 'broker'] as const).find((role) =>
+  const controller = brokers.some(({ roles }) => roles === 'elected') ? (['controller'] as const) : [];
+  const lacking = (['namesrv', ...controller, 'broker'] as const).find((role) =>
     processes.every(({ roles }) => !roles.includes(role)),
   );
   if (lacking !== undefined) throw new SetupError(`${path} has no ${lacking}. Add one.`);
-  const other = brokers.find(({ roles }) => roles !== 'elected');
-  if (other !== undefined)
-    throw new SetupError(
-      `${path}: ${other.group} is not in controller mode. Give it "roles: elected", or leave it out.`,
-    );
   const leaderless = brokers.find(({ group }) =>
     processes.every((process) => process.group !== group || isOn(process.config.asyncLearner)),
   );

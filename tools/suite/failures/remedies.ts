@@ -4,6 +4,7 @@ import { counted } from '../../base/text/units.ts';
 import type { Outage } from '../../lab/run/outage.ts';
 import { defaultsOf } from '../../lab/settings/overridden-settings.ts';
 import type { FailureCase, Side } from './cases.ts';
+import { classicLossCause, classicPauseCause, classicWriteCauses, isClassic } from './classic-remedies.ts';
 
 /** An interruption of writes that is no longer than the send timeout of stock clients needs no remedy. */
 const harmlessStopMs = 3_000;
@@ -21,12 +22,13 @@ export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): st
   const outside = living === rest && area !== null ? ` outside ${area.kind} ${area.name}` : '';
   const [key, needed] = neededReplicas(failure);
   const found: string[] = [];
-  if (living.replicas === 0) found.push(`No replica of ${group} is left to take over. Add one${outside}.`);
+  if (isClassic(failure)) found.push(...classicWriteCauses(failure));
+  else if (living.replicas === 0) found.push(`No replica of ${group} is left to take over. Add one${outside}.`);
   else if (living.replicas < needed)
     found.push(
       `${key} = ${needed}, but only ${counted(living.replicas, 'replica')} of ${group} can be reached. Add a replica${outside}, or lower ${key} and accept fewer copies.`,
     );
-  if (!hasMajority(living) && (hasMaster || gone.replicas > 0))
+  if (!isClassic(failure) && !hasMajority(living) && (hasMaster || gone.replicas > 0))
     found.push(
       `Only ${living.controllers} of ${counted(controllers, 'controller')} remain, so no master is elected and no slave leaves the SyncStateSet. Spread the controllers over three ${area?.kind === 'site' ? 'sites' : 'hosts'}, none with half of them or more.`,
     );
@@ -36,8 +38,9 @@ export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): st
     : ['Neither the settings nor the placement explain why writes stopped. See the timeline in the report.'];
 }
 
-export function lostMajority({ kind, failed, rest }: FailureCase): string[] {
-  if (kind === 'isolated' || failed.controllers < rest.controllers) return [];
+export function lostMajority(failure: FailureCase): string[] {
+  const { kind, failed, rest } = failure;
+  if (isClassic(failure) || kind === 'isolated' || failed.controllers < rest.controllers) return [];
   return [
     'The controllers have no majority. Until they are back, no master can be replaced and no slave can leave the SyncStateSet.',
   ];
@@ -49,6 +52,7 @@ export function stopRemedies(failure: FailureCase, stoppedMs: number | null, fai
   const { kind, failed, rest } = failure;
   if (!failedOver && failed.replicas === 0)
     return ['No replica failed, so no setting of the brokers explains the stop. See the timeline in the report.'];
+  if (isClassic(failure)) return [classicPauseCause(failure)];
   if (!failedOver)
     return [
       `Sends wait until the slave leaves the SyncStateSet. To shorten that, lower ${value('haMaxTimeSlaveNotCatchup')} and ${value('checkSyncStateSetPeriod')}.`,
@@ -64,6 +68,7 @@ export function lossRemedies(failure: FailureCase, { acknowledgesEarly }: Outage
   const found: string[] = [];
   if (kind === 'lost' && area !== null && rest.replicas === 0)
     found.push(`Every copy of the messages of ${group} is in ${area.kind} ${area.name}. Add a replica outside it.`);
+  else if (acknowledgesEarly && isClassic(failure)) found.push(classicLossCause(failure));
   else if (acknowledgesEarly && isOn(settings.allAckInSyncStateSet))
     found.push(
       'Your settings allow this loss: a replica that is out of sync can be elected. Set enableElectUncleanMaster = false.',

@@ -1,8 +1,11 @@
-import type { Outage } from '../../lab/run/outage.ts';
+import type { ClientKind } from '../../lab/check/client-kinds.ts';
+import type { KindCount, Outage } from '../../lab/run/outage.ts';
 import { knownIssues, workaroundText } from '../../model/known-issues/known-issue.ts';
 import { lossOf, mayHaveLost } from '../report/loss.ts';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import type { FailureCase } from './cases.ts';
+import { consumerCauses } from './classic-remedies.ts';
+import { type ClientCell, clientCells } from './client-cells.ts';
 import { lossRemedies, lostMajority, stopRemedies, writeRemedies } from './remedies.ts';
 
 export interface FailureRow {
@@ -21,6 +24,9 @@ export interface FailureRow {
   readonly loss: 'yes' | 'stranded' | 'possible' | 'no' | 'unknown';
   /** How many messages are lost or stranded, if they were counted. */
   readonly lostMessages: number | null;
+  /** The messages of the production workload. Empty if they were not counted. */
+  readonly workload: readonly KindCount[];
+  readonly clients: readonly ClientCell[];
   /** The scenario's verdict; null if it has not run. A loss that the settings allow does not fail the scenario. */
   readonly verdict: Verdict | null;
   readonly remedies: readonly string[];
@@ -29,7 +35,13 @@ export interface FailureRow {
 type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'knownIssues'>;
 
 /** @param outage null if the scenario did not get as far as measuring it */
-export function rowOf(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow {
+export function rowOf(
+  failure: FailureCase,
+  result: Result | undefined,
+  outage: Outage | null,
+  kinds: readonly ClientKind[] = [],
+): FailureRow {
+  const clients = clientCells(kinds, outage);
   const writing = outage?.clients.filter(({ isWriting }) => isWriting) ?? [];
   const isValid = outage !== null && !outage.wasOverloaded;
   const share = writing.length === 0 ? 'no' : writing.length === outage?.clients.length ? 'yes' : 'partly';
@@ -50,13 +62,16 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
     stoppedMs,
     watchedMs: outage?.watchedMs ?? null,
     loss,
-    lostMessages: (loss === 'yes' ? outage?.messages?.lost : loss === 'stranded' ? outage?.stranded : null) || null,
+    lostMessages: (loss === 'yes' ? lostCount(outage) : loss === 'stranded' ? outage?.stranded : null) || null,
+    workload: outage?.workload ?? [],
+    clients,
     verdict,
     remedies: [
       ...(writesContinue === 'no' || writesContinue === 'partly' ? writeRemedies(failure, writesContinue) : []),
       ...(writesContinue === 'yes' ? lostMajority(failure) : []),
       ...(outage?.wasOverloaded ? [overload] : []),
       ...stopRemedies(failure, stoppedMs, outage?.failedOver ?? false),
+      ...consumerCauses(failure, clients),
       ...issues,
       ...(isServerLoss && !isExplained ? [serverLoss] : []),
       ...(isServerLoss || loss === 'no' || loss === 'unknown' ? [] : lossRemedies(failure, outage!)),
@@ -88,12 +103,19 @@ const verdictRemarks: Readonly<Record<Exclude<Verdict, 'pass'>, string>> = {
 /** Returns the table's loss cell. The scenario reports only losses that the settings forbid, so the allowed ones are added here. */
 function lossCell(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow['loss'] {
   if (result !== undefined && mayHaveLost(result)) return lossOf(result).answer;
-  if ((outage?.messages?.lost ?? 0) > 0) return 'yes';
+  if (lostCount(outage) > 0) return 'yes';
   if (outage === null) return 'unknown';
   // A killed or paused process keeps its disk, but a lost machine may never return.
   const isDestroyed = failure.kind === 'lost';
   if (isDestroyed && (outage.stranded ?? 0) > 0) return 'stranded';
-  if (outage.acknowledgesEarly) return 'possible';
+  // A fixed master is not replaced, so its messages are safe as long as its disk is.
+  if (outage.acknowledgesEarly && (isDestroyed || failure.roles !== 'fixed')) return 'possible';
   const isCounted = outage.messages !== undefined && !(isDestroyed && outage.stranded === null);
   return isCounted && result !== undefined ? lossOf(result).answer : 'unknown';
+}
+
+function lostCount(outage: Outage | null): number {
+  const { messages, workload = [], stockClients = [] } = outage ?? {};
+  const counts = [messages, ...workload, ...stockClients.map(({ afterwards }) => afterwards)];
+  return counts.reduce((sum, one) => sum + (one?.lost ?? 0), 0);
 }

@@ -21,13 +21,14 @@ import { readProfile } from '../../lab/settings/profile.ts';
 import type { Topology } from '../../lab/settings/topology.ts';
 import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
-import { parseTargets } from '../../lab/targets/targets.ts';
+import { namedRelease, parseTargets, type Targets } from '../../lab/targets/targets.ts';
 import { holdRunFolder } from '../conformance/finish.ts';
 import type { ConformanceRequest } from '../conformance/request.ts';
 import { inputsOf, runNameOf } from '../conformance/run.ts';
 import { reportTitle } from '../report/text/report-name.ts';
 import type { RunReport, TableView } from '../report/types.ts';
 import { type FailureCase, failureCases, topologyOfGroup } from './cases.ts';
+import { isKnown } from './client-cells.ts';
 import { featureOf, topologyFile } from './feature.ts';
 import { type ClusterInput, readInputCluster, withProfile } from './input.ts';
 import { programFailures, programFeature, type ProgramLimits, programTopology } from './program-cases.ts';
@@ -35,10 +36,15 @@ import { programRowOf, viewOfProgram } from './program-table.ts';
 import { rowOf } from './rows.ts';
 import { withoutSecrets } from './secrets.ts';
 import { viewOfFailures } from './table.ts';
+import { clientsOf, type GroupTraffic, type LeftOut, prepareTraffic } from './traffic.ts';
 import { renderMarkdown } from './view.ts';
 
 type FailurePlan = { readonly notes: readonly string[]; readonly caveat?: string } & (
-  | { readonly cluster: string; readonly cases: readonly FailureCase[] }
+  | {
+      readonly cluster: string;
+      readonly cases: readonly FailureCase[];
+      readonly traffic?: Readonly<Record<string, GroupTraffic>>;
+    }
   | { readonly program: string; readonly titles: readonly string[] }
 );
 
@@ -47,6 +53,8 @@ export interface FailureOptions extends ProgramLimits {
   readonly cluster: ClusterInput | null;
   /** The titles of the rows to run. Empty for all. */
   readonly rows: readonly string[];
+  /** The values of `--without`. */
+  readonly without: readonly LeftOut[];
 }
 
 interface Generated {
@@ -71,11 +79,15 @@ export async function prepareFailureRun(
   const read =
     input === null
       ? { topology: programTopology, notes: [] }
-      : withoutSecrets(readInputCluster(input, targets.of('broker', 'new').rocketmq));
+      : withoutSecrets(
+          readInputCluster(input, targets.of('broker', namedRelease(asked.roles?.broker ?? asked.target)).rocketmq),
+        );
   const topology = withProfile(read.topology, profile);
   const program = userProgramOf(asked.client);
   const { plan, feature, groups } =
-    program === null ? ofCluster(topology, input!.path, options) : ofProgram(topology, program.command, options);
+    program === null
+      ? await ofCluster(topology, targets, input!.path, options)
+      : ofProgram(topology, program.command, options);
   const isOwnServer = targets.all.every(({ isReference }) => isReference);
   // Limit parallel runs: an Apache cluster with three controllers has at least seven JVMs, and a program may listen on a fixed port.
   const parallel = program !== null ? 1 : isOwnServer ? waitingClusters : Math.ceil(availableParallelism() / 2);
@@ -110,7 +122,12 @@ export async function prepareFailureRun(
   return { request: { ...request, features }, folder };
 }
 
-function ofCluster(topology: Topology, place: string, { rows }: FailureOptions): Generated {
+async function ofCluster(
+  topology: Topology,
+  targets: Targets,
+  place: string,
+  { rows, without }: FailureOptions,
+): Promise<Generated> {
   const all = failureCases(topology);
   const titles = selected(
     all.map(({ title }) => title),
@@ -118,23 +135,31 @@ function ofCluster(topology: Topology, place: string, { rows }: FailureOptions):
   );
   const cases = all.filter(({ title }) => titles.includes(title));
   const others = topology.brokers.map(({ group }) => group).filter((group) => all.every((one) => one.group !== group));
+  const tested = topology.brokers.filter(({ group }) => cases.some((one) => one.group === group));
+  const traffic: Record<string, GroupTraffic> = {};
+  for (const group of tested)
+    traffic[group.group] = await prepareTraffic(topology, group, without, targets.of('broker', group.release));
   const notes = [
-    'The clients refresh their routes four times a second. A stock client can take up to 30 s longer to find a new master.',
+    "Writes are those of the lab's producers, which refresh their routes four times a second. A stock client can take up to 30 s longer to find a new master.",
+    ...new Set(Object.values(traffic).flatMap((one) => one.notes)),
     ...(others.length === 0
       ? []
       : [`Not run, because a tested group has the same settings and placement: ${listText(others)}.`]),
   ];
   return {
-    plan: { cluster: oneLine(place), cases, notes },
-    feature: featureOf(cases),
-    groups: [...new Set(cases.map(({ group }) => group))],
+    plan: { cluster: oneLine(place), cases, traffic, notes },
+    feature: featureOf(cases, traffic),
+    groups: tested.map(({ group }) => group),
   };
 }
 
 function ofProgram({ brokers }: Topology, command: string, options: FailureOptions): Generated {
-  const { group, replicas } = brokers[0]!;
+  const { group, replicas, roles } = brokers[0]!;
   if (replicas === 1) throw new SetupError(`${group} has one replica, so it cannot fail over. Add a second.`);
-  const titles = selected(Object.keys(programFailures), options.rows);
+  const titles = selected(
+    Object.keys(programFailures).filter((title) => roles === 'elected' || title !== 'planned switch'),
+    options.rows,
+  );
   const notes = brokers.length === 1 ? [] : [`Only the first group, ${group}, was run.`];
   const program = oneLine(quotableCommand(command));
   return { plan: { program, titles, notes }, feature: programFeature(titles, group, options), groups: [group] };
@@ -182,8 +207,12 @@ function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
     const isMeasured = rows.every(({ result }) => result?.messages !== undefined && !result.wasOverloaded);
     return { values, view: viewOfProgram(values), isMeasured };
   }
-  const rows = plan.cases.map((failure) => rowOf(failure, ...found(failure.title, readOutage)));
+  const rows = plan.cases.map((failure) =>
+    rowOf(failure, ...found(failure.title, readOutage), clientsOf(failure, plan.traffic?.[failure.group])),
+  );
   const values = { cluster: plan.cluster, server, rows, notes };
-  const isMeasured = rows.every(({ writesContinue, loss }) => writesContinue !== 'unknown' && loss !== 'unknown');
+  const isMeasured = rows.every(
+    ({ writesContinue, loss, clients }) => writesContinue !== 'unknown' && loss !== 'unknown' && clients.every(isKnown),
+  );
   return { values, view: viewOfFailures(values), isMeasured };
 }

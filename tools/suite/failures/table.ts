@@ -1,7 +1,9 @@
 import { listText } from '../../base/text/list.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
+import { clientKinds } from '../../lab/check/client-kinds.ts';
 import { gapMs } from '../../lab/check/writes.ts';
 import type { TableView } from '../report/types.ts';
+import { cellText, isHarmed, isKnown, kindsIn, titlesOf } from './client-cells.ts';
 import type { FailureRow } from './rows.ts';
 import { withRemarks } from './view.ts';
 
@@ -22,6 +24,7 @@ export function viewOfFailures(table: FailureTable): TableView {
   const laidOut = rows.map((row) => ({
     cells: [row.failure, writesText(row), stopText(row), lossText(row)],
     remarks: row.remedies.concat(
+      lostKinds(row),
       row.alike.hosts.length === 0 ? [] : `The same failure as that of ${listText(row.alike.hosts)}.`,
     ),
   }));
@@ -34,8 +37,26 @@ export function viewOfFailures(table: FailureTable): TableView {
       laidOut,
       rows.flatMap(({ remedies }) => remedies),
     ),
+    ...clientsTable(rows),
     notes,
   };
+}
+
+function clientsTable(rows: readonly FailureRow[]): Pick<TableView, 'clients'> {
+  const kinds = kindsIn(rows.flatMap(({ clients }) => clients));
+  if (kinds.length === 0) return {};
+  const cellsOf = ({ failure, clients }: FailureRow) => [
+    failure,
+    ...kinds.map((kind) => cellText(clients.find((cell) => cell.kind === kind))),
+  ];
+  return {
+    clients: { heading: ['Stock clients', ...kinds.map((kind) => clientKinds[kind].title)], rows: rows.map(cellsOf) },
+  };
+}
+
+function lostKinds({ workload }: FailureRow): string[] {
+  const losses = workload.filter(({ lost }) => lost > 0).map(({ kind, lost }) => `${lost} ${kind}`);
+  return losses.length === 0 ? [] : [`Of the lost messages, the workload had sent ${listText(losses)}.`];
 }
 
 function summaryOf({ rows }: FailureTable): string[] {
@@ -49,13 +70,16 @@ function worstOf(rows: readonly FailureRow[]): string {
   const losses = new Set(rows.map(({ loss }) => loss));
   // Ignore the verdicts of rows that lost messages, because the summary already reports the loss.
   const verdicts = new Set(rows.flatMap(({ loss, verdict }) => (loss === 'yes' ? [] : [verdict])));
+  const cells = rows.flatMap(({ clients }) => clients);
   const harms = [
     writes.has('no') ? 'writes stop' : writes.has('partly') && 'writes stop in some sites',
     losses.has('yes') || losses.has('stranded')
       ? 'acknowledged messages are lost'
       : losses.has('possible') && 'acknowledged messages can be lost',
+    cells.some(isHarmed) && `clients stop or are impaired (${titlesOf(cells.filter(isHarmed))})`,
     (verdicts.has('fail') || verdicts.has('deviates')) && 'the server fails a check',
-    (writes.has('unknown') || losses.has('unknown') || verdicts.has('inconclusive')) && 'some results are unknown',
+    (writes.has('unknown') || losses.has('unknown') || verdicts.has('inconclusive') || !cells.every(isKnown)) &&
+      'some results are unknown',
   ].filter((harm) => harm !== false);
   return harms.length === 0 ? harmless : harms.join('; ');
 }

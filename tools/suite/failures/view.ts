@@ -6,11 +6,12 @@ import type { TableView } from '../report/types.ts';
 
 const width = 116;
 
-export function renderTable({ title, summary, heading, rows, remarks, notes }: TableView): string {
+export function renderTable({ title, summary, heading, rows, clients, remarks, notes }: TableView): string {
   return [
     title,
     summary.map((line) => wrap(line, width, '  ')).join('\n'),
     tableLines([heading, ...rows]).join('\n'),
+    clients === undefined ? '' : tableLines([clients.heading, ...clients.rows]).join('\n'),
     remarks.map((text, i) => `${`${i + 1}.`.padEnd(4)}${wrap(text, width, '    ')}`).join('\n'),
     notes.map((note) => wrap(note, width, '  ')).join('\n'),
   ]
@@ -18,13 +19,15 @@ export function renderTable({ title, summary, heading, rows, remarks, notes }: T
     .join('\n\n');
 }
 
-export function renderMarkdown({ title, summary, heading, rows, remarks, notes }: TableView): string {
+export function renderMarkdown({ title, summary, heading, rows, clients, remarks, notes }: TableView): string {
   const parts = [
     [`# ${markdownText(title)}`],
     summary.map((line) => `- ${markdownText(line)}`),
-    markdownTable(
-      heading,
-      rows.map((row) => row.map(markdownText)),
+    ...[{ heading, rows }, ...(clients ? [clients] : [])].map((grid) =>
+      markdownTable(
+        grid.heading,
+        grid.rows.map((row) => row.map(markdownText)),
+      ),
     ),
     remarks.map((text, i) => `${i + 1}. ${markdownText(text)}`),
     notes.map((note) => `- ${markdownText(note)}`),

@@ -373,6 +373,10 @@ export const report = z
         isHarmless: z.boolean(),
         heading: z.array(z.string()),
         rows: z.array(z.array(z.string())).describe("The first cell is the scenario's name."),
+        clients: z
+          .strictObject({ heading: z.array(z.string()), rows: z.array(z.array(z.string())) })
+          .optional()
+          .describe('A second table, with a column for each kind of stock client.'),
         remarks: z.array(z.string()).describe('The last column refers to these, counting from 1.'),
         notes: z.array(z.string()),
       })

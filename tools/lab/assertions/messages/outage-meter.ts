@@ -1,28 +1,31 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { ScenarioError } from '../../../base/errors.ts';
+import { ignoreUnlessLabBug, ScenarioError } from '../../../base/errors.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { LoadAwareDeadline, severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
-import { gapMs, steadyMs, writeRecord } from '../../check/writes.ts';
-import { type Outage, spoiledMeasurement, writeOutage } from '../../run/outage.ts';
+import { gapMs, writeRecord } from '../../check/writes.ts';
+import { type ClientOutage, type Outage, spoiledMeasurement, writeOutage } from '../../run/outage.ts';
 import { assertNoViolations } from '../../run/violations.ts';
+import { acknowledgesAlone } from '../../settings/fixed-roles.ts';
+import { drainBroker } from '../../traffic/drain.ts';
+import { provideTopic } from '../../traffic/provide-topic.ts';
 import type { Pace } from '../../traffic/traffic.ts';
 import { siteArea } from '../../trial/areas.ts';
-import type { Trial } from '../../trial/trial.ts';
-import { brokerIntervalMs, scanIntervalMs } from '../intervals.ts';
+import { trafficTopic, type Trial } from '../../trial/trial.ts';
+import { keysOf } from '../../verdict/presence.ts';
 import { awaitTopicOnReplicas } from '../replication/replica-logs.ts';
 import { awaitTraffic } from '../roles/group.ts';
 import { masterTerms } from '../../cluster/master-terms.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { acknowledgesEarly, allowedLossWindows } from './loss-windows.ts';
 import { storedKeys } from './master-read.ts';
+import { noticedAfterMs, recoveredAfterMs } from './outage-times.ts';
 import { lastFaultMs, sendsFrom } from './site-writes.ts';
+import { WorkloadCheck } from './workload-check.ts';
 
 /** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
 const pollMs = 500;
-/** The time that controllers with DLedger's default timeouts need to elect a leader, allowing for a split vote. */
-const leaderElectionMs = 15_000;
 
 /** Measures what a failure does to writes and to acknowledged messages, and expects no particular result. */
 export class OutageMeter {
@@ -36,8 +39,11 @@ export class OutageMeter {
   async startTraffic(): Promise<void> {
     if (this.#trial.hasTraffic)
       throw new ScenarioError('This step starts the traffic: remove ", with traffic" from the earlier step.');
-    await this.#trial.startTraffic(['new'], pace);
+    await this.#trial.startTraffic([this.#trial.replicas[0]!.target.release], pace);
     await awaitTraffic(this.#trial);
+    const { operator, cluster, isElected } = this.#trial;
+    for (const slave of isElected ? [] : await this.#trial.slaves())
+      await provideTopic(operator, cluster.addressOf(slave), trafficTopic, this.#trial.within('online'));
     await awaitTopicOnReplicas(this.#trial);
   }
 
@@ -55,21 +61,12 @@ export class OutageMeter {
       await delay(pollMs);
     }
     const [clients, watchedMs] = [look(), Date.now() - faultMs];
-    const terms = masterTerms(trial.cluster.observer.history, trial.group);
-    const master = terms.findLast(({ seenMs }) => seenMs <= faultMs)?.broker;
-    const failedOver = terms.at(-1)?.broker !== master;
-    const isGone = failedOver || trial.running.every(({ name }) => name !== master);
-    const isEarly = isGone && master !== undefined && acknowledgesEarly(trial, master);
-    const wasOverloaded = starvation.stretchIn(faultMs, Date.now()) >= severeStretch;
-    if (wasOverloaded)
-      trial.observe(spoiledMeasurement, true, 'the machine was overloaded while the outage was measured');
     this.#keep({
       watchedMs,
-      wasOverloaded,
+      wasOverloaded: this.#noteOverloadSince(faultMs),
       clients,
-      failedOver,
-      acknowledgesEarly: isEarly,
-      stranded: strandedCount(trial),
+      ...failoverSince(trial, faultMs),
+      stranded: await strandedCount(trial),
     });
     for (const { site, isWriting, stoppedMs } of clients) {
       const stop = stoppedMs > gapMs ? `could not write for ${secondsText(stoppedMs)}` : 'kept writing';
@@ -78,16 +75,44 @@ export class OutageMeter {
     }
   }
 
+  /** How long writes stopped before they resumed. Null if they did not. */
+  get resumedAfterMs(): number | null {
+    const stops = this.#measured.clients.filter(({ isWriting }) => isWriting).map(({ stoppedMs }) => stoppedMs);
+    return stops.length === 0 ? null : Math.max(...stops);
+  }
+
+  /** @param timedSinceMs the start of the observation, if it ends now and overload would spoil it */
+  addClients(stockClients: readonly ClientOutage[], timedSinceMs?: number): void {
+    const wasOverloaded =
+      this.#measured.wasOverloaded || (timedSinceMs !== undefined && this.#noteOverloadSince(timedSinceMs));
+    this.#keep({ ...this.#measured, wasOverloaded, stockClients });
+  }
+
   /** Counts all lost messages. Throws for those that the settings protect, and for other violations. */
   async countLosses(): Promise<void> {
     const trial = this.#trial;
     await trial.traffic.stopProducing();
-    const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(allowedLossWindows(trial));
+    const { lost, text, ...own } = await trial.with(LedgerCheck).checkAll(allowedLossWindows(trial));
+    const workload = trial.with(WorkloadCheck).isStarted ? await trial.with(WorkloadCheck).count() : undefined;
+    const overload = own.overload ?? workload?.overload;
+    const violations = [...own.violations, ...(workload?.violations ?? [])];
     const acknowledged = trial.traffic.ledger.tally.count('SEND_OK');
     if (this.#outage !== null && overload === undefined)
-      this.#keep({ ...this.#outage, messages: { acknowledged, lost: lost.length } });
+      this.#keep({ ...this.#outage, messages: { acknowledged, lost: lost.length }, workload: workload?.counts });
     trial.observe('lost', lost.length, `${lost.length} acknowledged messages lost. ${text}`);
     assertNoViolations(violations, trial.options.evidenceFolder, overload);
+  }
+
+  get #measured(): Outage {
+    if (this.#outage === null) throw new ScenarioError('This step must follow "the outage is measured".');
+    return this.#outage;
+  }
+
+  #noteOverloadSince(sinceMs: number): boolean {
+    const wasOverloaded = starvation.stretchIn(sinceMs, Date.now()) >= severeStretch;
+    if (wasOverloaded)
+      this.#trial.observe(spoiledMeasurement, true, 'the machine was overloaded while the outage was measured');
+    return wasOverloaded;
   }
 
   #keep(outage: Outage): void {
@@ -96,22 +121,29 @@ export class OutageMeter {
   }
 }
 
-/** The time after a fault by which an unresponsive master is declared dead, or an unresponsive slave has left the SyncStateSet. */
-export function noticedAfterMs(trial: Trial): number {
-  const master = brokerIntervalMs(trial, 'controllerHeartBeatTimeoutMills') + scanIntervalMs(trial);
-  const slave =
-    brokerIntervalMs(trial, 'haMaxTimeSlaveNotCatchup') + brokerIntervalMs(trial, 'checkSyncStateSetPeriod');
-  return Math.max(master, slave) + steadyMs;
-}
-
-/**
- * The time after a fault by which the cluster must have recovered. In the worst case, the controllers elect a new
- * leader, and the brokers must find it and poll it for their roles.
- */
-export function recoveredAfterMs(trial: Trial): number {
-  const polls =
-    brokerIntervalMs(trial, 'syncControllerMetadataPeriod') + brokerIntervalMs(trial, 'syncBrokerMetadataPeriod');
-  return noticedAfterMs(trial) + leaderElectionMs + polls + trial.options.profile.slack.election;
+function failoverSince(trial: Trial, faultMs: number): Pick<Outage, 'failedOver' | 'acknowledgesEarly'> {
+  const { cluster, group, options, replicas, running } = trial;
+  const { history } = cluster.observer;
+  const { roles } = options.topology.brokers[0]!;
+  if (roles === 'fixed') {
+    const master = replicas[0]!;
+    const isAlone = acknowledgesAlone(cluster.configOf(master), master.target.release);
+    return { failedOver: false, acknowledgesEarly: isAlone && !running.includes(master) };
+  }
+  if (roles === 'dledger') {
+    const routes = history
+      .filter((event) => event.kind === 'route')
+      .filter((route) => route.group === group && route.master !== null);
+    return {
+      failedOver: routes.findLast(({ atMs }) => atMs <= faultMs)?.master !== routes.at(-1)?.master,
+      acknowledgesEarly: false,
+    };
+  }
+  const terms = masterTerms(history, group);
+  const master = terms.findLast(({ seenMs }) => seenMs <= faultMs)?.broker;
+  const failedOver = terms.at(-1)?.broker !== master;
+  const isGone = failedOver || running.every(({ name }) => name !== master);
+  return { failedOver, acknowledgesEarly: isGone && master !== undefined && acknowledgesEarly(trial, master) };
 }
 
 /**
@@ -130,11 +162,18 @@ function survivingSites(trial: Trial): readonly (string | null)[] {
   return left.length === 0 ? placement.sites : left;
 }
 
-function strandedCount(trial: Trial): number | null {
+async function strandedCount(trial: Trial): Promise<number | null> {
   const { replicas, running, traffic } = trial;
   if (running.length === replicas.length) return 0;
   const acknowledged = traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK');
   const logs = running.map((server) => storedKeys(trial, server));
-  if (logs.includes(null)) return null;
-  return acknowledged.filter(({ key }) => !logs.some((keys) => keys!.has(key))).length;
+  const lacking = (all: typeof logs) => acknowledged.filter(({ key }) => !all.some((keys) => keys?.has(key))).length;
+  if (!logs.includes(null)) return lacking(logs);
+  // A replica may have more than it serves, so reading over the network can only prove that nothing is stranded.
+  const from = { topic: traffic.topic, brokerName: trial.group, consumer: 'verdict' };
+  await delay(pollMs);
+  const reads = running.map((server) =>
+    drainBroker(trial.operator, { ...from, address: trial.cluster.addressOf(server) }).catch(ignoreUnlessLabBug),
+  );
+  return lacking((await Promise.all(reads)).map((rows) => keysOf(rows ?? []))) === 0 ? 0 : null;
 }

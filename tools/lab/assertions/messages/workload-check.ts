@@ -4,6 +4,8 @@ import type { FailureFields } from '../../../base/failure.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { type Violation, violationsOf } from '../../check/ledger.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { KindCount } from '../../run/outage.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -27,10 +29,16 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   hasUnchecked = false;
   readonly #trial: Trial;
   readonly #account = new WorkloadAccount();
+  /** The keys that a check did not find, whether or not the settings allow their loss. */
+  readonly #missing = new Set<string>();
   #workload: Workload | null = null;
 
   constructor(trial: Trial) {
     this.#trial = trial;
+  }
+
+  get isStarted(): boolean {
+    return this.#workload !== null;
   }
 
   get workload(): Workload {
@@ -53,7 +61,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     const parts = partsFor(release, without);
     const workload = await Workload.start({
       client: clientOptions(cluster, cluster.addresses('namesrv'), release),
-      brokers: brokers.map((server) => cluster.addressOf(server)),
+      brokers: [...neighbours(this.#trial), ...brokers].map((server) => cluster.addressOf(server)),
       parts,
       seed,
       name: 'workload',
@@ -95,6 +103,16 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
       { keys },
     );
     assertNoViolations(skipped, this.#trial.options.evidenceFolder, late);
+  }
+
+  /** Ends the sends, and counts the messages of each kind. The violations are the losses that the settings forbid. */
+  async count(): Promise<{ counts: KindCount[]; violations: readonly Violation[]; overload?: Inconclusive }> {
+    const { violations, overload } = await this.#checkAll();
+    const counts = this.workload.kinds.map((kind) => {
+      const keys = keysOf(this.workload.sends.filter((send) => send.kind === kind && send.outcome === 'SEND_OK'));
+      return { kind, acknowledged: keys.size, lost: keys.intersection(this.#missing).size };
+    });
+    return { counts, violations, overload };
   }
 
   async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
@@ -144,9 +162,10 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   }
 
   #judge(reading: WorkloadReading, hasWaited: boolean, fields?: FailureFields): Violation[] {
-    return this.#account
-      .settle(reading, hasWaited, fields)
-      .flatMap((input) => checkPresence(this.#trial.options.evidenceFolder, input));
+    const inputs = this.#account.settle(reading, hasWaited, fields);
+    for (const { sent, found, deleted } of inputs)
+      for (const { key } of sent) if (!found?.has(key) && !deleted?.has(key)) this.#missing.add(key);
+    return inputs.flatMap((input) => checkPresence(this.#trial.options.evidenceFolder, input));
   }
 
   /** The returned function reads everything from a master once, and then only its new messages. */
@@ -164,18 +183,36 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
       );
       if ((await standingOf(trial, name)) !== 'confirmed') throw new NotYet(`${name} is not confirmed as master.`);
       last = { name, queues };
+      const others = await Promise.all(
+        neighbours(trial).map((server) =>
+          readQueues(
+            trial.operator,
+            { brokerName: server.member!.group.group, address: trial.cluster.addressOf(server) },
+            workload.topics,
+            [],
+          ),
+        ),
+      );
       return {
         sends,
         atMs,
         untilMs,
         deliveries: workload.deliveries,
-        served: queues.flatMap(({ messages }) => messages),
+        served: queues.concat(...others).flatMap(({ messages }) => messages),
         expiredBelow: trial.with(LogExpiry).expiredBelow,
         written: trial.with(WrittenDeliveries).keys,
         group: groupEvidence(trial),
       };
     };
   }
+}
+
+/** With fixed roles, the masters of the other groups. They get the topics too, because an acting master forwards messages to them. */
+function neighbours({ cluster, options }: Trial): PlannedServer[] {
+  const { brokers } = options.topology;
+  return brokers.every(({ roles }) => roles === 'fixed')
+    ? brokers.slice(1).map(({ group }) => cluster.replicas(group)[0]!)
+    : [];
 }
 
 /** Lets a wait time out, for a caller that reports what is missing. Returns its error if the machine was overloaded. */

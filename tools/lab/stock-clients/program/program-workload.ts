@@ -7,7 +7,7 @@ import { severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
 import { brokerIntervalMs } from '../../assertions/intervals.ts';
 import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
-import { noticedAfterMs, recoveredAfterMs } from '../../assertions/messages/outage-meter.ts';
+import { noticedAfterMs, recoveredAfterMs } from '../../assertions/messages/outage-times.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { masterTerms } from '../../cluster/master-terms.ts';
 import type { Violation } from '../../check/ledger.ts';

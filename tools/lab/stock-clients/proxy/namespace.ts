@@ -18,6 +18,8 @@ export interface NamespaceOrder extends Pick<ProgramRun, 'command' | 'args'> {
 export interface IsolatedRun extends ProgramRun {
   /** The port on which the server can be reached from outside. */
   readonly port: number;
+  /** Further such ports, which are not waited for. */
+  readonly otherPorts?: readonly number[];
   /** Maps each port that the server can connect to inside the namespace to its destination port outside. */
   readonly exits: ReadonlyMap<number, number>;
 }
@@ -38,14 +40,22 @@ export async function assertNamespaces(what: string): Promise<void> {
 }
 
 /** Resolves when the server accepts connections. Disposal kills it. Throws `ProcessExit` if it exits before. */
-export async function startIsolated({ port, exits, command, args, ...run }: IsolatedRun): Promise<AsyncDisposable> {
+export async function startIsolated({
+  port,
+  otherPorts = [],
+  exits,
+  command,
+  args,
+  ...run
+}: IsolatedRun): Promise<AsyncDisposable> {
   await using resources = new AsyncDisposableStack();
   const sockets = resources.use(await temporaryFolder());
   const socketOf = (one: number) => path.join(sockets.path, String(one));
   for (const [inside, outside] of exits) resources.use(await forward(socketOf(inside), outside));
+  const entries = [port, ...otherPorts];
   const forwards = [
     ...Array.from(exits.keys(), (one) => [one, socketOf(one)] as const),
-    [socketOf(port), port] as const,
+    ...entries.map((one) => [socketOf(one), one] as const),
   ];
   const order: NamespaceOrder = { command, args, forwards, port };
   const node = [process.execPath, '--disable-warning=ExperimentalWarning', program, JSON.stringify(order)];
@@ -58,7 +68,7 @@ export async function startIsolated({ port, exits, command, args, ...run }: Isol
     return isReady;
   };
   await until(`${run.title} accepts connections`, look, Boolean, startDeadline);
-  resources.use(await forward(port, socketOf(port)));
+  for (const one of entries) resources.use(await forward(one, socketOf(one)));
   return resources.move();
 }
 

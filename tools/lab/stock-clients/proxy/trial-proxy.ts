@@ -20,7 +20,14 @@ export async function plannedProxy(
   const installed = await prepareWithTools('The Proxy', javaTools, install);
   const ports = { remotingListenPort: await reservePort(), grpcServerPort: await reservePort() };
   const home = path.join(options.evidenceFolder, 'proxy');
-  const { command, args, env } = prepareProxy({ installed, plan: cluster.plan, ports, home, hosts: hostsOf(cluster) });
+  const { command, args, env } = prepareProxy({
+    installed,
+    plan: cluster.plan,
+    ports,
+    home,
+    hosts: hostsOf(cluster),
+    settings: options.topology.proxy?.config,
+  });
   const portOf = (address: string) => parseAddress(address).port;
   const servers = cluster.plan.servers.filter(({ role }) => role !== 'controller');
   const exits = new Map(
@@ -28,7 +35,17 @@ export async function plannedProxy(
   );
   options.observe('proxy', installed.version, `the Proxy is that of Apache RocketMQ ${installed.version}`);
   const logFile = path.join(options.evidenceFolder, 'proxy.log');
-  return { title: 'the Proxy', command, args, env, folder: home, logFile, port: ports.grpcServerPort, exits };
+  return {
+    title: 'the Proxy',
+    command,
+    args,
+    env,
+    folder: home,
+    logFile,
+    port: ports.grpcServerPort,
+    otherPorts: [ports.remotingListenPort],
+    exits,
+  };
 }
 
 /** Starts the Proxy with one retry, because it exits if a broker is slow to create its system topic, as happens on a busy machine. */

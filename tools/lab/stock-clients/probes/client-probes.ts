@@ -1,0 +1,234 @@
+import { appendFileSync } from 'node:fs';
+import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
+import { Inconclusive, ScenarioError } from '../../../base/errors.ts';
+import { listText } from '../../../base/text/list.ts';
+import { LoadAwareDeadline } from '../../../base/waiting/load-aware-deadline.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { OutageMeter } from '../../assertions/messages/outage-meter.ts';
+import { noticedAfterMs, recoveredAfterMs, routeExpiryMs } from '../../assertions/messages/outage-times.ts';
+import { lastFaultMs } from '../../assertions/messages/site-writes.ts';
+import { checkTopic } from '../../assertions/messages/topic-check.ts';
+import {
+  type ClientEvent,
+  clientGapMs,
+  type ClientKind,
+  clientKinds,
+  clientRecord,
+  clientSteadyMs,
+  proxyClientKinds,
+  repeatedCount,
+  skippedKeys,
+} from '../../check/client-kinds.ts';
+import type { SendAttempt, Violation } from '../../check/ledger.ts';
+import type { ClientOutage } from '../../run/outage.ts';
+import { drain } from '../../traffic/drain.ts';
+import type { MessageSource } from '../../trial/message-source.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { noteAcknowledged } from '../../verdict/evidence-file.ts';
+import { checkPresence, keysOf } from '../../verdict/presence.ts';
+import { type ClientProgram, startProgram } from '../client-program.ts';
+import { namesrvAddressesForClient } from '../namesrv-access.ts';
+import { programEnvironment, type ProgramEvent, protocolReader } from '../protocol.ts';
+import { assertNamespaces } from '../proxy/namespace.ts';
+import { plannedProxy, startProxy } from '../proxy/trial-proxy.ts';
+import { attemptOf } from '../rows.ts';
+import { prepareProbeProgram } from './probe-program.ts';
+import { awaitBacklogOnReplicas, createProbeTopics, probeGroup, topicOf } from './probe-topics.ts';
+
+/** A stock client uses a route for this long, and an ordered consumer a lock that it cannot renew. */
+const staleMs = 30_000;
+/** After a new route, a client may still wait for a pull to time out, or for its next rebalance and lock. */
+const catchUpMs = staleMs + 30_000 + clientSteadyMs;
+/** The messages last this much longer than the cluster's timeouts, which leaves time for the start and the recovery. */
+const spareSeconds = 600;
+const pollMs = 500;
+
+/**
+ * Measures what a failure does to each kind of client. Whether a client turns to a slave, keeps a lock or gets through the Proxy
+ * depends on its own code, so these are Apache's clients.
+ */
+export class ClientProbes implements MessageSource, AsyncDisposable {
+  readonly #trial: Trial;
+  readonly #resources = new AsyncDisposableStack();
+  readonly #events = new Map<ClientKind, ClientEvent[]>();
+  readonly #sends: SendAttempt[] = [];
+  readonly #violations: Violation[] = [];
+  #program: ClientProgram | null = null;
+  #measured: readonly ClientOutage[] = [];
+  #exhaustedMs = Infinity;
+  #isChecked = false;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Resolves when every client works. Starts the Proxy if one of them needs it. */
+  async start(kinds: readonly ClientKind[]): Promise<void> {
+    const trial = this.#trial;
+    const seconds = spareSeconds + Math.ceil(recoveredAfterMs(trial) / 1000);
+    for (const kind of kinds) this.#events.set(kind, []);
+    this.#exhaustedMs = Date.now() + seconds * 1000;
+    await createProbeTopics(trial, kinds, seconds);
+    this.#program = await this.#startProgram(kinds);
+    await awaitBacklogOnReplicas(trial, seconds);
+    const idle = () => kinds.filter((kind) => !this.#worksSince(kind, Date.now() - clientGapMs));
+    await this.#watch(() => idle().length === 0, catchUpMs);
+    if (idle().length > 0)
+      throw new Inconclusive(
+        `These stock clients do not work even without a failure: ${listText(idle())}. See stock-clients.log.`,
+      );
+  }
+
+  /** Observes the clients until all work with fresh routes and locks, or have had the time to. */
+  async measure(): Promise<void> {
+    const trial = this.#trial;
+    const [faultMs, meter] = [lastFaultMs(trial), trial.with(OutageMeter)];
+    const changedMs = faultMs + Math.max(routeExpiryMs(trial), meter.resumedAfterMs ?? 0);
+    const earliestMs = Math.max(faultMs + noticedAfterMs(trial), changedMs + staleMs + clientSteadyMs);
+    const look = () =>
+      Array.from(this.#events, ([kind, events]) => ({ kind, ...clientRecord(events, faultMs, Date.now()) }));
+    const isOver = () => Date.now() > earliestMs && look().every(({ state }) => state === 'works');
+    await this.#watch(isOver, Math.max(earliestMs, changedMs + catchUpMs) - Date.now());
+    this.#measured = look();
+    meter.addClients(this.#measured, faultMs);
+  }
+
+  /** Waits for the clients after the recovery, stops them, and counts their messages. The final audit judges a loss. */
+  async count(): Promise<void> {
+    const trial = this.#trial;
+    const recoveredMs = Date.now();
+    const isWell = ({ kind }: ClientOutage) =>
+      this.#worksSince(kind, recoveredMs) && skippedKeys(this.#events.get(kind)!).length === 0;
+    await this.#watch(() => this.#measured.every(isWell), catchUpMs);
+    await this[Symbol.asyncDispose]();
+    const passedMs = Date.now() - clientSteadyMs;
+    const counted: ClientOutage[] = [];
+    for (const outage of this.#measured) {
+      const { kind } = outage;
+      const skipped = new Set(skippedKeys(this.#events.get(kind)!, passedMs));
+      const sent = keysOf(this.#sends.filter(({ topic }) => topic === topicOf(kind)));
+      const lost = await this.#absent(topicOf(kind), sent.union(skipped));
+      if (!clientKinds[kind].sends) this.#judgeSkipped(kind, lost);
+      const afterwards = {
+        resumes: this.#worksSince(kind, recoveredMs),
+        lost: lost.size,
+        skipped: skipped.difference(lost).size,
+        repeated: repeatedCount(this.#events.get(kind)!),
+      };
+      counted.push({ ...outage, afterwards });
+    }
+    trial.with(OutageMeter).addClients(counted);
+  }
+
+  get hasUnchecked(): boolean {
+    return !this.#isChecked && this.#sends.length + this.#violations.length > 0;
+  }
+
+  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+    this.#isChecked = true;
+    await this[Symbol.asyncDispose]();
+    const checks = Array.from(
+      Map.groupBy(this.#sends, ({ topic }) => topic),
+      ([topic, sent]) => checkTopic(this.#trial, topic, sent, isHealthy),
+    );
+    return this.#violations.concat(...(await Promise.all(checks)));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#resources.disposeAsync();
+  }
+
+  async #startProgram(kinds: readonly ClientKind[]): Promise<ClientProgram> {
+    const { cluster, options, replicas } = this.#trial;
+    const hasProxy = kinds.some((kind) => proxyClientKinds.includes(kind));
+    const program = await prepareProbeProgram(replicas[0]!.target, hasProxy);
+    const [endpoint, proxyAddr = ''] = hasProxy ? await this.#startProxy() : [];
+    const namesrvAddr = (await namesrvAddressesForClient(cluster, this.#resources)).join(';');
+    const env = programEnvironment({
+      namesrvAddr,
+      endpoint,
+      topic: '',
+      group: probeGroup,
+      account: cluster.plan.account,
+    });
+    const folder = path.join(options.evidenceFolder, 'stock-clients');
+    const args = [
+      `-DproxyAddr=${proxyAddr}`,
+      ...(await program.javaArguments(
+        kinds.flatMap((kind) => [kind, topicOf(kind)]),
+        folder,
+      )),
+    ];
+    const run = { title: 'the stock clients', command: 'java', args, env, folder, logFile: `${folder}.log` };
+    return this.#resources.use(
+      await startProgram(
+        run,
+        protocolReader((event) => this.#record(event)),
+      ),
+    );
+  }
+
+  /** Returns the addresses for gRPC and for remoting clients. */
+  async #startProxy(): Promise<string[]> {
+    await assertNamespaces('The Proxy');
+    const run = await plannedProxy(this.#trial);
+    this.#resources.use(await startProxy(this.#trial, run));
+    return [run.port, ...run.otherPorts!].map((port) => `127.0.0.1:${port}`);
+  }
+
+  #record(event: ProgramEvent): void {
+    const kind = event.kind as ClientKind;
+    const row = { key: event.id, atMs: Date.now(), isDone: event.event !== 'failed' };
+    this.#events.get(kind)!.push(row);
+    appendFileSync(
+      path.join(this.#trial.options.evidenceFolder, 'stock-clients.ndjson'),
+      `${JSON.stringify({ kind, ...row })}\n`,
+    );
+    if (event.event !== 'acknowledged') return;
+    this.#sends.push({
+      ...attemptOf(event, topicOf(kind)),
+      ...(proxyClientKinds.includes(kind) && { isProxied: true }),
+    });
+    noteAcknowledged(this.#trial.options.evidenceFolder, event.id);
+  }
+
+  #worksSince(kind: ClientKind, sinceMs: number): boolean {
+    return this.#events.get(kind)!.filter(({ atMs, isDone }) => isDone && atMs > sinceMs).length > 2;
+  }
+
+  /** The keys that no master serves. */
+  async #absent(topic: string, keys: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+    if (keys.size === 0) return keys;
+    const poll = async () => keys.difference(keysOf(await drain(this.#trial.operator, topic, 'verdict')));
+    const read = () => until(`${topic} is readable`, poll, () => true, this.#trial.within('switch'));
+    const missing = await read();
+    // The last messages become readable only when the slaves have confirmed them.
+    return missing.size === 0 ? missing : await delay(clientGapMs).then(read);
+  }
+
+  /** Every replica had the consumers' messages before the failure, so no setting allows their loss. */
+  #judgeSkipped(kind: ClientKind, lost: ReadonlySet<string>): void {
+    if (lost.size === 0) return;
+    const { evidenceFolder } = this.#trial.options;
+    const sent = Array.from(lost, (n) => ({ key: `${topicOf(kind)}-${n}` }));
+    for (const { key } of sent) noteAcknowledged(evidenceFolder, key);
+    this.#violations.push(
+      ...checkPresence(evidenceFolder, { kind: kind === 'timer' ? 'timer' : 'message', sent, found: new Set() }),
+    );
+  }
+
+  /** Returns at the deadline too: a client that does not work is a result. */
+  async #watch(isOver: () => boolean, deadlineMs: number): Promise<void> {
+    if (this.#program === null)
+      throw new ScenarioError('This step needs stock clients, but no earlier step starts them.');
+    const deadline = new LoadAwareDeadline(Math.max(0, deadlineMs));
+    do {
+      await delay(pollMs);
+      this.#trial.cluster.assertNoUnexpectedExit();
+      if (this.#program.failure !== null) throw this.#program.failure;
+      if (Date.now() > this.#exhaustedMs) throw new Inconclusive('The stock consumers have run out of messages.');
+    } while (!isOver() && deadline.leftMs() > 0);
+  }
+}

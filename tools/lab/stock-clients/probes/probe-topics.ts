@@ -1,0 +1,76 @@
+// The topics of the stock clients. Nothing can be sent while a group has no master, so the consumers get their messages in advance:
+// a backlog, and timer messages of which one is due every second.
+import pMap from 'p-map';
+import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
+import { Inconclusive } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { type ClientKind, clientKinds } from '../../check/client-kinds.ts';
+import { addressOf } from '../../cluster/plan-servers.ts';
+import { provideTopic } from '../../traffic/provide-topic.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** Each client's group has this prefix, followed by its kind. */
+export const probeGroup = 'Probe-';
+
+const backlogTopic = 'Probe-backlog';
+const configOf = (topicName: string) => ({ topicName, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
+
+export function topicOf(kind: ClientKind): string {
+  return clientKinds[kind].sends || kind === 'timer' ? `Probe-${kind}` : backlogTopic;
+}
+
+/** Creates the topics, with messages for `seconds`. Only the group under test has the backlog; the other topics are on every group. */
+export async function createProbeTopics(trial: Trial, kinds: readonly ClientKind[], seconds: number): Promise<void> {
+  const { operator, cluster, options, group } = trial;
+  const topics = new Set([backlogTopic, ...kinds.map(topicOf)]);
+  for (const { group: name } of options.topology.brokers) {
+    const poll = () => cluster.observer.master(name);
+    const { address } = await until(`${name} has a master`, poll, () => true, trial.within('online'));
+    for (const topicName of topics)
+      if (name === group || topicName !== backlogTopic) await operator.createTopic(address, configOf(topicName));
+  }
+  for (const slave of await trial.slaves())
+    for (const topicName of topics)
+      await provideTopic(operator, addressOf(slave), configOf(topicName), trial.within('online'));
+  if (kinds.includes('pop')) await usePop(trial);
+  const startMs = Date.now();
+  if (kinds.includes('timer'))
+    await fill(trial, topicOf('timer'), seconds, (n) => ({ TIMER_DELIVER_MS: String(startMs + n * 1000) }));
+  await fill(trial, backlogTopic, seconds, () => ({}));
+}
+
+export async function awaitBacklogOnReplicas(trial: Trial, seconds: number): Promise<void> {
+  const hasAll = async (address: string) => (await trial.operator.maxOffset(address, backlogTopic, 0)) >= seconds;
+  const poll = () => Promise.all(trial.running.map(addressOf).map(hasAll));
+  await until('every replica has the backlog', poll, (all) => all.every(Boolean), {
+    ...trial.within('online'),
+    pollMs: 500,
+  });
+}
+
+/** The key and the body of each message are its number. */
+async function fill(
+  trial: Trial,
+  topic: string,
+  count: number,
+  propertiesOf: (n: number) => Record<string, string>,
+): Promise<void> {
+  const [address, queue] = [addressOf(await trial.master()), { topic, brokerName: trial.group, queueId: 0 }];
+  const send = async (n: number) => {
+    const message = { keys: String(n), body: Buffer.from(String(n)), properties: propertiesOf(n) };
+    const poll = async () => (await trial.operator.send(address, probeGroup, queue, message)).outcome.kind;
+    await until(`a message for ${topic} is stored`, poll, (kind) => kind !== 'refused', trial.within('switch'));
+  };
+  // A consumer that has a later message without an earlier one soon gets that too, so the order need not be exact.
+  await pMap(Array.from({ length: count }).keys(), send, { concurrency: 4 });
+}
+
+/** Does what `mqadmin setConsumeMode` does. */
+async function usePop(trial: Trial): Promise<void> {
+  const mode = { topic: topicOf('pop'), consumerGroup: `${probeGroup}pop`, mode: 'POP', popShareQueueNum: 0 };
+  const request = { code: RequestCode.SET_MESSAGE_REQUEST_MODE, body: Buffer.from(JSON.stringify(mode)) };
+  for (const server of [await trial.master(), ...(await trial.slaves())]) {
+    const { code, remark } = await trial.ask(server, request);
+    if (code !== 0) throw new Inconclusive(`${server.name} refuses POP consumers with code ${code}: ${remark}`);
+  }
+}

@@ -1,0 +1,88 @@
+// Advice for groups without controllers: those with fixed roles, and DLedger groups.
+import { isOn } from '../../base/input/settings-file.ts';
+import { counted } from '../../base/text/units.ts';
+import type { ClientKind } from '../../lab/check/client-kinds.ts';
+import { acknowledgesAlone } from '../../lab/settings/fixed-roles.ts';
+import type { FailureCase } from './cases.ts';
+import { type ClientCell, isHarmed } from './client-cells.ts';
+
+export function isClassic({ roles = 'elected' }: FailureCase): boolean {
+  return roles !== 'elected';
+}
+
+/** Why writes stop for as long as the failure lasts. Empty if the roles do not explain it. */
+export function classicWriteCauses({
+  roles,
+  release = 'new',
+  group,
+  hasMaster,
+  kind,
+  failed,
+  rest,
+  settings,
+}: FailureCase): string[] {
+  if (roles === 'dledger') {
+    const members = counted(failed.replicas + rest.replicas, 'member');
+    return rest.replicas > failed.replicas
+      ? []
+      : [
+          `DLedger needs a majority, and ${group} has ${rest.replicas} of ${members} left. Spread three or more members so that fewer than half fail together.`,
+        ];
+  }
+  if (hasMaster && kind !== 'isolated')
+    return [
+      `With fixed roles, no slave takes over the writes of ${group}. Only topics that have queues in another group can be written. Controller mode elects a new master.`,
+    ];
+  if (failed.replicas === 0 || acknowledgesAlone(settings, release)) return [];
+  const remedy =
+    release === 'old'
+      ? 'Add a second slave.'
+      : 'Add a slave, or accept fewer copies with enableSlaveActingMaster, enableAutoInSyncReplicas and minInSyncReplicas = 1.';
+  return [
+    `A SYNC_MASTER that lacks a slave to wait for answers with SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT, which the stock producer returns without an exception. ${remedy}`,
+  ];
+}
+
+export function classicPauseCause({ roles }: FailureCase): string {
+  return roles === 'dledger'
+    ? 'Sends wait until the DLedger group has a leader that has registered with the NameServers.'
+    : 'Sends wait until the master notices that the slave is gone.';
+}
+
+export function classicLossCause({ release }: FailureCase): string {
+  const keys =
+    release === 'old'
+      ? 'brokerRole = SYNC_MASTER'
+      : 'brokerRole = SYNC_MASTER, and inSyncReplicas and totalReplicas to 2 or more';
+  return `Your settings allow this loss: the master acknowledges before a slave has a message. Set ${keys}.`;
+}
+
+/** Explains the consumers that were seen to stop while a fixed master is down. */
+export function consumerCauses(
+  { roles, release, hasMaster, rest, settings }: FailureCase,
+  cells: readonly ClientCell[],
+): string[] {
+  if (roles !== 'fixed' || !hasMaster || rest.replicas === 0) return [];
+  const ifHarmed = (kinds: readonly ClientKind[], text: string) =>
+    cells.some((cell) => kinds.includes(cell.kind) && isHarmed(cell)) ? [text] : [];
+  if (isOn(settings.enableSlaveActingMaster))
+    return ifHarmed(
+      ['timer', 'pop', 'grpc-consumer'],
+      'An acting master stores nothing itself. For timer messages and POP acknowledgements, it needs enableRemoteEscape = true and the master of another group. Without them, POP messages are delivered again, and due timer messages can be dropped.',
+    );
+  const acting =
+    release === 'old'
+      ? ''
+      : ' A slave stands in with enableSlaveActingMaster on the brokers and supportActingMaster on the NameServers.';
+  return [
+    ...(release === 'old' || isOn(settings.slaveReadEnable)
+      ? []
+      : ifHarmed(['pull'], 'A slave serves no messages without slaveReadEnable = true.')),
+    ...ifHarmed(
+      ['ordered'],
+      `An ordered consumer locks its queues on the master, and stops when a lock is 30 s old.${acting}`,
+    ),
+    ...ifHarmed(['timer', 'pop'], 'Only a master delivers timer messages and serves POP consumers.'),
+    ...ifHarmed(['grpc-consumer', 'proxied'], 'The Proxy passes the requests of consumers only to a master.'),
+  ];
+}

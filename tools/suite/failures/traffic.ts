@@ -1,0 +1,90 @@
+// Chooses the clients and messages with which a user's cluster is tested.
+import { Inconclusive, Unsupported } from '../../base/errors.ts';
+import { oneLine } from '../../base/text/one-line.ts';
+import { allClientKinds, type ClientKind, proxyClientKinds } from '../../lab/check/client-kinds.ts';
+import type { Topology, TopologyGroup } from '../../lab/settings/topology.ts';
+import { grpcVersion } from '../../lab/stock-clients/feature-run.ts';
+import { prepareProbeProgram } from '../../lab/stock-clients/probes/probe-program.ts';
+import { assertNamespaces } from '../../lab/stock-clients/proxy/namespace.ts';
+import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
+import { choiceNotes, chooseParts } from '../../lab/workload/choose-parts.ts';
+import { parseLeftOut, type WorkloadPart } from '../../lab/workload/kinds.ts';
+import type { FailureCase } from './cases.ts';
+
+const clientParts = ['proxy', 'stock-clients'] as const;
+export type LeftOut = WorkloadPart | (typeof clientParts)[number];
+
+export interface GroupTraffic {
+  readonly workload: readonly WorkloadPart[];
+  readonly clients: readonly ClientKind[];
+  readonly notes: readonly string[];
+}
+
+/** The stock clients belong to no site, so they cannot show what a partition between sites does. */
+export function clientsOf({ kind }: FailureCase, traffic: GroupTraffic | undefined): readonly ClientKind[] {
+  return kind === 'isolated' ? [] : (traffic?.clients ?? []);
+}
+
+/** Parses the values of `--without`. Throws `SetupError`. */
+export function parseWithout(lists: readonly string[]): LeftOut[] {
+  return lists.flatMap((list) => parseLeftOut(list, clientParts));
+}
+
+/** The kinds that work with a healthy group, except those that the user has left out. */
+export function wantedTraffic(
+  { proxy }: Topology,
+  { release, config, configs = [{}] }: TopologyGroup,
+  without: readonly LeftOut[],
+  version: string | null,
+): GroupTraffic {
+  const hasProxy = proxy !== undefined && !without.includes('proxy');
+  const cluster = { release, versions: [version], brokers: configs.map((own) => ({ ...config, ...own })), hasProxy };
+  const choice = chooseParts(cluster, without);
+  const workload = choice.parts;
+  const lacking: readonly ClientKind[] = [
+    ...(['ordered', 'pop', 'timer'] as const).filter((kind) => !workload.includes(kind)),
+    ...(without.includes('stock-clients') ? allClientKinds : []),
+    ...(hasProxy && release === 'new' ? [] : proxyClientKinds),
+    ...(chooseParts(cluster, []).parts.includes('pop') ? [] : (['grpc-consumer'] as const)),
+  ];
+  const noProxy = hasProxy && release === 'old' ? ['The Proxy is not run, because it needs release 5.'] : [];
+  return {
+    workload,
+    notes: [...choiceNotes(choice), ...noProxy],
+    clients: allClientKinds.filter((kind) => !lacking.includes(kind)),
+  };
+}
+
+export async function prepareTraffic(
+  topology: Topology,
+  group: TopologyGroup,
+  without: readonly LeftOut[],
+  broker: Target,
+): Promise<GroupTraffic> {
+  const wanted = wantedTraffic(topology, group, without, inheritedRelease(broker));
+  const { clients, notes } = await prepareClients(wanted.clients, broker);
+  return { ...wanted, clients, notes: [...wanted.notes, ...notes] };
+}
+
+/** Fetches the stock clients. Those that this machine cannot run are left out, with a note. */
+async function prepareClients(clients: readonly ClientKind[], broker: Target): Promise<Omit<GroupTraffic, 'workload'>> {
+  if (clients.length === 0) return { clients, notes: [] };
+  const direct = clients.filter((kind) => !proxyClientKinds.includes(kind));
+  const hasProxy = direct.length < clients.length;
+  try {
+    if (hasProxy) await assertNamespaces('The Proxy');
+    const { version } = await prepareProbeProgram(broker, hasProxy);
+    const grpc = hasProxy ? `, and its gRPC client ${grpcVersion} behind a Proxy that does not fail` : '';
+    return {
+      clients,
+      notes: [
+        `The second table shows Apache's Java client ${version} with its default timeouts${grpc}. Consumers read messages that were sent before the failure.`,
+      ],
+    };
+  } catch (thrown) {
+    if (!(thrown instanceof Unsupported || thrown instanceof Inconclusive)) throw thrown;
+    const rest = await prepareClients(hasProxy ? direct : [], broker);
+    const note = `Not measured: ${hasProxy ? 'the clients of the Proxy' : 'the stock clients'}. ${oneLine(thrown.message)}`;
+    return { ...rest, notes: [...rest.notes, note] };
+  }
+}
