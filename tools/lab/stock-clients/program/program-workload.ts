@@ -224,7 +224,8 @@ export class ProgramWorkload implements AsyncDisposable {
       type: 'program-traffic',
       ...structuredClone({ ...observed, traffic: { ...observed.traffic, sends } }),
       group: groupEvidence(trial),
-      waitsForAll: trial.replicas.every((one) => isOn(trial.cluster.configOf(one).allAckInSyncStateSet)),
+      waitsForAll:
+        !trial.isElected || trial.replicas.every((one) => isOn(trial.cluster.configOf(one).allAckInSyncStateSet)),
       limits: this.limits,
     });
   }
@@ -258,10 +259,14 @@ export class ProgramWorkload implements AsyncDisposable {
     writeProgramResult(this.#trial.options.evidenceFolder, result);
   }
 
-  /** The newest master. With fixed roles, the first replica. */
+  /** The newest master. Without controllers, the last one that a NameServer has listed. */
   get #master(): string {
     const { cluster, group, replicas } = this.#trial;
-    return masterTerms(cluster.observer.history, group).at(-1)?.broker ?? replicas[0]!.name;
+    const { history } = cluster.observer;
+    const listed = history.flatMap((event) =>
+      event.kind === 'route' && event.group === group ? (event.master ?? []) : [],
+    );
+    return masterTerms(history, group).at(-1)?.broker ?? listed.at(-1) ?? replicas[0]!.name;
   }
 
   get #failedMs(): number {

@@ -24,7 +24,7 @@ export interface Observed {
 export interface ProgramEvidence extends Observed, SavedCheck {
   readonly type: 'program-traffic';
   readonly group: GroupEvidence;
-  /** Every replica has `allAckInSyncStateSet=true`. */
+  /** Every replica has `allAckInSyncStateSet=true`, or the group has no controllers. Consumers then get nothing that a failover discards. */
   readonly waitsForAll: boolean;
   readonly limits: ProgramLimits;
 }
