@@ -24,6 +24,12 @@ const smallFiles = {
 const defaultLagLimits = { haMaxTimeSlaveNotCatchup: '15000', haHousekeepingInterval: '20000' };
 
 /**
+ * Apache's `TransactionalOpBatchService` keeps a core busy whenever its last write is older than this interval, as on every former
+ * master. With these values it records each ended transaction at once, and sleeps in between.
+ */
+const unbatchedTransactions = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };
+
+/**
  * Returns a schedule of up to `count` cases: those that have run least, and last those with the triggers of a failure.
  * @param cases at least one
  */
@@ -54,6 +60,7 @@ export function planSchedule(random: Random, cases: readonly FaultCase[], histor
       ...(oneIn(4) && { flushDiskType: 'SYNC_FLUSH' }),
       ...(!oneIn(4) && defaultLagLimits),
       ...smallFiles,
+      ...unbatchedTransactions,
     },
     workload: { without: avoidedParts(random, history), isAlone: true },
     ...(oneIn(5) && { hasOldStores: true }),

@@ -2,7 +2,6 @@ import { counted } from '../../base/text/units.ts';
 import { missingFrom } from './scenarios/scenario-names.ts';
 import { accountRemarks } from './text/message-account.ts';
 import { shortened } from './text/readable-json.ts';
-
 import { auditRemarks } from './text/audit-remarks.ts';
 import { isProvenFailure } from './decide.ts';
 import { lossOf, lossText, mayHaveLost } from './loss.ts';
