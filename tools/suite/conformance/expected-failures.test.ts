@@ -10,7 +10,7 @@ import { type KnownFailing, readKnownFailing } from '../../model/known-issues/kn
 import type { ScenarioResult } from '../report/types.ts';
 import { buildIssuesOf, knownFailingText, outdatedLines } from './expected-failures.ts';
 
-const [lone, recopied] = ['lone-master-acknowledges', 'recopied-log-not-queued'];
+const [lone, promoted] = ['lone-master-acknowledges', 'promoted-slave-reuses-queue-offsets'];
 const targets = parseTargets('apache:5.5.1');
 
 async function read(content: string | Buffer): Promise<KnownFailing> {
@@ -27,9 +27,9 @@ const reportOf = (result: Partial<ScenarioResult>, knownFailing?: KnownFailing) 
 });
 
 test('comments, a byte order mark, CRLF and UTF-16 do not change the list', async () => {
-  const text = `\uFEFF${lone}  # open\r\n\r\n  ${recopied}`;
+  const text = `\uFEFF${lone}  # open\r\n\r\n  ${promoted}`;
   for (const encoding of ['utf8', 'utf16le'] as const)
-    assert.deepEqual((await read(Buffer.from(text, encoding))).lines, { [lone]: 1, [recopied]: 3 });
+    assert.deepEqual((await read(Buffer.from(text, encoding))).lines, { [lone]: 1, [promoted]: 3 });
 });
 
 test('a wrong or repeated line is rejected with its number, and is not quoted', async () => {
@@ -50,15 +50,15 @@ test('endings avoid the trigger of an issue unless the file or a patch rules it 
 test('a run lists the issues that can show in its scenarios, except those that it has disproved', async () => {
   const listed = async (result: Partial<ScenarioResult>) => {
     const { lines } = await read(knownFailingText(reportOf(result)));
-    return [lone, recopied].filter((id) => id in lines);
+    return [lone, promoted].filter((id) => id in lines);
   };
   assert.deepEqual(await listed({ id: 'other' }), [lone]);
-  assert.deepEqual(await listed({ id: 'new-log-disk', knownIssues: [recopied] }), [lone, recopied]);
-  assert.deepEqual(await listed({ id: 'new-log-disk', absentIssues: [recopied] }), [lone]);
+  assert.deepEqual(await listed({ id: 'fixed-slave-promoted', knownIssues: [promoted] }), [lone, promoted]);
+  assert.deepEqual(await listed({ id: 'fixed-slave-promoted', absentIssues: [promoted] }), [lone]);
 });
 
 test('a line is outdated if its issue no longer shows, or is not in the release', async () => {
-  const file = await read(`${lone}\n${recopied}\nmessages-share-queue-offset`);
-  const lines = outdatedLines(reportOf({ absentIssues: [recopied] }, file));
+  const file = await read(`${lone}\n${promoted}\nmessages-share-queue-offset`);
+  const lines = outdatedLines(reportOf({ absentIssues: [promoted] }, file));
   assert.match(lines.join('\n'), /^list\.txt:2: .* no longer shows.*\nlist\.txt:3: .* does not apply.*$/);
 });

@@ -41,6 +41,7 @@ const lostIn: Readonly<Record<string, number>> = {
   'slave-acknowledges-unflushed-data': 87,
   'slave-reports-log-it-lacks': 1198,
   'timer-messages-dropped-after-three-tries': 27,
+  'timer-progress-overtakes-log': 4,
   'timer-stuck-after-truncation': 1,
   'truncated-messages-come-back': 1160,
   'truncated-queue-entries-come-back': 655,

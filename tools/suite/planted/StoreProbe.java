@@ -54,6 +54,8 @@ public class StoreProbe {
     store.truncateFiles(common);
     put("Other", 2);
     long end = store.getMaxPhyOffset();
+    // Otherwise the restart dispatches the log again, which would hide a queue that was cut too far.
+    store.setConfirmOffset(end);
     store.shutdown();
     open(Set.of(1L));
     String result = "entries=" + entries() + " returnedBytes=" + (store.getMaxPhyOffset() - end);
