@@ -60,3 +60,9 @@ export function parseLeftOut<Other extends string = never>(
 
 export const consumerNameFor = (kind: MessageKind) => `workload_${kind}`;
 export const consumerGroupFor = (kind: MessageKind) => consumerGroupOf(consumerNameFor(kind));
+
+/**
+ * Apache's `TransactionalOpBatchService` keeps a core busy whenever its last write is older than this interval, as on every former
+ * master. With these values it records each ended transaction at once, and sleeps in between.
+ */
+export const unbatchedTransactions = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };

@@ -6,6 +6,7 @@ import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import type { FaultCase } from './enumerations.ts';
 import type { JournalEntry } from './journal.ts';
 import type { Schedule } from './schedule.ts';
+import { unbatchedTransactions } from '../../lab/workload/kinds.ts';
 
 type History = readonly Pick<JournalEntry, 'cases' | 'knownIssues'>[];
 
@@ -22,12 +23,6 @@ const smallFiles = {
 
 /** Profiles shorten these limits, but not the periods at which slaves copy metadata, so some races need the defaults. */
 const defaultLagLimits = { haMaxTimeSlaveNotCatchup: '15000', haHousekeepingInterval: '20000' };
-
-/**
- * Apache's `TransactionalOpBatchService` keeps a core busy whenever its last write is older than this interval, as on every former
- * master. With these values it records each ended transaction at once, and sleeps in between.
- */
-const unbatchedTransactions = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };
 
 /**
  * Returns a schedule of up to `count` cases: those that have run least, and last those with the triggers of a failure.

@@ -15,8 +15,10 @@ export function featureOf(cases: readonly FailureCase[], traffic: Readonly<Recor
     const withClients = (step: string) => (clients.length > 0 ? [step] : []);
     // Clients still reach a disconnected master, and lose what it acknowledges until they refresh their routes.
     const withOldRoute = (step: string) => (kind === 'disconnected' && hasMaster && roles !== 'fixed' ? [step] : []);
+    const settings = Object.entries(traffic[group]?.settings ?? {}).map(([key, value]) => `  | ${key} | ${value} |`);
     return [
       `  Scenario: ${title}`,
+      ...(settings.length === 0 ? [] : ['Given brokers with the settings', ...settings]),
       `Given the topology "${topologyFile(group)}"`,
       ...given.map((step) => `And ${step}`),
       'And producers that measure outages',

@@ -8,7 +8,7 @@ import { prepareProbeProgram } from '../../lab/stock-clients/probes/probe-progra
 import { assertNamespaces } from '../../lab/stock-clients/proxy/namespace.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
 import { choiceNotes, chooseParts } from '../../lab/workload/choose-parts.ts';
-import { parseLeftOut, type WorkloadPart } from '../../lab/workload/kinds.ts';
+import { parseLeftOut, unbatchedTransactions, type WorkloadPart } from '../../lab/workload/kinds.ts';
 import type { FailureCase } from './cases.ts';
 
 const clientParts = ['proxy', 'stock-clients'] as const;
@@ -16,6 +16,8 @@ export type LeftOut = WorkloadPart | (typeof clientParts)[number];
 
 export interface GroupTraffic {
   readonly workload: readonly WorkloadPart[];
+  /** Broker settings that the workload needs. */
+  readonly settings?: Readonly<Record<string, string>>;
   readonly clients: readonly ClientKind[];
   readonly notes: readonly string[];
 }
@@ -63,7 +65,10 @@ export async function prepareTraffic(
 ): Promise<GroupTraffic> {
   const wanted = wantedTraffic(topology, group, without, inheritedRelease(broker));
   const { clients, notes } = await prepareClients(wanted.clients, broker);
-  return { ...wanted, clients, notes: [...wanted.notes, ...notes] };
+  const traffic = { ...wanted, clients, notes: [...wanted.notes, ...notes] };
+  if (broker.isReference || group.release === 'old' || !wanted.workload.includes('transactional')) return traffic;
+  const note = `The lab sets ${Object.keys(unbatchedTransactions).join(' and ')}, because a broker whose transactions pause would keep a core busy.`;
+  return { ...traffic, settings: unbatchedTransactions, notes: [...traffic.notes, note] };
 }
 
 /** Fetches the stock clients. Those that this machine cannot run are left out, with a note. */

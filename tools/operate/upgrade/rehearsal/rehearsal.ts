@@ -10,7 +10,7 @@ import { createLoadTopic, topic } from '../../../lab/upgrade/load/load-topic.ts'
 import { type PlanEvent, PlanRunner, type PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import { ProductionLoad } from '../../../lab/upgrade/load/production-load.ts';
 import { demonstratesHarm, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import type { WorkloadPart } from '../../../lab/workload/kinds.ts';
+import { unbatchedTransactions, type WorkloadPart } from '../../../lab/workload/kinds.ts';
 import { type Masters, type ScriptStep, scriptOf } from '../../../lab/upgrade/script.ts';
 import { isRunning, processOf, type Site } from '../../../lab/upgrade/site.ts';
 import type { Violation } from '../../../lab/check/ledger.ts';
@@ -126,7 +126,12 @@ export class Rehearsal implements AsyncDisposable {
     mkdirSync(options.evidenceFolder, { recursive: true });
     resources.defer(() => removeOwnedAsync(options.folder, 'private'));
     const tls = siteTlsOf(options.servers, userFolder(), path.join(options.folder, 'tls'));
-    const userSite = resources.use(await prepareUserSite({ ...options, tls, profile: readProfile(options.profile) }));
+    const { to, without = [] } = options;
+    const batches = !to.isReference && to.release === 'new' && !without.includes('transactional');
+    const overrides = { ...(batches && unbatchedTransactions), ...options.overrides };
+    const userSite = resources.use(
+      await prepareUserSite({ ...options, overrides, tls, profile: readProfile(options.profile) }),
+    );
     return new Rehearsal(options, userSite, resources.move(), tls.notes);
   }
 
