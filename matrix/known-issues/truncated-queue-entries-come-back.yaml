@@ -48,7 +48,10 @@ shows:
       - { kind: violation, check: [no-acknowledged-loss] }
   - log: 'truncate dirty files to[^]*load consume queue'
     failure:
-      - { kind: violation, check: [replica-queues], id: [gap, extra, differs], fields: { topics: WorkloadQuiet } }
+      - kind: violation
+        check: [replica-queues]
+        id: [gap, extra, differs]
+        fields: { topics: WorkloadQuiet, after: '(?!.*(queues|log) (missing|older)).*(killed|terminated|power-loss).*' }
 note: >-
   The scenario quiet-queue-after-truncation needs neither an unclean election nor a failpoint. The range covers controller mode only, but
   the report from 2018 shows the same entries returning after two crashes of one broker.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TimedDelivery } from '../check/timers.ts';
-import { logDifference, queueDifference } from './replica-differences.ts';
+import { logDifference, queueDifferences } from './replica-differences.ts';
 
 /** Files of four bytes. An empty text is a file that does not exist. */
 const log = (...files: string[]) => ({
@@ -24,7 +24,8 @@ const queue = (...places: (number | null)[]) => [
 ];
 
 test('a log may have grown or expired, but must otherwise equal the master’s', () => {
-  const idOf = (files: string[], expiredBelow = 0) => logDifference(log('abcd', 'ef'), log(...files), expiredBelow)?.id;
+  const idOf = (files: string[], expiredBelow = 0) =>
+    logDifference(log('abcd', 'ef'), log(...files), 7, expiredBelow)?.id;
   assert.deepEqual(
     [idOf(['abcd', 'ef']), idOf(['abcd', 'efg']), idOf(['', 'ef'], 4)],
     [undefined, undefined, undefined],
@@ -37,17 +38,26 @@ test('a log may have grown or expired, but must otherwise equal the master’s',
 
 test('a queue may have what the master got meanwhile, and nothing else', () => {
   const idOf = (places: (number | null)[], expiredBelow = 0) =>
-    queueDifference(queue(10, 20), queue(...places), queue(10, 20, 30), expiredBelow)?.id;
+    queueDifferences(queue(10, 20), queue(...places), queue(10, 20, 30), expiredBelow)[0]?.id;
   assert.deepEqual([idOf([10, 20]), idOf([10, 20, 30]), idOf([null, 20], 15)], [undefined, undefined, undefined]);
   assert.deepEqual(
     [idOf([10]), idOf([null, 20]), idOf([10, 21]), idOf([10, 20, 30, null])],
     ['behind', 'gap', 'differs', 'extra'],
   );
-  assert.equal(queueDifference(queue(10, null), queue(10), queue(10, null), 0)?.id, 'extra');
-  assert.equal(queueDifference(queue(), [], queue(), 0)?.check, 'replica-topics');
+  assert.equal(queueDifferences(queue(10, null), queue(10), queue(10, null), 0)[0]?.id, 'extra');
+  assert.equal(queueDifferences(queue(), [], queue(), 0)[0]?.check, 'replica-topics');
 });
 
 test('expired queues may end at different offsets, until the master reuses one', () => {
-  const idOf = (...places: number[]) => queueDifference(queue(...places), queue(10, 20), queue(...places), 50)?.id;
+  const idOf = (...places: number[]) => queueDifferences(queue(...places), queue(10, 20), queue(...places), 50)[0]?.id;
   assert.deepEqual([idOf(), idOf(60)], [undefined, 'restarted']);
+});
+
+test('a longer log is a difference, and one kind of difference does not hide another', () => {
+  assert.equal(logDifference(log('ab'), log('abcd'), 3, 0)?.id, 'extra');
+  const master = [...queue(10), { ...queue(20)[0]!, name: 'U/0' }];
+  assert.deepEqual(
+    queueDifferences(master, queue(null), master, 0).map(({ check, topics }) => `${check} ${topics}`),
+    ['replica-queues T', 'replica-topics U'],
+  );
 });

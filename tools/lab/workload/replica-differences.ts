@@ -5,8 +5,8 @@ import type { ServedQueue } from './served-queues.ts';
 export interface ReplicaDifference {
   readonly check: 'replica-log' | 'replica-queues' | 'replica-topics';
   /**
-   * `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: either has entries without a
-   * message. `restarted`: the master reuses the offsets of expired messages.
+   * `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: either has what the other
+   * cannot get. `restarted`: the master reuses the offsets of expired messages.
    */
   readonly id: 'behind' | 'gap' | 'differs' | 'extra' | 'restarted';
   /** Completes "the replica is in sync, but". */
@@ -20,8 +20,16 @@ export interface StoredLog {
   readonly segments: readonly LogSegment[];
 }
 
-/** @param expiredBelow either replica may have deleted the files below this offset */
-export function logDifference(master: StoredLog, replica: StoredLog, expiredBelow: number): ReplicaDifference | null {
+/**
+ * @param laterEnd the end of the master's log after the replica was read
+ * @param expiredBelow either replica may have deleted the files below this offset
+ */
+export function logDifference(
+  master: StoredLog,
+  replica: StoredLog,
+  laterEnd: number,
+  expiredBelow: number,
+): ReplicaDifference | null {
   const check = 'replica-log';
   const end = Math.min(master.maxOffset, replica.maxOffset);
   for (const { startOffset, bytes } of master.segments) {
@@ -33,21 +41,24 @@ export function logDifference(master: StoredLog, replica: StoredLog, expiredBelo
     const offset = startOffset + wanted.findIndex((byte, at) => byte !== own[at]);
     return { check, id: 'differs', text: `its log differs from the master's at offset ${offset}` };
   }
+  if (replica.maxOffset > laterEnd)
+    return { check, id: 'extra', text: `its log ends at ${replica.maxOffset}, beyond the master's at ${laterEnd}` };
   return end === master.maxOffset
     ? null
     : { check, id: 'behind', text: `its log ends at ${end}, and the master's at ${master.maxOffset}` };
 }
 
 /**
+ * Returns the first difference of each kind.
  * @param before the master's queues, read before the replica's
  * @param after the same, read after the replica's
  */
-export function queueDifference(
+export function queueDifferences(
   before: readonly ServedQueue[],
   replica: readonly ServedQueue[],
   after: readonly ServedQueue[],
   expiredBelow: number,
-): ReplicaDifference | null {
+): ReplicaDifference[] {
   const differencesOf = (wanted: ServedQueue): ReplicaDifference[] => {
     const { name, messages, maxOffset } = wanted;
     const own = replica.find((queue) => queue.name === name);
@@ -75,11 +86,11 @@ export function queueDifference(
   const found = before.flatMap((queue) =>
     differencesOf(queue).map((difference) => ({ difference, topic: queue.name.split('/')[0] })),
   );
-  const damaged = found.filter(({ difference }) => difference.id !== 'behind');
-  const worst = damaged.length > 0 ? damaged : found;
-  return worst.length === 0
-    ? null
-    : { ...worst[0]!.difference, topics: [...new Set(worst.map(({ topic }) => topic))].join() };
+  const kinds = Map.groupBy(found, ({ difference: { check, id } }) => `${check} ${id}`);
+  return Array.from(kinds.values(), (same) => ({
+    ...same[0]!.difference,
+    topics: [...new Set(same.map(({ topic }) => topic))].join(),
+  }));
 }
 
 function servedEnd({ messages, minOffset }: ServedQueue): number {

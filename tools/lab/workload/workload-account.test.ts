@@ -5,7 +5,7 @@ import { accountOf } from '../verdict/account.ts';
 import { judgePresence, keysOf } from '../verdict/presence.ts';
 import { type MessageKind, parseLeftOut, partsFor } from './kinds.ts';
 import type { WorkloadSend } from './senders.ts';
-import { WorkloadAccount, type WorkloadReading, wronglyServed } from './workload-account.ts';
+import { inUntruncatedQueues, WorkloadAccount, type WorkloadReading, wronglyServed } from './workload-account.ts';
 
 /** The message number `n` of its kind is sent at `n` seconds. */
 const sent = (kind: MessageKind, n: number, more: Partial<WorkloadSend> = {}) =>
@@ -60,7 +60,7 @@ test('a missing timer message is told apart by what the timer did', () => {
   const ids = [
     {},
     { served: stored(late) },
-    { served: stored(late), written: keysOf([early]) },
+    { served: stored(late), truncated: keysOf([early]) },
     { untilMs: 1_500 },
   ].map((own) => checked([early, late], [own]).violations.join());
   assert.deepEqual(ids, [
@@ -88,6 +88,11 @@ test('moved and rolled-back messages must not be served', () => {
     found.map(({ check }) => check),
     ['one-value-per-place', 'rolled-back-never'],
   );
+});
+
+test('a consumer may skip messages only in a queue that lost what it had read', () => {
+  const other = sent('ordinary', 0);
+  assert.deepEqual(inUntruncatedQueues({ served: stored(second, other), deliveries: stored(first) }), stored(other));
 });
 
 test('release 4 gets only its own kinds, and a misspelt kind is refused', () => {

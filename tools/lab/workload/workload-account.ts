@@ -20,8 +20,8 @@ export interface WorkloadReading {
   readonly untilMs: number;
   /** The commit log offset below which files have expired. */
   readonly expiredBelow?: number;
-  /** Keys of the held messages that some replica was seen to write to their topic. */
-  readonly written?: ReadonlySet<string>;
+  /** Keys of the held messages that some replica was seen to write to their topic, and that the master's log lacks. */
+  readonly truncated?: ReadonlySet<string>;
   /** Without it, no loss is allowed. */
   readonly group?: GroupEvidence;
 }
@@ -38,6 +38,8 @@ const redeliveryMs = 20_000;
 
 const isHeld = ({ dueMs, decision }: WorkloadSend) => dueMs !== undefined || decision !== undefined;
 const isRolledBack = ({ decision }: WorkloadSend) => decision === 'ROLLBACK_MESSAGE';
+
+const queueOf = ({ brokerName, topic, queueId }: WorkloadSend | Delivery) => `${brokerName} ${topic} ${queueId}`;
 
 export class WorkloadAccount {
   /** Where an earlier check found each message in the commit log. */
@@ -59,14 +61,14 @@ export class WorkloadAccount {
    * @param fields describe what preceded the check
    */
   settle(reading: WorkloadReading, hasWaited: boolean, fields?: FailureFields): PresenceInput[] {
-    const { served, group, written } = reading;
+    const { served, group, truncated } = reading;
     const absences = this.#absences(reading);
     const absent = keysOf(absences.map(({ send }) => send));
     const places = new Map(served.map(({ key, physicalOffset }) => [key, physicalOffset]));
     const arrived = this.#due(reading).filter(({ key }) => !absent.has(key) && !this.#found.has(key));
     for (const send of arrived) this.#found.set(send.key, places.get(send.key) ?? physicalOffsetOf(send));
     const idOf = ({ send, kind, isPassed }: Absence) => {
-      const id = written?.has(send.key) ? 'delivery-truncated' : isPassed ? 'skipped' : 'stalled';
+      const id = truncated?.has(send.key) ? 'delivery-truncated' : isPassed ? 'skipped' : 'stalled';
       return kind === 'message' ? undefined : id;
     };
     const losses = Array.from(
@@ -108,7 +110,7 @@ export class WorkloadAccount {
   #absences(reading: WorkloadReading): Absence[] {
     const { sends, deliveries, served, atMs, expiredBelow = 0 } = reading;
     const [stored, consumed] = [new Map(served.map((row) => [row.key, row])), keysOf(deliveries)];
-    const queueOf = ({ brokerName, topic, queueId }: WorkloadSend | Delivery) => `${brokerName} ${topic} ${queueId}`;
+
     const ends = new Map(served.map((row) => [queueOf(row), row.queueOffset]));
     const longAgo = sends.filter(
       ({ key, dueMs }) => dueMs !== undefined && (stored.get(key)?.storedMs ?? atMs) + overtakenMs < atMs,
@@ -126,6 +128,19 @@ export class WorkloadAccount {
       return [{ send, kind: 'message', isPassed: (ends.get(queueOf(send)) ?? -1) >= send.queueOffset! }];
     });
   }
+}
+
+/** The served messages, without the queues from which a consumed message has vanished: their consumer was ahead, and may have skipped some. */
+export function inUntruncatedQueues({
+  served,
+  deliveries,
+  expiredBelow = 0,
+}: Pick<WorkloadReading, 'served' | 'deliveries' | 'expiredBelow'>): TimedDelivery[] {
+  const placeOf = ({ key, physicalOffset }: Delivery) => `${key} ${physicalOffset}`;
+  const places = new Set(served.map(placeOf));
+  const vanished = deliveries.filter((row) => row.physicalOffset >= expiredBelow && !places.has(placeOf(row)));
+  const truncated = new Set(vanished.map(queueOf));
+  return served.filter((row) => !truncated.has(queueOf(row)));
 }
 
 /** Violations among the messages that are served, whichever are missing. */

@@ -12,3 +12,11 @@ test('a campaign without any conclusive run exits with code 2', () => {
   assert.deepEqual(codes, [2, 2, 0]);
   assert.equal(campaignExitCode({ entries: entries('fail'), findings: [{} as CampaignFinding] }), 1);
 });
+
+test('neither a schedule without a fault nor a failure after artificial damage is a result', () => {
+  const empty = [
+    { verdict: 'pass', faults: 0 },
+    { verdict: 'fail', faults: 2, cause: { isArtificial: true } },
+  ] as JournalEntry[];
+  assert.equal(campaignExitCode({ entries: empty, findings: [] }), 2);
+});

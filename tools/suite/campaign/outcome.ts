@@ -47,7 +47,9 @@ function failedCasesText(entries: readonly JournalEntry[]): string {
 
 export function campaignExitCode({ entries, findings }: Pick<CampaignJournal, 'entries' | 'findings'>): number {
   if (findings.length > 0) return 1;
-  return entries.some(({ verdict }) => !['inconclusive', 'unsupported'].includes(verdict)) ? 0 : 2;
+  const hasResult = ({ verdict, faults, cause }: JournalEntry) =>
+    !['inconclusive', 'unsupported'].includes(verdict) && faults !== 0 && !cause?.isArtificial;
+  return entries.some(hasResult) ? 0 : 2;
 }
 
 function findingText(

@@ -33,7 +33,7 @@ export class RecoveryCheck {
     workload.resume();
     await workload.awaitAcknowledged();
     await messages.assertKeptSoFar({ after });
-    trial.with(WrittenDeliveries).fromOffset = logEnd;
+    trial.with(WrittenDeliveries).noteReplicated(logEnd);
     trial.with(LogExpiry).noteChecked(atMs, logEnd);
   }
 

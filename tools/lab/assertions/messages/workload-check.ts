@@ -14,7 +14,12 @@ import { checkPresence, keysOf } from '../../verdict/presence.ts';
 import { partsFor, type WorkloadPart } from '../../workload/kinds.ts';
 import type { WorkloadSend } from '../../workload/senders.ts';
 import { readQueues, type ServedQueue } from '../../workload/served-queues.ts';
-import { WorkloadAccount, type WorkloadReading, wronglyServed } from '../../workload/workload-account.ts';
+import {
+  inUntruncatedQueues,
+  WorkloadAccount,
+  type WorkloadReading,
+  wronglyServed,
+} from '../../workload/workload-account.ts';
 import { Workload } from '../../workload/workload.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { LogExpiry } from '../replication/log-expiry.ts';
@@ -86,11 +91,9 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   async assertAllKept(): Promise<void> {
     const { violations, overload, reading } = await this.#checkAll();
     assertNoViolations(violations, this.#trial.options.evidenceFolder, overload);
-    // After an allowed loss, a consumer can be ahead of its queue, and skip messages.
-    if (granted(reading.group!).mayLose.length > 0) return;
-    const wanted = keysOf(reading.served).intersection(
-      keysOf(this.workload.sends.filter(({ outcome }) => outcome === 'SEND_OK')),
-    );
+    const wanted = keysOf(
+      granted(reading.group!).mayLose.length > 0 ? inUntruncatedQueues(reading) : reading.served,
+    ).intersection(keysOf(this.workload.sends.filter(({ outcome }) => outcome === 'SEND_OK')));
     const left = () => [...wanted.difference(keysOf(this.workload.deliveries))];
     const late = await overloadOf(
       until('the consumers have every message', left, ({ length }) => length === 0, this.#trial.within('switch')),
@@ -200,7 +203,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         deliveries: workload.deliveries,
         served: queues.concat(...others).flatMap(({ messages }) => messages),
         expiredBelow: trial.with(LogExpiry).expiredBelow,
-        written: trial.with(WrittenDeliveries).keys,
+        truncated: trial.with(WrittenDeliveries).truncatedFor(trial.cluster.server(name)),
         group: groupEvidence(trial),
       };
     };

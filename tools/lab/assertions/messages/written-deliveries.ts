@@ -1,4 +1,5 @@
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import { type BackgroundLoop, startLoop } from '../../traffic/loops.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -12,9 +13,9 @@ const topics = [messageKinds.timer.topic, messageKinds.delayed.topic];
  * timer did its work and a truncation undid it, which is another bug than a timer that skips it.
  */
 export class WrittenDeliveries implements AsyncDisposable {
-  readonly keys = new Set<string>();
+  readonly #keys = new Set<string>();
   /** The logs are known to be equal below this offset. */
-  fromOffset = 0;
+  #fromOffset = 0;
   readonly #trial: Trial;
   #loop: BackgroundLoop | null = null;
 
@@ -33,14 +34,28 @@ export class WrittenDeliveries implements AsyncDisposable {
   scan(): void {
     for (const server of this.#trial.replicas)
       try {
-        const keys = topics.flatMap((topic) =>
-          Array.from(keysInCommitLog(logFolder(this.#trial, server), topic, this.fromOffset)),
-        );
-        for (const key of keys) this.keys.add(key);
+        for (const key of this.#keysOf(server)) this.#keys.add(key);
       } catch (thrown) {
         // A step or the broker may be deleting the files.
         ignoreUnlessLabBug(thrown);
       }
+  }
+
+  /** From now on, nothing below this offset counts as an unreplicated tail. */
+  noteReplicated(logEnd: number): void {
+    this.#fromOffset = logEnd;
+    this.#keys.clear();
+  }
+
+  /** The keys that a replica has written since then, and that this master's log lacks. */
+  truncatedFor(master: PlannedServer): Set<string> {
+    return this.#keys.size === 0 ? new Set() : this.#keys.difference(new Set(this.#keysOf(master)));
+  }
+
+  #keysOf(server: PlannedServer): string[] {
+    return topics.flatMap((topic) =>
+      Array.from(keysInCommitLog(logFolder(this.#trial, server), topic, this.#fromOffset)),
+    );
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

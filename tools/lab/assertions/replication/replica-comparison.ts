@@ -9,7 +9,7 @@ import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import {
   logDifference,
-  queueDifference,
+  queueDifferences,
   type ReplicaDifference,
   type StoredLog,
 } from '../../workload/replica-differences.ts';
@@ -87,7 +87,10 @@ class ReplicaComparison {
     const isDamaged = this.differences.some(({ id }) => id !== 'behind');
     this.#confirmed = isDamaged ? this.#confirmed + 1 : 0;
     if (isDamaged) this.#queues.clear();
-    return this.differences.length === 0 || this.#confirmed >= confirmations;
+    return (
+      this.differences.length === 0 ||
+      (this.#confirmed >= confirmations && this.differences.every(({ id }) => id !== 'behind'))
+    );
   }
 
   async #compare() {
@@ -99,11 +102,19 @@ class ReplicaComparison {
     const [{ log, queues }, { expiredBelow }] = [this.#wanted, this.#trial.with(LogExpiry)];
     const differences = [];
     for (const slave of slaves) {
+      const own = await this.#logOf(slave);
+      const difference = logDifference(
+        log,
+        own,
+        (await this.#trial.cluster.observer.epochs(master.name)).maxOffset,
+        expiredBelow,
+      );
       // With different logs, different queues are only a consequence.
-      const difference =
-        logDifference(log, await this.#logOf(slave), expiredBelow) ??
-        queueDifference(queues, await this.#queuesOf(slave), await this.#queuesOf(master), expiredBelow);
-      if (difference !== null) differences.push({ ...difference, replica: slave.name });
+      const found =
+        difference === null
+          ? queueDifferences(queues, await this.#queuesOf(slave), await this.#queuesOf(master), expiredBelow)
+          : [difference];
+      for (const one of found) differences.push({ ...one, replica: slave.name });
       // The master's own file may have been read before its last bytes were written.
       if (difference?.id === 'differs') this.#wanted = null;
     }
