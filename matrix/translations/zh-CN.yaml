@@ -2035,6 +2035,8 @@
   "在此版本上，带消息类型的 Topic 会触发已知问题 {0}。如果你的 Topic 都没有消息类型，请加上 --without typed-topics。"
 "No topic had a message type, because your files have no Proxy. If one of yours has, these results do not hold: see the known issue {0}.":
   "你的文件中没有 Proxy，因此所有 Topic 都未设置消息类型。如果你有带消息类型的 Topic，这些结果不适用：请参阅已知问题 {0}。"
+"The kind {0} was not tested, because the lab cannot use it with {1}.":
+  "未测试种类 {0}，因为在 {1} 下无法使用它。"
 "delivered: {0}{1}":
   "已投递：{0}{1}"
 ", of which {0} more than once":

@@ -97,6 +97,12 @@ test('one NameServer file applies to the NameServers that have none', () => {
   );
 });
 
+test('fixed roles without a list of NameServers get one, and a note', () => {
+  const { topology, notes } = read({ 'broker.conf': 'brokerName=a\nbrokerIP1=b0\n' });
+  assert.equal(topology.namesrvs.length, 1);
+  assert.match(notes.join(), /one-assumed-nameserver/);
+});
+
 test('a DLedger group has every member of its list', () => {
   const { topology, notes } = read({ 'broker-1.conf': member('n1') });
   assert.partialDeepStrictEqual(topology.brokers, [{ roles: 'dledger', replicas: 3, hosts: ['b0', 'b1', 'b2'] }]);

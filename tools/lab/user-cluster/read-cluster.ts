@@ -137,6 +137,8 @@ function placedNamesrvs(deployment: Deployment): PlacedServer[] {
   const isListed = brokers.every((broker) => broker.text('namesrvAddr') !== '' && !broker.isUnresolved('namesrvAddr'));
   const pods = namesrvs.flatMap((file) => podsOf(deployment, file));
   if (pods.length > namesrvs.length || (!isListed && pods.length > 0)) return pods;
+  // Brokers often get the address from -n, and a NameServer needs no file unless it has a controller.
+  if (!isListed && deployment.controllerModeBrokers.length === 0) return [atAddress('one-assumed-nameserver', null)];
   if (!isListed)
     throw new SetupError(
       `${brokers[0]!.path}: nothing says how many NameServers there are. Add their files, or set namesrvAddr in each broker's file.`,

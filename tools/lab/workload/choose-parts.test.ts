@@ -10,6 +10,7 @@ const leftOut = (...given: Parameters<typeof choose>) =>
 
 test('a cluster gets the kinds that its release and all its brokers accept', () => {
   assert.deepEqual(leftOut({}), []);
+  assert.match(choiceNotes(choose({ brokers: [{ messageDelayLevel: '5s' }] }))[1]!, /delayed.*messageDelayLevel=5s/);
   assert.deepEqual(leftOut({ release: 'old' }, ['batch']), ['batch', 'timer', 'pop', 'typed-topics']);
   assert.deepEqual(leftOut({ brokers: [{}, { timerWheelEnable: 'false' }] }), ['timer', 'pop']);
   assert.deepEqual(leftOut({ brokers: [{ rejectTransactionMessage: true, messageDelayLevel: '1h' }] }), [

@@ -34,6 +34,8 @@ export interface FailureCase {
   readonly rest: Side;
   /** The settings of the replica that is master before the failure. */
   readonly settings: Settings;
+  /** The settings of the first replica and the first NameServer that do not fail. */
+  readonly survivors?: { readonly broker?: Settings; readonly namesrv?: Settings };
   /** The steps that arrange the roles, and the one that causes the failure. */
   readonly given: readonly string[];
   readonly when: string;
@@ -42,15 +44,19 @@ export interface FailureCase {
 interface Draft extends Pick<FailureCase, 'title' | 'kind' | 'area' | 'given' | 'when'> {
   readonly master: PlacedProcess;
   readonly hit: readonly PlacedProcess[];
+  /** The roles of the other group's brokers that fail too. */
+  readonly alsoHit?: readonly string[];
 }
 
 export function failureCases(topology: Topology): FailureCase[] {
   const all = topology.brokers.flatMap(({ group, roles, release }) => {
-    const processes = placedProcesses(topology).filter((one) => one.group === null || one.group === group);
+    const running = placedProcesses(topologyOfGroup(topology, group));
+    const processes = running.filter((one) => one.group === null || one.group === group);
+    const neighbours = running.filter((one) => !processes.includes(one));
     const sites = Object.keys(topology.sites ?? {});
     const drafts = [
       ...roleCases(processes, roles),
-      ...hostCases(processes, roles),
+      ...hostCases(processes, roles, neighbours),
       ...siteCases(processes, roles, sites),
     ];
     return drafts.map((draft) => ({ draft, group, roles, release, processes }));
@@ -62,6 +68,7 @@ export function failureCases(topology: Topology): FailureCase[] {
   return distinct.map((same) => {
     const { draft, group, roles, release, processes } = same[0]!;
     const { title, kind, area, given, when, master, hit } = draft;
+    const rest = processes.filter((process) => !hit.includes(process));
     const others = (names: readonly string[]) => [...new Set(names)].slice(1);
     return {
       title: hasSeveralGroups ? `${group}: ${title}` : title,
@@ -76,7 +83,8 @@ export function failureCases(topology: Topology): FailureCase[] {
       },
       hasMaster: hit.includes(master),
       failed: sideOf(hit),
-      rest: sideOf(processes.filter((process) => !hit.includes(process))),
+      rest: sideOf(rest),
+      survivors: { broker: withRole(rest, 'broker')[0]?.config, namesrv: withRole(rest, 'namesrv')[0]?.config },
       settings: master.config,
       given,
       when,
@@ -98,12 +106,15 @@ export function topologyOfGroup(topology: Topology, name: string): Topology {
 
 /**
  * A group with fixed roles relies on other groups while its master is down: producers turn to them, and an acting master forwards
- * messages to them. One of their masters is therefore run too, without its slaves, and preferably from another host.
+ * messages to them. One of them is therefore run too, preferably with its master on another host. Its slaves are left out, unless a
+ * host or site can fail with them.
  */
-function neighbourOf({ brokers }: Topology, tested: TopologyGroup): TopologyGroup[] {
-  const others = brokers.filter((one) => one !== tested && one.roles === 'fixed');
+function neighbourOf(topology: Topology, tested: TopologyGroup): TopologyGroup[] {
+  const others = topology.brokers.filter((one) => one !== tested && one.roles === 'fixed');
   const other = others.find(({ hosts }) => hosts?.[0] !== tested.hosts?.[0]) ?? others[0];
   if (tested.roles !== 'fixed' || other === undefined) return [];
+  const failing = placedProcesses({ ...topology, brokers: [tested] }).map(({ host }) => host);
+  if (topology.sites !== undefined || other.hosts?.some((host) => failing.includes(host))) return [other];
   const alone = { brokerRole: 'ASYNC_MASTER', totalReplicas: 1, inSyncReplicas: 1, minInSyncReplicas: 1 };
   return [{ ...other, replicas: 1, hosts: other.hosts?.slice(0, 1), configs: [{ ...other.configs?.[0], ...alone }] }];
 }
@@ -154,12 +165,15 @@ function roleCases(processes: readonly PlacedProcess[], roles: Roles): Draft[] {
   return [...ofRoles, ...planned, draft(title, 'lost', when, controllers.slice(-majority))];
 }
 
-function hostCases(processes: readonly PlacedProcess[], roles: Roles): Draft[] {
+function hostCases(processes: readonly PlacedProcess[], roles: Roles, neighbours: readonly PlacedProcess[]): Draft[] {
   return [...Map.groupBy(processes, ({ host }) => host)].flatMap(([host, hit]) =>
     mastersFor(processes, roles, hit).map((master): Draft => {
       const held = hit.flatMap((one) => (one.group === null ? one.roles : one === master ? 'master' : 'slave'));
+      const alsoHit = neighbours.flatMap((one, i) => (one.host === host ? [i === 0 ? 'master' : 'slave'] : []));
+      const others = alsoHit.map((role) => `, ${role} of ${neighbours[0]!.group}`).join('');
       return {
-        title: `host ${host} lost (${held.join(', ').replaceAll('namesrv', 'NameServer')})`,
+        title: `host ${host} lost (${held.join(', ').replaceAll('namesrv', 'NameServer')}${others})`,
+        alsoHit,
         kind: 'lost',
         area: { kind: 'host', name: host },
         given: [`the master is on host "${master.host}"`, ...leaderSteps(processes, hit, `on host "${host}"`)],
@@ -211,7 +225,7 @@ function leaderSteps(processes: readonly PlacedProcess[], hit: readonly PlacedPr
 }
 
 /** Returns a key that is equal for equivalent cases. Host names are ignored; site names matter, and are included through the title. */
-function signatureOf({ title, area, master, hit }: Draft, processes: readonly PlacedProcess[]): string {
+function signatureOf({ title, area, master, hit, alsoHit }: Draft, processes: readonly PlacedProcess[]): string {
   const stateOf = (one: PlacedProcess) => [one.kind, one === master, hit.includes(one)].join();
-  return JSON.stringify([area?.kind === 'host' ? 'host' : title, processes.map(stateOf).sort()]);
+  return JSON.stringify([area?.kind === 'host' ? 'host' : title, alsoHit, processes.map(stateOf).sort()]);
 }

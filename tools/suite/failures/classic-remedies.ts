@@ -59,25 +59,33 @@ export function classicLossCause({ release }: FailureCase): string {
 
 /** Explains the consumers that were seen to stop while a fixed master is down. */
 export function consumerCauses(
-  { roles, release, hasMaster, rest, settings }: FailureCase,
+  { roles, release, hasMaster, survivors: { broker, namesrv } = {} }: FailureCase,
   cells: readonly ClientCell[],
 ): string[] {
-  if (roles !== 'fixed' || !hasMaster || rest.replicas === 0) return [];
+  if (roles !== 'fixed' || !hasMaster || broker === undefined) return [];
   const ifHarmed = (kinds: readonly ClientKind[], text: string) =>
     cells.some((cell) => kinds.includes(cell.kind) && isHarmed(cell)) ? [text] : [];
-  if (isOn(settings.enableSlaveActingMaster))
-    return ifHarmed(
-      ['timer', 'pop', 'grpc-consumer'],
-      'An acting master stores nothing itself. For timer messages and POP acknowledgements, it needs enableRemoteEscape = true and the master of another group. Without them, POP messages are delivered again, and due timer messages can be dropped.',
+  const reading =
+    release === 'old' || isOn(broker.slaveReadEnable)
+      ? []
+      : ifHarmed(['pull'], 'A slave serves no messages without slaveReadEnable = true.');
+  if (isOn(broker.enableSlaveActingMaster))
+    return reading.concat(
+      isOn(namesrv?.supportActingMaster)
+        ? ifHarmed(
+            ['timer', 'pop', 'grpc-consumer'],
+            'An acting master stores nothing itself. For timer messages and POP acknowledgements, it needs enableRemoteEscape = true and the master of another group. Without them, POP messages are delivered again, and due timer messages can be dropped.',
+          )
+        : [
+            'Clients find an acting master only with supportActingMaster = true on the NameServers. Set it, or add their file if they have it.',
+          ],
     );
   const acting =
     release === 'old'
       ? ''
       : ' A slave stands in with enableSlaveActingMaster on the brokers and supportActingMaster on the NameServers.';
   return [
-    ...(release === 'old' || isOn(settings.slaveReadEnable)
-      ? []
-      : ifHarmed(['pull'], 'A slave serves no messages without slaveReadEnable = true.')),
+    ...reading,
     ...ifHarmed(
       ['ordered'],
       `An ordered consumer locks its queues on the master, and stops when a lock is 30 s old.${acting}`,

@@ -110,3 +110,37 @@ test('the losses of the workload and of the stock producer count in the first ta
   assert.deepEqual([view.rows[0]![3], view.clients!.rows[0]![1]], ['YES: 5', 'goes on, LOSES 2']);
   assert.match(view.remarks.join(), /the workload had sent 3 timer/);
 });
+
+test('crossed pairs are run whole, and a host names what it has of each', () => {
+  const brokers = [
+    ['h1', 'h2'],
+    ['h2', 'h1'],
+  ].map((hosts, i) => Object.assign({}, topology.brokers[i]!, { hosts }));
+  const crossed = { ...topology, brokers };
+  assert.deepEqual(topologyOfGroup(crossed, killed.group).brokers, brokers);
+  assert.deepEqual(
+    failureCases(crossed)
+      .map(({ title }) => title)
+      .slice(-2),
+    ['host h1 lost (master, slave of broker-b)', 'host h2 lost (slave, master of broker-b)'],
+  );
+});
+
+test('stopped consumers are explained by the settings of the slave and the NameServers', () => {
+  const group = {
+    ...topology.brokers[0]!,
+    release: 'new',
+    config: { enableSlaveActingMaster: true },
+    configs: [{ slaveReadEnable: true }, {}],
+  } as const;
+  const kinds = ['pull', 'timer'] as const;
+  const stockClients = kinds.map((kind) => Object.assign({}, pull, { kind, state: 'stopped' as const }));
+  const { remedies } = rowOf(
+    failureCases({ ...topology, brokers: [group] })[0]!,
+    scenarioWith('x'),
+    { ...outage, stockClients },
+    kinds,
+  );
+  assert.match(remedies.join(), /slaveReadEnable.*supportActingMaster/);
+  assert.doesNotMatch(remedies.join(), /enableRemoteEscape/);
+});

@@ -181,7 +181,15 @@ export function writeFailureTable(
 ): { readonly table: TableView; readonly isMeasured: boolean } {
   const { caveat, ...plan } = JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8')) as FailurePlan;
   const { values, view, isMeasured } = tableOf(plan, report, runFolder);
-  const table = { ...view, summary: view.summary.concat(caveat ?? []) };
+  const lacksClients = 'cluster' in plan && Object.values(plan.traffic ?? {}).some((one) => one.lacksClients);
+  const lacking = lacksClients
+    ? ['Some kinds of client were not measured, because this machine cannot run them: see the notes.']
+    : [];
+  const table = {
+    ...view,
+    isHarmless: view.isHarmless && !lacksClients,
+    summary: view.summary.concat(lacking, caveat ?? []),
+  };
   const notes = values.notes.concat(caveat ?? []);
   writeFileSync(path.join(runFolder, 'failures.md'), renderMarkdown(table));
   writeFileSync(

@@ -20,6 +20,8 @@ export interface GroupTraffic {
   readonly settings?: Readonly<Record<string, string>>;
   readonly clients: readonly ClientKind[];
   readonly notes: readonly string[];
+  /** Whether this machine cannot run some of the wanted clients. */
+  readonly lacksClients?: boolean;
 }
 
 /** The stock clients belong to no site, so they cannot show what a partition between sites does. */
@@ -34,8 +36,8 @@ export function parseWithout(lists: readonly string[]): LeftOut[] {
 
 /** The kinds that work with a healthy group, except those that the user has left out. */
 export function wantedTraffic(
-  { proxy }: Topology,
-  { release, config, configs = [{}] }: TopologyGroup,
+  { proxy, brokers }: Topology,
+  { release, roles, config, configs = [{}] }: TopologyGroup,
   without: readonly LeftOut[],
   version: string | null,
 ): GroupTraffic {
@@ -50,9 +52,16 @@ export function wantedTraffic(
     ...(chooseParts(cluster, []).parts.includes('pop') ? [] : (['grpc-consumer'] as const)),
   ];
   const noProxy = hasProxy && release === 'old' ? ['The Proxy is not run, because it needs release 5.'] : [];
+  const isAlone =
+    roles === 'fixed' && brokers.length > 1 && brokers.filter((one) => one.roles === 'fixed').length === 1;
+  const alone = isAlone
+    ? [
+        'The group with fixed roles ran alone. Your producers can turn to another group if their topic has queues there.',
+      ]
+    : [];
   return {
     workload,
-    notes: [...choiceNotes(choice), ...noProxy],
+    notes: [...choiceNotes(choice), ...noProxy, ...alone],
     clients: allClientKinds.filter((kind) => !lacking.includes(kind)),
   };
 }
@@ -65,7 +74,12 @@ export async function prepareTraffic(
 ): Promise<GroupTraffic> {
   const wanted = wantedTraffic(topology, group, without, inheritedRelease(broker));
   const { clients, notes } = await prepareClients(wanted.clients, broker);
-  const traffic = { ...wanted, clients, notes: [...wanted.notes, ...notes] };
+  const traffic = {
+    ...wanted,
+    clients,
+    lacksClients: clients.length < wanted.clients.length,
+    notes: [...wanted.notes, ...notes],
+  };
   if (broker.isReference || group.release === 'old' || !wanted.workload.includes('transactional')) return traffic;
   const note = `The lab sets ${Object.keys(unbatchedTransactions).join(' and ')}, because a broker whose transactions pause would keep a core busy.`;
   return { ...traffic, settings: unbatchedTransactions, notes: [...traffic.notes, note] };

@@ -52,8 +52,14 @@ export class ProductionLoad implements AsyncDisposable {
     // A broker appends the retries of a POP consumer later than a rehearsal waits for a quiet log.
     const awaitsQuiet = plan.stages.some(({ steps }) => steps.some((step) => step.do.of === 'not written'));
     const choice = chooseParts(
-      { release, versions: targets.map(inheritedRelease), brokers: settings, hasProxy },
-      awaitsQuiet || drainsStores(plan) ? [...without, 'pop'] : without,
+      {
+        release,
+        versions: targets.map(inheritedRelease),
+        brokers: settings,
+        hasProxy,
+        unusable: awaitsQuiet || drainsStores(plan) ? { pop: `--plan ${plan.name}` } : {},
+      },
+      without,
     );
     const { parts } = choice;
     const createGroups = async (group: string) => {
