@@ -75,11 +75,17 @@ export interface TopicResult {
 export type Doubt =
   | { readonly kind: 'no-events' }
   | { readonly kind: 'ambiguous-ids' | 'unmatched-ids' | 'unread'; readonly names: readonly string[] }
-  | { readonly kind: 'backlog' | 'unassigned' | 'unfinished'; readonly count: number };
+  | { readonly kind: CountedDoubt; readonly count: number };
+type CountedDoubt = 'backlog' | 'unassigned' | 'unfinished' | 'late' | 'partly-sent' | 'forgotten-commits';
+
+/** Empty if no message is affected. */
+export function countedDoubt(kind: CountedDoubt, count: number): Doubt[] {
+  return count === 0 ? [] : [{ kind, count }];
+}
 
 export interface ProgramMessages extends MessageCounts {
   /** The setting that allows all losses in `lostByServer`. Null if there are none, or if the settings forbid any of them. */
-  readonly allowedBy: 'allAckInSyncStateSet' | 'enableElectUncleanMaster' | null;
+  readonly allowedBy: 'allAckInSyncStateSet' | 'enableElectUncleanMaster' | 'transientStorePoolEnable' | null;
   readonly reportsSends: boolean;
   readonly topics: readonly TopicResult[];
   readonly doubts: readonly Doubt[];

@@ -10,7 +10,8 @@ const unnamed = [
   /\w:(?!\/\/)([^\s:"']+)@[\w[]/g, // mysql://user:X@host, user:X@tcp(host)
   /:\/\/[^\s/:@]*:([^\s/]+)@/g, // redis://:X@host
   /jdbc:oracle:\w+:\w+\/(\S+)@/g,
-  /(?<!\S)(?:-u|--user|--auth)[ =]["']?[^\s:]+:([^\s"']+)/g,
+  /(?<!\S)(?:-[a-zA-Z]*u[ =]|-u|--user[ =]|--auth[ =])["']?[^\s:]+:([^\s"']+)/g,
+  /(?<!\S)(?:-[a-zA-Z]*b|--cookie) (?:"[^"=]+=([^"]+)|'[^'=]+=([^']+)|[\w.-]+=(\S+))/g,
   /(?<!\S)-p ?["']?(?![\d:]+(?!\S))([^\s"']+)/g, // but not a port
 ];
 const jsonMember = /"([\w.-]+)"\s*:\s*"([^"]*)"/g;

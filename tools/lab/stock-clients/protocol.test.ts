@@ -58,6 +58,13 @@ test("a user's program may print logs, also as JSON, but no damaged event", () =
   const event = '{"event":"sent","id":"a"}';
   assert.deepEqual([...logs, event, hello, ...logs, event].filter(read), [hello, event]);
   assert.deepEqual(seen, ['announced', 'a']);
-  for (const line of [`OK${event}`, '{"event":"acked","id":"a"}', '{"protocol":2}'])
+  for (const line of [
+    `OK${event}`,
+    'x{"id":"1","event":"sent"}',
+    '{"event":"sent","id":null,"ts":1}',
+    '{"event":"proc',
+    '{"event":"acked","id":"a"}',
+    '{"protocol":2}',
+  ])
     assert.throws(() => read(line), /line 1\d /);
 });

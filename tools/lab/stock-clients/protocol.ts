@@ -27,6 +27,7 @@ const eventLine = z.looseObject({
   event: z.enum(['sent', 'acknowledged', 'failed', 'processed']),
   id: z.union([z.string().min(1).max(idLengthMax), z.int().transform(String)]),
 });
+const eventMember = new RegExp(`"event":\\s*"(?:${eventLine.shape.event.options.join('|')})"`);
 
 export type ProgramEvent = z.output<typeof eventLine>;
 
@@ -106,8 +107,8 @@ export function mixedOutputReader(
     const isHeader = value?.protocol === version || (names === 'protocol' && /^\d+$/.test(String(value!.protocol)));
     const isEvent =
       value === null
-        ? /\{\s*"event":\s*"(?:sent|acknowledged|failed|processed)",\s*"id"/.test(line)
-        : names === 'event,id' || eventLine.safeParse(value).success;
+        ? /^\s*\{\s*"event"/.test(line) || (eventMember.test(line) && line.includes('"id"'))
+        : names === 'event,id' || ('id' in value && eventLine.shape.event.safeParse(value.event).success);
     const isOfProtocol = isHeader || (isAnnounced && isEvent);
     read(isOfProtocol ? line : '');
     if (isHeader) onAnnounced();

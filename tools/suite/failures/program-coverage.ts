@@ -33,7 +33,7 @@ export function coverageNotes(all: readonly ProgramMessages[]): string[] {
     ...(unseen.length === 0
       ? []
       : [
-          `Traffic does not show whether the program ${unseen.join(', or ')}. The optional JSON lines do: see docs/programs.md.`,
+          `Traffic does not show whether the program ${unseen.join(', or ')}. JSON lines after {"protocol":1} do: see docs/programs.md.`,
         ]),
   ];
 }

@@ -11,6 +11,8 @@ export const unknown = 'some results are unknown';
 const noticeableMs = 5_000;
 const settingRemedies = {
   allAckInSyncStateSet: 'the master acknowledges before its slaves have a message. Set allAckInSyncStateSet = true.',
+  transientStorePoolEnable:
+    'the master acknowledges messages that are only in its own memory. Set transientStorePoolEnable = false.',
   enableElectUncleanMaster: 'a replica that is out of sync can be elected. Set enableElectUncleanMaster = false.',
 };
 const routeRemedies: Readonly<Record<string, string>> = {

@@ -91,7 +91,7 @@ function countCells(messages: ProgramMessages): string[] {
     Object.entries(counts)
       .flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []))
       .join(', ');
-  const isAboutLoss = ({ kind }: Doubt) => !['backlog', 'unassigned', 'unfinished'].includes(kind);
+  const isAboutLoss = ({ kind }: Doubt) => !['backlog', 'unassigned', 'unfinished', 'late'].includes(kind);
   return [
     acknowledgedIn(topics),
     parts({ 'by the server': lostByServer + lostRetries, 'by the program': unconfirmed + revoked }) ||

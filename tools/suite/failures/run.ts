@@ -104,8 +104,10 @@ export async function prepareFailureRun(
   const inputs = [...inputsOf(request), ...(input === null ? [] : [resolveUserPath(input.path)])];
   const folder = held.use(await holdRunFolder(request.name!, inputs));
   const write = (name: string, text: string) => writeFileSync(path.join(folder.path, name), text);
+  // The verdict on a program reads one master, so its group gets no neighbour.
+  const started = program === null ? topology : { ...topology, brokers: topology.brokers.slice(0, 1) };
   for (const group of groups)
-    write(topologyFile(group), stringify(topologyOfGroup(topology, group), { aliasDuplicateObjects: false }));
+    write(topologyFile(group), stringify(topologyOfGroup(started, group), { aliasDuplicateObjects: false }));
   write('failures.feature', feature);
   const timeouts =
     Object.keys(profile.keys.broker).length > 0
@@ -160,7 +162,12 @@ function ofProgram({ brokers }: Topology, command: string, options: FailureOptio
     Object.keys(programFailures).filter((title) => roles === 'elected' || title !== 'planned switch'),
     options.rows,
   );
-  const notes = brokers.length === 1 ? [] : [`Only the first group, ${group}, was run.`];
+  const notes =
+    brokers.length === 1
+      ? []
+      : [
+          `Only the first group, ${group}, was run. In your cluster, producers can turn to other groups that have the topic.`,
+        ];
   const program = oneLine(quotableCommand(command));
   return { plan: { program, titles, notes }, feature: programFeature(titles, group, options), groups: [group] };
 }
@@ -212,7 +219,7 @@ function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
   if ('program' in plan) {
     const rows = plan.titles.map((title) => programRowOf(title, ...found(title, readProgramResult)));
     const values = { program: plan.program, server, rows, notes };
-    const isMeasured = rows.every(({ result }) => result?.messages !== undefined && !result.wasOverloaded);
+    const isMeasured = rows.every(({ result }) => result?.messages?.doubts.length === 0 && !result.wasOverloaded);
     return { values, view: viewOfProgram(values), isMeasured };
   }
   const rows = plan.cases.map((failure) =>

@@ -48,10 +48,10 @@ export function startFeeds(
   });
   let [count, round] = [0, 0];
   const send = async ({ topic, tag, body }: Feed, turn: number) => {
-    const subscribed = subscriptions.to(topic);
+    const subscribed = subscriptions.tagsOf(topic);
     const queues = subscribed.length === 0 ? [] : await producer.publishQueues(topic);
     if (queues.length === 0) return;
-    const [n, tags] = [++count, tag ?? subscribed[turn % subscribed.length]!.tag];
+    const [n, tags] = [++count, tag ?? subscribed[turn % subscribed.length]];
     await producer.send(queues[turn % queues.length]!, { body: body(n), keys: `feed-${n}`, tags });
   };
   const timer = setInterval(() => {

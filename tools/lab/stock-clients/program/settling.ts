@@ -12,7 +12,9 @@ export class Settling {
     const { stalled, overdue, uncommitted, undecided, unconfirmed, skipped, displaced } = lists;
     // A master serves its log in order, so if it has the last message, an earlier one that is missing will never appear.
     const last = messages.findLast(({ isAcknowledged, broker }) => isAcknowledged && broker === master);
-    const isAwaited = doubts.some(({ kind }) => ['backlog', 'unassigned', 'unread', 'unfinished'].includes(kind));
+    const isAwaited = doubts.some(({ kind }) =>
+      ['backlog', 'unassigned', 'unread', 'unfinished', 'late', 'forgotten-commits'].includes(kind),
+    );
     const open = [uncommitted, undecided, unconfirmed, skipped, displaced].map(({ length }) => length);
     if (open.join() !== this.#open) [this.#open, this.#changedMs] = [open.join(), period.readMs];
     if (isAwaited || last?.storage === 'missing' || stalled.length + overdue.length > 0) return false;

@@ -64,7 +64,7 @@ test('a retry is the same message, but a message object that is sent again after
 test('delays and the decisions of a transaction are recorded, and traces are not', () => {
   const { ask, send, sends } = connection();
   for (const i of ['DELAY\u00010', 'DELAY\u00019', 'TIMER_DELAY_SEC\u00013', 'TRAN_MSG\u0001true\u0002UNIQ_KEY\u0001U'])
-    send({ i });
+    send({ i, b: 'ORDER_REPLY_TOPIC' });
   send({ b: 'RMQ_SYS_TRACE_TOPIC' });
   for (const commitOrRollback of ['0', '8']) ask(RequestCode.END_TRANSACTION, { msgId: 'U', commitOrRollback });
   assert.deepEqual(
@@ -92,6 +92,7 @@ test('a pull from Apache RocketMQ gives the deliveries, the progress and the fil
   );
   assert.deepEqual(progress.get('G TopicA 1'), { position: 0, committed: null, passed: [[0, 3]] });
   assert.deepEqual(subscriptions[0]!.filtered, new Set(['c']));
+  assert.deepEqual(tap.consumers.subscriptions.tagsOf('TopicA'), ['a', 'b']);
 });
 
 test('a frame that cannot be recorded is noted, and does not break the connection', () => {

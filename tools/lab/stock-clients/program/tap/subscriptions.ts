@@ -18,7 +18,7 @@ interface Entry extends Pick<Subscription, 'group' | 'topic' | 'sinceMs'> {
   /** By expression. If a group has used several, it is certain to get only the messages that pass all. */
   readonly filters: Map<string, Filter>;
   readonly broadcastTo: Set<string>;
-  tag?: string;
+  tags?: readonly string[] | null;
 }
 
 /** What a program's consumers have subscribed to, according to their heartbeats and reads. */
@@ -55,12 +55,14 @@ export class Subscriptions {
       subString,
       tags === null ? sqlFilter(subString) : (tag) => tag !== undefined && tags.includes(tag),
     );
-    entry.tag ??= tags?.[0];
+    entry.tags ??= tags;
   }
 
-  /** The subscriptions to a topic, each with a tag that it selects. */
-  to(topic: string): readonly Pick<Entry, 'tag'>[] {
-    return [...this.#entries.values()].filter((entry) => entry.topic === topic);
+  /** The tags that the subscriptions to a topic select. Undefined stands for a subscription without tags. */
+  tagsOf(topic: string): (string | undefined)[] {
+    return [...this.#entries.values()]
+      .filter((entry) => entry.topic === topic)
+      .flatMap<string | undefined>(({ tags }) => tags ?? [undefined]);
   }
 
   list(sends: readonly TappedSend[], properties: ReadonlyMap<string, string>): Subscription[] {

@@ -108,5 +108,5 @@ export function isComplete({ outcome, isOneway }: TappedSend): boolean {
 
 /** False for the topics that brokers, the Proxy and client libraries use for themselves. */
 export function isApplicationTopic(topic: string): boolean {
-  return !/^(?:%RETRY%|rmq_sys_|RMQ_SYS_|(?:TBW102|DefaultHeartBeatSyncerTopic|)$)|_REPLY_TOPIC$/.test(topic);
+  return !/^(?:%RETRY%|rmq_sys_|RMQ_SYS_|(?:TBW102|DefaultHeartBeatSyncerTopic|)$)/.test(topic);
 }

@@ -14,5 +14,8 @@ export function doubtText(doubt: Doubt): string {
     backlog: `A consumer was still ${messages} behind when the run ended. Lower the load.`,
     unassigned: `A consumer never read some queues of its topic, which hold ${messages}. Start all consumers of its group.`,
     unfinished: `The program received ${messages} that it had not reported as processed when the run ended. It dropped them, or is slower than the load.`,
+    late: `A broker delivered ${messages} only after the consumer had repeated its request. The client may have discarded that response.`,
+    'partly-sent': `The program reported ${messages} as acknowledged whose send to one of several topics failed. Unless that topic is optional, it ignores a failed send.`,
+    'forgotten-commits': `The program committed ${messages}, and then answered the master's check with "unknown". The master discards them unless a later check gets a commit.`,
   }[doubt.kind];
 }

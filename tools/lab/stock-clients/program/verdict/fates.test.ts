@@ -42,6 +42,8 @@ interface Run {
   readonly deliveries?: readonly TappedDelivery[];
   readonly progress?: Partial<QueueProgress>;
   readonly subscription?: Partial<Subscription>;
+  /** The subscription of a second group, H. */
+  readonly second?: Partial<Subscription>;
   readonly unread?: readonly string[];
   readonly events?: ProgramHistory;
 }
@@ -53,31 +55,43 @@ function reported(lines: Partial<Record<ProgramEvent['event'], string>>): Progra
   return history;
 }
 
-/** The lists that are not empty, except the totals, and the kinds of doubt. By default, the group has committed the whole log. */
-function found({
+/** By default, each group has committed the whole log. */
+function judged({
   sends,
   log,
   deliveries = [],
   progress,
-  subscription,
+  subscription = {},
+  second,
   unread = [],
   events = new ProgramHistory(),
 }: Run) {
+  const groups = Object.entries({ G: subscription, ...(second && { H: second }) });
   const traffic: Traffic = {
     sends,
     deliveries,
-    subscriptions: [
-      { group: 'G', topic: 'T', sinceMs: 0, receivers: 1, isOrderly: false, filtered: new Set(), ...subscription },
-    ],
-    progress: new Map([['G T 0', { position: 999, committed: 999, passed: [[0, 999]], ...progress }]]),
+    subscriptions: Array.from(groups, ([group, own]) => ({
+      group,
+      topic: 'T',
+      sinceMs: 0,
+      receivers: 1,
+      isOrderly: false,
+      filtered: new Set<string>(),
+      ...own,
+    })),
+    progress: new Map(
+      Array.from(groups, ([group]) => [
+        `${group} T 0`,
+        { position: 999, committed: 999, passed: [[0, 999]], ...progress },
+      ]),
+    ),
   };
-  const { lists, doubts } = fatesOf({
-    events,
-    traffic,
-    log,
-    unread,
-    period: { faultMs: 100, endMs: 1000, readMs: 70_000 },
-  });
+  return fatesOf({ events, traffic, log, unread, period: { faultMs: 100, endMs: 1000, readMs: 70_000 } });
+}
+
+/** The lists that are not empty, except the totals, and the kinds of doubt. */
+function found(run: Run) {
+  const { lists, doubts } = judged(run);
   const all = Object.entries({ ...lists, acknowledged: [], unprocessed: [], doubts: doubts.map(({ kind }) => kind) });
   return Object.fromEntries(all.flatMap(([name, list]) => (list.length > 0 ? [[name, list.join(' ')]] : [])));
 }
@@ -250,3 +264,44 @@ test('a group that goes on does not hide the stop of another', () => {
   const watch = { faultMs: 5000, noticedMs: 7000, endMs: 20_000, master: 'broker-a-0' };
   assert.deepEqual(consumingInterruption(traffic, [], watch), { stoppedMs: 15_000, hasResumed: false });
 });
+
+test('a listener that prints no events is neither blamed nor said to have processed its messages', () => {
+  const [ofG, ofH] = [queue('a b'), queue('a b', { group: 'H' })];
+  const run = (processed: string) => ({
+    sends: sendsOf('a b'),
+    log: ofG,
+    events: reported({ acknowledged: 'a b', processed }),
+  });
+  const filters = { subscription: { filtered: new Set('b') }, second: { filtered: new Set('a') } };
+  assert.deepEqual(found({ ...run('a'), ...filters, deliveries: [ofG[0]!, ofH[1]!] }), {});
+  const shared = (processed: string) => ({ ...run(processed), second: {}, deliveries: [...ofG, ...ofH] });
+  assert.deepEqual(found(shared('a')), { dropped: 'b' });
+  assert.deepEqual(
+    ['a a b', 'a a b b'].map((ids) => judged(shared(ids)).topics[0]!.reportsProcessing),
+    [false, true],
+  );
+});
+
+const one = { sends: sendsOf('a'), log: queue('a'), deliveries: queue('a') };
+const doubtful: Readonly<Record<string, Run>> = {
+  'partly-sent': {
+    ...one,
+    sends: [send('a'), send('b', { names: ['a'], topic: 'U', outcome: 'refused' })],
+    events: reported({ acknowledged: 'a', processed: 'a' }),
+  },
+  late: { ...one, deliveries: queue('a', { isLate: true }), events: reported({ acknowledged: 'a' }) },
+  backlog: {
+    ...one,
+    deliveries: queue('a', { sentBackMs: 400 }),
+    log: [...one.log, ...queue('a', { topic: '%RETRY%G', reconsumeTimes: 1 })],
+  },
+  'forgotten-commits': {
+    sends: [send('a', { decisions: ['commit', 'unknown'] })],
+    log: queue('a', { topic: 'held', heldFor: 'T' }),
+  },
+};
+for (const [kind, run] of Object.entries(doubtful))
+  test(`the program neither passes nor is blamed: ${kind}`, () => {
+    const { doubts, dropped, unconfirmed } = found(run);
+    assert.deepEqual([doubts, dropped, unconfirmed], [kind, undefined, undefined]);
+  });

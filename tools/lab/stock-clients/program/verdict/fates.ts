@@ -1,8 +1,8 @@
-import type { Doubt, MessageCounts, TopicResult } from '../../../run/program-result.ts';
+import { countedDoubt, type Doubt, type MessageCounts, type TopicResult } from '../../../run/program-result.ts';
 import type { Observed } from './evidence.ts';
 import { type Receipt, receiptsOf } from './receipts.ts';
 import { matchReports, processingOf, sendingFaults } from './reports.ts';
-import { type Message, messagesOf, type Storage } from './storage.ts';
+import { hasFailed, type Message, messagesOf, type Storage } from './storage.ts';
 
 /** What became of a program's messages. */
 export interface Fates {
@@ -37,22 +37,13 @@ export function fatesOf(observed: Observed): Fates {
   ];
   const inState = (...states: Receipt['state'][]) => keysOf(received(({ state }) => states.includes(state)));
   const repeated = received((one) => one.isRepeated && !covered.has(one));
-  const ofBacklog = (['backlog', 'unassigned'] as const).map((kind) => ({ kind, count: inState(kind).length }));
   return {
     messages,
     lists: {
       ...sending,
       acknowledged: matched.acknowledged.length > 0 ? matched.acknowledged : keysOf(acknowledged),
       failed: [...events.failed].filter((id) => !events.acknowledged.has(id)),
-      unacknowledged: keysOf(
-        messages.filter(
-          (one) =>
-            one.storage === 'missing' &&
-            !one.isFed &&
-            one.sentMs < period.endMs &&
-            one.sends.every(({ outcome }) => outcome !== 'SEND_OK'),
-        ),
-      ),
+      unacknowledged: keysOf(messages.filter((one) => hasFailed(one) && !one.isFed && one.sentMs < period.endMs)),
       lostByServer: keysOf(kept('missing')),
       lostRetries: keysOf(received(({ state, message }) => state === 'retryLost' && message.storage === 'stored')),
       revoked: keysOf(kept('withdrawn').filter(({ decisions }) => decisions?.[0] === 'commit')),
@@ -92,7 +83,11 @@ export function fatesOf(observed: Observed): Fates {
       ...matched.doubts,
       ...ofSending,
       ...ofProcessing,
-      ...ofBacklog.filter(({ count }) => count > 0),
+      ...(['backlog', 'unassigned'] as const).flatMap((kind) => countedDoubt(kind, inState(kind).length)),
+      ...countedDoubt(
+        'forgotten-commits',
+        kept('undecided').filter(({ decisions }) => decisions!.includes('commit')).length,
+      ),
     ],
   };
 }

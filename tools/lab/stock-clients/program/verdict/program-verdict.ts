@@ -49,7 +49,9 @@ export function judgeProgram(saved: SavedProgramEvidence): Judgement & { readonl
     deleted: kept('withdrawn'),
     group,
   });
-  const unsafeSetting = waitsForAll ? 'enableElectUncleanMaster' : 'allAckInSyncStateSet';
+  const isOfCrash = [...ofServer.fates.values()].some((fate) => fate.class === 'allowed' && fate.by.event === 'crash');
+  const ofFailover = waitsForAll ? 'enableElectUncleanMaster' : 'allAckInSyncStateSet';
+  const unsafeSetting = isOfCrash ? 'transientStorePoolEnable' : ofFailover;
   const isProtected = waitsForAll && granted(group).mayLose.length === 0;
   const counts = Object.fromEntries(Object.entries(lists).map(([name, { length }]) => [name, length]));
   return {

@@ -1,7 +1,6 @@
 // Decides what each consumer group has received, and what it has done with it as far as traffic shows.
 import { stockGroup, stockTopic } from '../../stock-topic.ts';
 import {
-  type Copy,
   deadLetterPrefix,
   type Place,
   queueName,
@@ -14,10 +13,11 @@ import type { Message } from './storage.ts';
 
 /**
  * - `committed`: the group has committed an offset beyond it, or has acknowledged it. `uncommitted`: not yet.
+ * - `late`: only in responses that the consumer may have discarded.
  * - `received`: the group commits nothing to the brokers, as with broadcasting.
  * - `retrying`, `deadLetter`, `retryLost`: the group sent it back, and the master has it for a retry, has given up, or lacks it.
  */
-type Delivered = 'committed' | 'uncommitted' | 'received' | 'retrying' | 'deadLetter' | 'retryLost';
+type Delivered = 'committed' | 'uncommitted' | 'late' | 'received' | 'retrying' | 'deadLetter' | 'retryLost';
 
 /**
  * - `beforeStart`: it is older than the point where the group began.
@@ -66,7 +66,7 @@ export function receiptsOf(messages: readonly Message[], observed: Observed): Re
         state:
           deliveries.length === 0
             ? undelivered(message)
-            : deliveredState(message, deliveries, commits || isPop, observed),
+            : deliveredState(message, subscription, deliveries, commits || isPop, observed),
         isRepeated: isRepeated(deliveries, receivers),
         isOutOfOrder: overtaken.has(message.key),
       };
@@ -86,10 +86,11 @@ function subscriptionsOf({ events, traffic: { subscriptions } }: Observed): read
 
 function deliveredState(
   { copies, storage }: Message,
+  { receivers }: Subscription,
   deliveries: readonly TappedDelivery[],
   commits: boolean,
   { traffic, unread, period }: Observed,
-): Delivered | 'displaced' {
+): Delivered | 'displaced' | 'backlog' {
   const last = deliveries.findLast(({ isLate }) => !isLate) ?? deliveries.at(-1)!;
   const { group, sentBackMs, reconsumeTimes, isAcknowledged, queueOffset } = last;
   if (copies.some(({ topic }) => topic === deadLetterPrefix + group)) return 'deadLetter';
@@ -97,12 +98,14 @@ function deliveredState(
     const retries = copies.filter(
       (copy) => (copy.heldFor ?? copy.topic) === retryPrefix + group && copy.reconsumeTimes > reconsumeTimes,
     );
-    const isPassed = (copy: Copy) =>
-      (traffic.progress.get(queueName(group, copy))?.position ?? 0) > copy.queueOffset &&
-      deliveries.every((one) => one.reconsumeTimes < copy.reconsumeTimes);
-    if (retries.some(isPassed)) return 'displaced';
+    const due = retries.find(
+      (copy) => copy.heldFor === undefined && deliveries.every((one) => one.reconsumeTimes < copy.reconsumeTimes),
+    );
+    if (due !== undefined)
+      return (traffic.progress.get(queueName(group, due))?.position ?? 0) > due.queueOffset ? 'displaced' : 'backlog';
     return retries.length > 0 || sentBackMs > period.endMs || unread.length > 0 ? 'retrying' : 'retryLost';
   }
+  if (last.isLate && receivers === 1 && storage === 'stored') return 'late';
   if (isAcknowledged ?? (traffic.progress.get(queueName(group, last))?.committed ?? 0) > queueOffset)
     return 'committed';
   return commits && storage === 'stored' ? 'uncommitted' : 'received';

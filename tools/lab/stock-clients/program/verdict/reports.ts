@@ -1,9 +1,9 @@
 // Compares a program's JSON lines with its traffic.
-import type { Doubt } from '../../../run/program-result.ts';
+import { countedDoubt, type Doubt } from '../../../run/program-result.ts';
 import type { Observed } from './evidence.ts';
 import { messageIds } from './message-ids.ts';
 import type { Receipt } from './receipts.ts';
-import type { Message } from './storage.ts';
+import { hasFailed, type Message } from './storage.ts';
 
 /** How long a program may show no progress before it counts as finished. Stock clients commit their offsets every 5 s. */
 export const quietMs = 8_000;
@@ -39,11 +39,7 @@ export function sendingFaults(
   { events, period }: Observed,
 ) {
   const sendsOf = (id: string) => byId.get(id)?.flatMap(({ sends }) => sends) ?? [];
-  const gone = acknowledged.filter(
-    (id) =>
-      (byId.get(id) ?? []).every(({ storage }) => storage === 'missing') &&
-      sendsOf(id).every(({ outcome }) => outcome !== 'SEND_OK'),
-  );
+  const gone = acknowledged.filter((id) => (byId.get(id) ?? []).every(hasFailed));
   // An id that no send carries was never sent, unless it belongs to a message in which the lab finds no id.
   const named = new Set([...byId.values()].flat());
   const hasUnnamed = messages.some((one) => one.isExpected && !one.isFed && !named.has(one));
@@ -57,11 +53,20 @@ export function sendingFaults(
       return first !== undefined && equal.some((send) => send !== first && send.sentMs >= first.answeredMs);
     });
   };
+  const isPartlySent = (id: string) => {
+    const due = byId.get(id)?.filter(({ isOneway, sentMs }) => !isOneway && sentMs < period.endMs) ?? [];
+    const topics = [...new Set(due.map(({ topic }) => topic))];
+    return topics.some((topic) => byId.get(id)!.every((one) => one.topic !== topic || hasFailed(one)));
+  };
+  const partlySent = acknowledged.filter((id) => isPartlySent(id) && !byId.get(id)!.every(hasFailed));
   return {
     unconfirmed,
     unreplicated: unconfirmed.filter((id) => sendsOf(id).some(({ queueOffset }) => queueOffset !== null)),
     resent: acknowledged.filter(isResent),
-    doubts: unclear === undefined ? [] : [{ kind: 'unmatched-ids', names: [unclear] } satisfies Doubt],
+    doubts: [
+      ...(unclear === undefined ? [] : [{ kind: 'unmatched-ids', names: [unclear] } satisfies Doubt]),
+      ...countedDoubt('partly-sent', partlySent.length),
+    ],
   };
 }
 
@@ -83,11 +88,15 @@ export function processingOf(
   // The lab's own messages have a known id only once they are processed.
   const nameOf = ({ message }: Receipt) => idOf.get(message) ?? (message.isFed ? message.key : '');
   const timesOf = (id: string) => events.processed.get(id)?.length ?? 0;
-  // A program may report for some of its listeners only.
-  const topics = new Set(receipts.filter((one) => timesOf(nameOf(one)) > 0).map(({ message }) => message.topic));
+  // An event does not name its listener, and only some may report. An id counts if another one with the same listeners was reported.
+  const listenersOf = (own: readonly Receipt[]) =>
+    [...new Set(own.map(({ subscription: { group, topic } }) => `${group} ${topic}`))].join();
+  const named = [...Map.groupBy(receipts, nameOf)].filter(([id]) => id !== '');
+  const reporting = new Set(named.filter(([id]) => timesOf(id) > 0).map(([, own]) => listenersOf(own)));
   const isSilent = events.isAnnounced && events.processed.size === 0 && byId.size > 0;
-  const covered = receipts.filter((one) => nameOf(one) !== '' && (isSilent || topics.has(one.message.topic)));
-  const groups = [...Map.groupBy(covered, nameOf)];
+  const groups = named.filter(([, own]) => isSilent || reporting.has(listenersOf(own)));
+  const isPartial = (own: readonly Receipt[], id: string) =>
+    timesOf(id) > 0 && timesOf(id) < expectedTimes(own.filter(({ deliveries }) => deliveries.length > 0));
   const idsWhere = (holds: (own: Receipt[], id: string) => boolean) =>
     groups.filter(([id, own]) => holds(own, id)).map(([id]) => id);
   const unprocessed = (...states: Receipt['state'][]) =>
@@ -101,11 +110,12 @@ export function processingOf(
   const isWorking = groups.some(([id]) => (events.processed.get(id)?.[0] ?? -Infinity) > period.readMs - quietMs);
   const dropped = isWorking ? [] : unprocessed('committed');
   const count = unprocessed('committed', 'uncommitted', 'received').length - dropped.length;
+  const late = receipts.filter((one) => one.state === 'late' && timesOf(nameOf(one)) === 0);
   return {
     dropped,
     duplicates: idsWhere((own, id) => timesOf(id) > expectedTimes(own)),
-    covered: new Set(covered),
-    doubts: count === 0 ? [] : [{ kind: 'unfinished', count }],
+    covered: new Set(groups.flatMap(([id, own]) => (isPartial(own, id) ? [] : own))),
+    doubts: [...countedDoubt('unfinished', count), ...countedDoubt('late', late.length)],
   };
 }
 

@@ -45,6 +45,11 @@ export function messagesOf({ traffic, log, unread, period }: Observed): Message[
   );
 }
 
+/** Whether no broker has acknowledged the message, and the master lacks it. */
+export function hasFailed({ storage, sends }: Message): boolean {
+  return storage === 'missing' && sends.every(({ outcome }) => outcome !== 'SEND_OK');
+}
+
 /** The topics in which a broker may hold this message back. */
 export function holdingTopicsOf({ decisions, dueMs, hasDelayLevel }: TappedSend): string[] {
   if (decisions !== undefined) return [HALF_TOPIC];
