@@ -98,7 +98,8 @@ export class AutoSwitchMasterLink {
     const from = reported === 0 ? this.#startOfEmpty() : reported;
     this.#sender = new LogSender(this.#store, this.socket, this.#options, this.#frames, from);
     // Send the epoch immediately, even without data, so that the replica knows which master's log it follows.
-    this.#sender.heartbeat();
+    // If the reported offset is deleted, the frame says where this log begins.
+    this.socket.write(this.#frames.header(Math.max(from, this.#store.minPhyOffset), 0));
     this.#sender.pump();
   }
 

@@ -26,6 +26,8 @@ interface Session {
   handshake: { readonly header: MasterHandshake; readonly pieces: Buffer[] } | null;
   nextOffset: number;
   reported: number;
+  /** The offset to report until the master's first frame says where to truncate. */
+  proposedCut?: number;
 }
 
 /** The slave's side of auto-switch replication (`AutoSwitchHAClient`). */
@@ -103,6 +105,8 @@ export class AutoSwitchSlave {
   }
 
   #expect(session: Session, frame: MasterTransfer): void {
+    if (session.proposedCut !== undefined && frame.offset <= this.#store.maxPhyOffset) this.#truncateTo(frame.offset);
+    session.proposedCut = undefined;
     const end = this.#store.maxPhyOffset;
     if (end !== 0 && end !== frame.offset)
       throw new Error(`the master sends offset ${frame.offset}, this log ends at ${end}`);
@@ -158,20 +162,32 @@ export class AutoSwitchSlave {
       return session.link.close('no epoch in common');
     }
     const { minPhyOffset } = this.#store;
-    if (cut < minPhyOffset) {
+    // A slave that has lost its epochs copies all that it can again. The start of the master's oldest epoch may be deleted, though.
+    if (
+      own.epochs.length === 0 &&
+      cut < maxOffset &&
+      Math.max(cut, minPhyOffset) > 0 &&
+      (minPhyOffset > 0 || (epochs[0]?.epoch ?? 1) > 1)
+    )
+      session.proposedCut = Math.max(cut, minPhyOffset);
+    else if (cut < minPhyOffset) {
       this.#options.log.error(
         { cut, minPhyOffset },
         'The log began behind what it has in common with the master: see resync-replica in docs/reference/procedures.md',
       );
       return session.link.close('the log begins too late');
-    }
-    if (cut < own.maxOffset) {
-      this.#options.log.warn({ from: cut, to: own.maxOffset }, 'The log is cut to what the master has');
+    } else this.#truncateTo(cut);
+    session.state = 'TRANSFER';
+    this.#report(session);
+  }
+
+  #truncateTo(cut: number): void {
+    const { maxPhyOffset } = this.#store;
+    if (cut < maxPhyOffset) {
+      this.#options.log.warn({ from: cut, to: maxPhyOffset }, 'The log is cut to what the master has');
       this.#store.truncateTo(cut);
     }
     this.#epochs.truncateTo(cut);
-    session.state = 'TRANSFER';
-    this.#report(session);
   }
 
   /**
@@ -186,7 +202,7 @@ export class AutoSwitchSlave {
       void this.#store.flush();
       return;
     }
-    session.reported = this.#store.safeOffset;
+    session.reported = session.proposedCut ?? this.#store.safeOffset;
     session.link.write(encodeSlaveReport(session.reported));
   }
 
