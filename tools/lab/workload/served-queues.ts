@@ -1,5 +1,6 @@
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
+import type { QueueRange } from '../../../reference-impl/client/pull.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import type { TimedDelivery } from '../check/timers.ts';
@@ -21,7 +22,7 @@ export interface ServingBroker {
 
 /**
  * Reads the queues of these topics from one broker. A topic that it lacks has none, and a damaged queue ends at its first
- * undecodable response. Throws if the broker does not respond.
+ * undecodable or missing response. Throws if the broker does not respond.
  * @param earlier an earlier read from this broker, to which only the new messages are added
  */
 export async function readQueues(
@@ -53,11 +54,23 @@ export async function readQueues(
         for await (const some of operator.readQueue(broker.address, range))
           messages.push(...some.map((message) => timedDeliveryOf(message, { ...broker, consumer: 'verdict' })));
       } catch (thrown) {
-        if (!(thrown instanceof SwitchlabError && thrown.code.endsWith('_MALFORMED'))) throw thrown;
+        if (!(await isDamage(thrown, operator, broker.address, range))) throw thrown;
       }
       queues.push({ name, minOffset, maxOffset, messages });
     }
     return queues;
   };
   return (await Promise.all(topics.map(ofTopic))).flat();
+}
+
+/** Apache's broker may never answer a pull of an entry that points into other data, although it answers a pull at the queue's end. */
+async function isDamage(thrown: unknown, operator: Operator, address: string, range: QueueRange): Promise<boolean> {
+  const codeOf = (error: unknown) => (error instanceof SwitchlabError ? error.code : '');
+  if (codeOf(thrown) !== 'REMOTING_TIMEOUT') return codeOf(thrown).endsWith('_MALFORMED');
+  const read = (own: QueueRange) => Array.fromAsync(operator.readQueue(address, own)).then(() => 'answered', codeOf);
+  const [again, atEnd] = await Promise.all([
+    read(range),
+    read({ ...range, fromOffset: range.toOffset, toOffset: range.toOffset + 1 }),
+  ]);
+  return again === 'REMOTING_TIMEOUT' && atEnd === 'answered';
 }
