@@ -15,6 +15,8 @@ import { interleaveRoundsAndFindings } from './turns.ts';
 const evidenceEach = 5;
 /** The share of the parallel clusters that may rerun findings. */
 const examiningShare = 1 / 4;
+/** Enumerated cases take turns with single reruns, each of which needs a new cluster. */
+const roundWeight = 1 / 3;
 
 interface CampaignOptions extends CampaignSetup {
   /** The campaign's folder in `test-results`. */
@@ -79,13 +81,15 @@ export async function runCampaign({
     interleaveRoundsAndFindings({
       journal,
       stop,
-      inARound: places * space.given.length,
+      inARound: places * space.given.length * (space.cases.length > 0 ? roundWeight : 1),
       runRound: async () => void (await Promise.all(Array.from({ length: places }, runRound))),
       async examine(finding, until, afterRuns) {
+        let lastBatch = 0;
         const again = async (schedules: readonly Schedule[]) => {
-          const runs = await run(schedules, `again “${finding.cause}”`, places);
-          await afterRuns(runs.length);
-          return runs;
+          // A round can take minutes, so it waits until the result of the previous batch is recorded.
+          await afterRuns(lastBatch);
+          lastBatch = schedules.length;
+          return await run(schedules, `again “${finding.cause}”`, places);
         };
         await examineFinding(finding, {
           journal,

@@ -27,7 +27,7 @@ const sequenceEvery = { whileUntried: 12, afterwards: 2 };
 /** Each check reads all messages that have not expired, and a finding is shrunk from the whole schedule. */
 const casesMost = 24;
 /** A schedule that the time limit interrupts has no result, so the last ones are shorter. */
-const expectedMs = { own: { startAndEnd: 45_000, eachCase: 9_000 }, other: { startAndEnd: 65_000, eachCase: 17_000 } };
+const expectedMs = { own: { startAndEnd: 45_000, eachCase: 9_000 }, other: { startAndEnd: 65_000, eachCase: 20_000 } };
 const dependOnClocks: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
 
 /** Gives the workers of a campaign their schedules. No two get the same case at a time. */

@@ -34,10 +34,17 @@ export function planSchedule(random: Random, cases: readonly FaultCase[], histor
     ({ id }) => id,
   );
   const failed = cases.filter(({ id }) => results.get(id)?.some(({ result }) => result === 'failed'));
-  const rankOf = ({ id, triggers, isPair, isArtificial }: FaultCase) => {
+  // The enumerations get equal turns, so that a short search finishes the small ones.
+  const sizes = Map.groupBy(
+    cases.filter(({ isPair, isArtificial }) => !isPair && !isArtificial),
+    ({ enumeration }) => enumeration,
+  );
+  const rankOf = ({ id, enumeration, triggers, isPair, isArtificial }: FaultCase) => {
+    const turn =
+      isPair || isArtificial ? 1 + random.next() : (random.next() * sizes.get(enumeration)!.length) / cases.length;
     const isAvoided = failed.some((other) => other.triggers.every((trigger) => triggers.includes(trigger)));
     const runs = results.get(id)?.length ?? 0;
-    return (isAvoided ? 1 + avoidance * runs : runs) + (random.next() + (isPair || isArtificial ? 1 : 0)) / 2;
+    return (isAvoided ? 1 + avoidance * runs : runs) + turn / 2;
   };
   const ranked = cases
     .map((one) => ({ one, rank: rankOf(one) }))
@@ -56,6 +63,8 @@ export function planSchedule(random: Random, cases: readonly FaultCase[], histor
       ...(!oneIn(4) && defaultLagLimits),
       ...smallFiles,
       ...unbatchedTransactions,
+      // Each thread that redelivers POP messages delays a clean stop by up to 4 s.
+      reviveQueueNum: '1',
     },
     workload: { without: avoidedParts(random, history), isAlone: true },
     ...(oneIn(5) && { hasOldStores: true }),

@@ -8,7 +8,7 @@ interface Work {
   readonly stop: AbortSignal;
   readonly inARound: number;
   readonly runRound: () => Promise<void>;
-  /** Must return early when stopped, and await `afterRuns` after each batch of runs. */
+  /** Must return early when stopped, and await `afterRuns` between its batches of runs. */
   readonly examine: (
     finding: CampaignFinding,
     stop: AbortSignal,
