@@ -81,3 +81,15 @@ Feature: Background tasks of a broker that are delayed or fail
       And that failpoint is reached
       And the SyncStateSet stays the same for 3000 ms
       Then the slave keeps these topics and consumer groups
+
+  Rule: A master's background tasks do not delay its change to slave
+
+    @id:replaced-while-checking-transactions
+    Scenario: a master that is replaced while it checks open transactions becomes a slave
+      Given 2 replicas under an embedded controller
+      And transactions, some of them open
+      And the scenario waits for 4 s
+      When the master is delayed before it locks the queue of a message
+      And the scenario waits for 8 s
+      And an operator elects the second replica
+      Then the first replica is a slave

@@ -285,6 +285,10 @@
   "使用 SYNC_FLUSH 时，Slave 在消息落盘之前就确认，因此断电后可能缺少这些消息。"
 "After a power loss of both replicas, start the former master first.":
   "两个副本都断电后，请先启动原 Master。"
+"With RocksDB queues, a truncation of the log can also remove queue entries of earlier messages.":
+  "使用 RocksDB 队列时，截断 CommitLog 还可能删除更早消息的队列条目。"
+"A master that is replaced while it checks open transactions takes a minute to become a slave, and floods its log meanwhile.":
+  "Master 在回查未决事务时被替换，需要一分钟才能变为 Slave，期间会输出大量日志。"
 "A slave of an idle group can count as in sync while its commit log is empty or incomplete, and lose the rest when it is elected.":
   "空闲副本组的 Slave 在 CommitLog 为空或不完整时也可能被视为已同步，当选后其余消息就会丢失。"
 "After a slave has lost its commit log, or has restarted during its first copy, do not rely on the SyncStateSet. Compare commitLogMaxOffset in mqadmin brokerStatus with the master's.":

@@ -68,6 +68,8 @@ class ReplicaComparison {
     null;
   readonly #queues = new Map<PlannedServer, readonly ServedQueue[]>();
   #confirmed = 0;
+  #lastSeen = '';
+  #hasLeft = false;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -84,6 +86,10 @@ class ReplicaComparison {
       this.differences = null;
       throw thrown;
     }
+    // A slave that joins again with the same short log is not catching up, and may never stay in sync until the deadline.
+    const seen = JSON.stringify(this.differences.filter(({ check }) => check === 'replica-log'));
+    if (this.#hasLeft && seen !== '[]' && seen === this.#lastSeen) return true;
+    [this.#lastSeen, this.#hasLeft] = [seen, false];
     const isDamaged = this.differences.some(({ id }) => id !== 'behind');
     this.#confirmed = isDamaged ? this.#confirmed + 1 : 0;
     if (isDamaged) this.#queues.clear();
@@ -125,7 +131,8 @@ class ReplicaComparison {
 
   async #roles() {
     const { cluster, group } = this.#trial;
-    const { master, syncStateSet, masterEpoch, missing } = await cluster.stateOf(group);
+    const { master, syncStateSet, masterEpoch, missing, lacks } = await cluster.stateOf(group);
+    this.#hasLeft ||= lacks === 'sync-state-set';
     if (missing.length > 0 || master === null || syncStateSet === null)
       throw new NotYet(missing[0] ?? 'The group has no elected master.');
     const slaves = syncStateSet.filter((name) => name !== master).map((name) => cluster.server(name));

@@ -1,0 +1,26 @@
+title: A master that is replaced while it checks open transactions takes a minute to become a slave, and floods its log meanwhile.
+harm: late
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.3.3 <=5.5.1'
+seen: [5.5.1]
+fixed: null
+source:
+  - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl#check (the same loop in 5.3.3 and 5.5.1; earlier releases were not read)
+  - org.apache.rocketmq.broker.BrokerController#changeTransactionCheckServiceStatus (waits for that thread)
+avoid: null
+cause: >-
+  A check first writes the half message again, which a slave's store refuses. It retries without a pause until its limit of 60 s, and logs
+  "PutBackToHalfQueueReturnResult write failed" each time. The change of role waits for it, so a pair has only one copy for that minute.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.java]
+searched: 2026-12-30
+proof:
+  scenario: replaced-while-checking-transactions
+shows:
+  - scenarios: [replaced-while-checking-transactions]
+    steps: [the first replica is a slave]
+    log: PutBackToHalfQueueReturnResult write failed
+    failure:
+      - { kind: timeout }
+    sometimes: true
