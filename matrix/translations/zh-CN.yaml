@@ -289,6 +289,8 @@
   "使用 RocksDB 队列时，截断 CommitLog 还可能删除更早消息的队列条目。"
 "A master that is replaced while it checks open transactions takes a minute to become a slave, and floods its log meanwhile.":
   "Master 在回查未决事务时被替换，需要一分钟才能变为 Slave，期间会输出大量日志。"
+"A broker that has handled a transaction keeps one core busy whenever no other transaction follows, also as a slave.":
+  "处理过事务的 Broker 只要没有后续事务，就会占满一个 CPU 核心，变为 Slave 后也是如此。"
 "A slave of an idle group can count as in sync while its commit log is empty or incomplete, and lose the rest when it is elected.":
   "空闲副本组的 Slave 在 CommitLog 为空或不完整时也可能被视为已同步，当选后其余消息就会丢失。"
 "After a slave has lost its commit log, or has restarted during its first copy, do not rely on the SyncStateSet. Compare commitLogMaxOffset in mqadmin brokerStatus with the master's.":

@@ -33,6 +33,7 @@ type StepFunction = (this: SwitchlabWorld, ...parameters: unknown[]) => unknown;
 setDefinitionFunctionWrapper(
   (step: StepFunction): StepFunction =>
     async function (...parameters) {
+      if (this.leavesOutStep()) return undefined;
       try {
         return await step.apply(this, parameters);
       } catch (thrown) {

@@ -101,8 +101,8 @@ async function campaign(options: Options): Promise<number> {
   const given = variants.length === 0 ? [origin] : variants.map((variant) => Object.assign({}, variant.given, origin));
   // The enumerated cases need the lab's own settings, and contain no upgrade.
   const cases = conf === undefined && options.from === undefined ? enumerateCases(targets.new, shard) : [];
-  const space = { cases, given, shard, endMs: Date.now() + options.for * 1000 };
-  const journal = await runCampaign({ ...stage, name, space, stop });
+  const endMs = Date.now() + options.for * 1000;
+  const journal = await runCampaign({ ...stage, name, space: { cases, given, shard }, endMs, stop });
   screen.end();
   const { entries, folder } = journal;
   const cost =

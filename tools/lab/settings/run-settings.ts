@@ -29,6 +29,8 @@ export interface RunSettings {
   readonly endings?: Readonly<Record<string, AssignedEnding>>;
   /** The final audit restarts no server and causes no failover. */
   readonly skipsEndings?: boolean;
+  /** A generated scenario leaves out its remaining faults at the first check after this time. */
+  readonly cutOffMs?: number;
   /** The scenarios run for the second time, because they did not pass. */
   readonly isRerun?: boolean;
 }

@@ -67,7 +67,10 @@ export async function readQueues(
 async function isDamage(thrown: unknown, operator: Operator, address: string, range: QueueRange): Promise<boolean> {
   const codeOf = (error: unknown) => (error instanceof SwitchlabError ? error.code : '');
   if (codeOf(thrown) !== 'REMOTING_TIMEOUT') return codeOf(thrown).endsWith('_MALFORMED');
-  const read = (own: QueueRange) => Array.fromAsync(operator.readQueue(address, own)).then(() => 'answered', codeOf);
+  const readAll = async (own: QueueRange) => {
+    for await (const _messages of operator.readQueue(address, own));
+  };
+  const read = (own: QueueRange) => readAll(own).then(() => 'answered', codeOf);
   const [again, atEnd] = await Promise.all([
     read(range),
     read({ ...range, fromOffset: range.toOffset, toOffset: range.toOffset + 1 }),

@@ -13,6 +13,8 @@ import { interleaveRoundsAndFindings } from './turns.ts';
 
 /** The number of schedules whose evidence is kept for each cause. One symptom can have several bugs behind it. */
 const evidenceEach = 5;
+/** A schedule that is stopped has no result, so it gets this long to finish its case and wait for its last timers. */
+const finishingMs = 90_000;
 /** The share of the parallel clusters that may rerun findings. */
 const examiningShare = 1 / 4;
 /** Enumerated cases take turns with single reruns, each of which needs a new cluster. */
@@ -22,6 +24,8 @@ interface CampaignOptions extends CampaignSetup {
   /** The campaign's folder in `test-results`. */
   readonly name: string;
   readonly space: SearchSpace;
+  /** When `stop` will end the campaign. */
+  readonly endMs: number;
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
@@ -30,6 +34,7 @@ interface CampaignOptions extends CampaignSetup {
 export async function runCampaign({
   name,
   space,
+  endMs,
   stop: asked,
   screen,
   ...stage
@@ -42,13 +47,13 @@ export async function runCampaign({
   const broken = new AbortController();
   const stop = AbortSignal.any([asked, broken.signal]);
   const running: string[] = [];
-  const run = async (schedules: readonly Schedule[], what: string, parallel = 1) => {
+  const run = async (schedules: readonly Schedule[], what: string, own: { parallel: number; cutOffMs?: number }) => {
     if (stop.aborted) return [];
     const status = () =>
       screen.status(`${counted(journal.entries.length, 'schedule')} run, ${journal.findings.length} found`, running);
     const quiet: Screen = { say: () => undefined, status, end: () => undefined };
     running.push(what);
-    const runs = await runSchedules(schedules, { ...stage, parallel, campaign: name, stop, screen: quiet }).catch(
+    const runs = await runSchedules(schedules, { ...stage, ...own, campaign: name, stop, screen: quiet }).catch(
       (thrown: unknown) => {
         // A run that is stopped before its first scenario ends with an error.
         if (stop.aborted) return [];
@@ -68,7 +73,7 @@ export async function runCampaign({
     journal.entries.filter((one) => one.verdict === verdict && one.cause?.text === cause?.text).length < evidenceEach;
   const runRound = async () => {
     using taken = source.take();
-    const runs = await run(taken.schedules, taken.text);
+    const runs = await run(taken.schedules, taken.text, { parallel: 1, cutOffMs: endMs - finishingMs });
     const kept = [...noteNew(runs), ...runs.filter(isRare)];
     keepEvidence(runs, kept);
     // Record the runs after their findings, so that a campaign killed in between reruns these schedules.
@@ -89,7 +94,7 @@ export async function runCampaign({
           // A round can take minutes, so it waits until the result of the previous batch is recorded.
           await afterRuns(lastBatch);
           lastBatch = schedules.length;
-          return await run(schedules, `again “${finding.cause}”`, places);
+          return await run(schedules, `again “${finding.cause}”`, { parallel: places });
         };
         await examineFinding(finding, {
           journal,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { cutOffNote } from '../../lab/actions/faults/recovery-check.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
 import { type ScenarioResult, skippedStep, type StepResult } from '../report/types.ts';
 import { stepText } from './action.ts';
@@ -14,7 +15,12 @@ const cases = ['operations: master killed, busy', 'stores: log missing, busy', '
 /** 0 kill, 1 check; 2 election, 3 check, 4 damage, 5 check; 6 kill, 7 check */
 const schedule = { group: 'a group', settings: {}, actions: cases.flatMap(({ actions }) => actions) };
 
-function progress(verdict: ScenarioResult['verdict'], failsAt = Infinity, skips: readonly number[] = []) {
+function progress(
+  verdict: ScenarioResult['verdict'],
+  failsAt = Infinity,
+  skips: readonly number[] = [],
+  checksRun?: number,
+) {
   const steps = schedule.actions.map((action, i) => ({
     kind: action.kind === 'check' ? 'Outcome' : 'Action',
     text: stepText(action),
@@ -22,6 +28,7 @@ function progress(verdict: ScenarioResult['verdict'], failsAt = Infinity, skips:
     endedMs: i * 1000,
   })) as StepResult[];
   const observations = skips.map((i) => ({ what: skippedStep, value: steps[i]!.text, text: '', atMs: i * 1000 }));
+  if (checksRun !== undefined) observations.push({ what: cutOffNote, value: String(checksRun), text: '', atMs: 0 });
   const { cases: results, faults, actions } = progressOf(schedule, { steps, observations, verdict });
   return [results.map(({ result }) => result).join(), faults, actions.length];
 }
@@ -34,6 +41,10 @@ test('a schedule ends at its first failed check', () => {
 test('neither a skipped action nor an inconclusive check counts as done', () => {
   assert.deepEqual(progress('pass', Infinity, [4]), ['passed,skipped,passed', 3, 8]);
   assert.deepEqual(progress('inconclusive', 5), ['passed,skipped', 2, 6]);
+});
+
+test('the cases that the time limit has left out do not count', () => {
+  assert.deepEqual(progress('pass', Infinity, [], 2), ['passed', 2, 4]);
 });
 
 test('a damage is not blamed for a failure before it', () => {

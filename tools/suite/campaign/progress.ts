@@ -1,5 +1,5 @@
 // How far a schedule got, and how far a campaign has come.
-import { recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
+import { cutOffNote, recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
 import { counted } from '../../base/text/units.ts';
 
 import { type ScenarioResult, skippedStep } from '../report/types.ts';
@@ -21,9 +21,12 @@ export interface ScheduleProgress {
 
 /** Also returns the actions up to the step that ended the schedule. */
 export function progressOf(
-  { actions }: Schedule,
+  schedule: Schedule,
   { steps, observations, verdict }: Pick<ScenarioResult, 'steps' | 'observations' | 'verdict'>,
 ): ScheduleProgress & { readonly actions: readonly Action[] } {
+  const checksRun = Number(observations.find(({ what }) => what === cutOffNote)?.value ?? Infinity);
+  const checkEnds = schedule.actions.flatMap(({ kind }, i) => (kind === 'check' ? i + 1 : []));
+  const actions = schedule.actions.slice(0, checkEnds[checksRun - 1]);
   const own = steps.filter(({ kind, text }) => kind === 'Action' || text === recoveryCheckStep);
   const skips = observations.filter(({ what }) => what === skippedStep);
   const isDecided = verdict !== 'inconclusive' && verdict !== 'unsupported';

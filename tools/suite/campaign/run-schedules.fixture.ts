@@ -15,6 +15,7 @@ export async function runAndRecord(
   t: TestContext,
   schedule: Schedule,
   target = 'reference',
+  cutOffMs?: number,
 ): Promise<{ run: ScheduleRun; journal: CampaignJournal }> {
   const scratch = await watchedScratch();
   // TMPDIR points to the scratch folder from now on, so it must last until the test ends.
@@ -27,6 +28,7 @@ export async function runAndRecord(
   const runs = await runSchedules([schedule], {
     ...stage,
     campaign,
+    cutOffMs,
     stop: t.signal,
     screen: logScreen(() => undefined),
   });

@@ -18,6 +18,7 @@ export interface ScheduleRunOptions extends CampaignSetup {
   readonly campaign: string;
   /** The `Then` steps. Default: the final checks. */
   readonly must?: readonly string[];
+  readonly cutOffMs?: number;
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
@@ -44,7 +45,7 @@ export async function runSchedules(
   schedules: readonly Schedule[],
   options: ScheduleRunOptions,
 ): Promise<readonly ScheduleRun[]> {
-  const { campaign, must, stop, screen, ...stage } = options;
+  const { campaign, must, cutOffMs, stop, screen, ...stage } = options;
   // Runs that start in the same millisecond must not share a folder.
   lastRunNumber = Math.max(Date.now(), lastRunNumber + 1);
   const runId = `run-${lastRunNumber.toString(36)}`;
@@ -68,7 +69,7 @@ export async function runSchedules(
     confirm: false,
   };
   await using held = new AsyncDisposableStack();
-  const report = await runConformance(request, { stop, screen, verbose: false, held, hasRules: true });
+  const report = await runConformance(request, { stop, screen, verbose: false, held, hasRules: true, cutOffMs });
   return report.scenarios.flatMap((scenario) => {
     const schedule = schedules.find((_, i) => titleOf(i) === scenario.name);
     if (schedule === undefined) return [];

@@ -16,8 +16,6 @@ export interface SearchSpace {
   /** The fixed parts of random sequences. Every sequence is run once with each. */
   readonly given: readonly FixedScheduleParts[];
   readonly shard: Shard | null;
-  /** When the campaign will be stopped. */
-  readonly endMs: number;
 }
 
 /** Spaces out the seeds, so that campaigns with different seeds or shards share no schedule. */
@@ -26,8 +24,6 @@ const apart = { seeds: 1_000_003, shards: 100_000_007 };
 const sequenceEvery = { whileUntried: 12, afterwards: 2 };
 /** Each check reads all messages that have not expired, and a finding is shrunk from the whole schedule. */
 const casesMost = 24;
-/** A schedule that the time limit interrupts has no result, so the last ones are shorter. */
-const expectedMs = { own: { startAndEnd: 45_000, eachCase: 9_000 }, other: { startAndEnd: 65_000, eachCase: 20_000 } };
 const dependOnClocks: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
 
 /** Gives the workers of a campaign their schedules. No two get the same case at a time. */
@@ -60,9 +56,7 @@ export class ScheduleSource {
         text: 'a random sequence of faults',
         [Symbol.dispose]: () => undefined,
       };
-    const { startAndEnd, eachCase } = expectedMs[this.#isOwn ? 'own' : 'other'];
-    const fitting = Math.floor((this.#space.endMs - Date.now() - startAndEnd) / eachCase);
-    const schedule = planSchedule(random, free, this.#history, Math.max(1, Math.min(fitting, casesMost)));
+    const schedule = planSchedule(random, free, this.#history, casesMost);
     const ids = caseIdsOf(schedule.actions);
     for (const id of ids) this.#taken.add(id);
     return {

@@ -74,12 +74,7 @@ test('typed topics are mostly left out once their known issue has shown', () => 
 });
 
 test('two workers never get the same case', () => {
-  const source = new ScheduleSource(
-    { cases: cases.slice(-30), given: [{}], shard: null, endMs: Infinity },
-    [],
-    1,
-    false,
-  );
+  const source = new ScheduleSource({ cases: cases.slice(-30), given: [{}], shard: null }, [], 1, false);
   const taken = [source.take(), source.take()].flatMap(({ schedules }) => caseIdsOf(schedules[0]!.actions));
   assert.deepEqual(taken.toSorted(), ids.slice(-30).toSorted());
 });

@@ -18,3 +18,11 @@ test('one cluster with upgraded stores survives a case of each enumeration, and 
   const { acknowledged, found, deleted } = run.scenario.messages!;
   assert.ok(acknowledged > 500 && found + deleted === acknowledged, JSON.stringify(run.scenario.messages));
 });
+
+test('when the time is up, a schedule ends after its current case, and keeps its result', async (t) => {
+  const ids = ['operations: planned switch, busy', 'operations: master killed, busy'];
+  const schedule = { ...scheduleOfCases(ids), workload: { without: ['timer'], isAlone: true } } as const;
+  const { scenario, progress } = (await runAndRecord(t, schedule, 'reference', 0)).run;
+  assert.deepEqual([scenario.verdict, progress.cases], ['pass', [{ id: ids[0], result: 'passed' }]]);
+  assert.ok(scenario.observations.every(({ what }) => what !== 'killed'));
+});

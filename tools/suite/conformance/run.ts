@@ -57,6 +57,7 @@ interface Surroundings {
   readonly folder?: HeldFolder;
   /** The caller has activated the request's rules. They apply to the whole process, so concurrent runs must not change them. */
   readonly hasRules?: boolean;
+  readonly cutOffMs?: RunSettings['cutOffMs'];
   /** Continue the run that the request names, instead of replacing it. */
   readonly resumes?: boolean;
   /** Called now and then with the report of the run in progress. */
@@ -100,6 +101,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     labDefect,
     computing,
     skipsEndings: request.skipsEndings,
+    cutOffMs: surroundings.cutOffMs,
   };
   await using runner = new Runner(planned, stop);
   const selection = described(selected, await runner.traitsOf(selected), readProfile(profile));

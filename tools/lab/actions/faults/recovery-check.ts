@@ -9,6 +9,9 @@ import { StoreDamages } from './store-damage.ts';
 
 export const recoveryCheckStep = 'the group recovers with equal replicas and every protected message';
 
+/** The observation that a scenario left out everything after a check. Its value is the number of checks that ran. */
+export const cutOffNote = 'cut off';
+
 /** The check between two faults of a long-lived cluster. The workload continues during and after it. */
 export class RecoveryCheck {
   readonly #trial: Trial;
