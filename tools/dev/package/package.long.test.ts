@@ -4,6 +4,7 @@ import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { copyToProject, type InstalledPackage, installPackage } from './installed.fixture.ts';
 import { runDocumentedTest } from './documented-tests.fixture.ts';
+import { assertLinksWork } from './links.fixture.ts';
 
 let user: InstalledPackage;
 before(async () => {
@@ -52,6 +53,10 @@ test('the installed package starts a named cluster, and mqadmin lists its broker
     const down = await switchlab('cluster', 'down', '--name', 'mine');
     assert.equal(down.code, 0, down.all);
   }
+});
+
+test('the links of the installed manual work', () => {
+  assertLinksWork(path.join(user.folder, 'node_modules/rocketmq-switchlab'));
 });
 
 test('the example for Node passes', async () => {
