@@ -81,6 +81,8 @@ export interface SingleFailure {
   readonly seen?: string;
   readonly fields?: FailureFields;
   readonly wait?: FailedWait;
+  /** For the wait for deliveries: the keys of all messages that had not arrived. */
+  readonly undelivered?: readonly string[];
   readonly violations?: readonly ViolatedInvariant[];
   /** A safety assertion failed: no timing can cause this. A violation has the class of its check instead. */
   readonly safety?: true;

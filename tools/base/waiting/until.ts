@@ -11,7 +11,7 @@ import {
   SetupError,
   Unsupported,
 } from '../errors.ts';
-import type { FailedWait, FailureFields } from '../failure.ts';
+import type { FailedWait, SingleFailure } from '../failure.ts';
 import { LoadAwareDeadline, type MachineLoad } from './load-aware-deadline.ts';
 import { Late, within } from './within.ts';
 
@@ -34,10 +34,7 @@ export interface Deadline {
 export type Describe<T> = (seen: T) => string | Description;
 
 /** The clause, with the values by which known issues and campaigns distinguish failures of the same wait. */
-interface Description {
-  readonly seen?: string;
-  readonly fields?: FailureFields;
-}
+type Description = Pick<SingleFailure, 'seen' | 'fields' | 'undelivered'>;
 
 const final = [ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported];
 

@@ -19,7 +19,7 @@ import { reusedBrokerIds } from './broker-ids.ts';
 import { EndingMessages } from './ending-messages.ts';
 import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
 import { KnownFindings } from './known-findings.ts';
-import { type AvoidsTrigger, triggerTexts } from './loss-triggers.ts';
+import { type AvoidsTrigger, noteLeftOut } from './loss-triggers.ts';
 import { auditNotes } from './notes.ts';
 import { flushedByMs } from './offset-flush.ts';
 import { ScenarioMessages } from './scenario-messages.ts';
@@ -216,7 +216,11 @@ export class Audit {
   readonly #avoids: AvoidsTrigger = (trigger) => {
     const isAvoided = this.#known.avoids(trigger);
     if (isAvoided)
-      this.#leavesOut(`${triggerTexts[trigger]}, because a known issue of this release loses messages then`);
+      noteLeftOut(
+        this.#trial,
+        trigger,
+        `a known issue of this release loses messages then (${this.#known.triggeredBy(trigger).join(', ')})`,
+      );
     return isAvoided;
   };
 

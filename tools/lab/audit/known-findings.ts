@@ -49,7 +49,12 @@ export class KnownFindings {
 
   /** Whether endings must leave something out, because it makes a release of the brokers lose messages. */
   avoids(trigger: EndingTrigger): boolean {
-    return this.#issues.some(({ audit }) => audit?.avoids?.includes(trigger));
+    return this.triggeredBy(trigger).length > 0;
+  }
+
+  /** The ids of the issues that lose messages after this trigger. */
+  triggeredBy(trigger: EndingTrigger): string[] {
+    return this.#issues.filter(({ audit }) => audit?.avoids?.includes(trigger)).map(({ id }) => id);
   }
 
   /** The violations that no issue explains. @param after the ending that preceded them */

@@ -1,4 +1,6 @@
 import type { EndingTrigger } from '../../model/known-issues/known-issue.ts';
+import type { Trial } from '../trial/trial.ts';
+import { auditNotes } from './notes.ts';
 
 /**
  * Whether an ending must avoid the trigger of a known issue. A true result is also noted in the report, so call this
@@ -6,8 +8,18 @@ import type { EndingTrigger } from '../../model/known-issues/known-issue.ts';
  */
 export type AvoidsTrigger = (trigger: EndingTrigger) => boolean;
 
-export const triggerTexts: Readonly<Record<EndingTrigger, string>> = {
+const triggerTexts: Readonly<Record<EndingTrigger, string>> = {
   'disconnected-master': 'the disconnection of a master',
   'writes-during-shutdown': 'writes while all servers stop',
   'timers-during-restart': 'timer messages that are due during a restart',
 };
+
+export function noteLeftOut(trial: Pick<Trial, 'observe'>, trigger: EndingTrigger, reason: string): void {
+  const what = `${triggerTexts[trigger]}, because ${reason}`;
+  trial.observe(auditNotes.notChecked, what, `not checked in the final audit: ${what}`);
+}
+
+/** Whether an observation comes from `noteLeftOut`. */
+export function isLeftOutFault({ what, value }: { readonly what: string; readonly value: unknown }): boolean {
+  return what === auditNotes.notChecked && Object.values(triggerTexts).some((text) => String(value).startsWith(text));
+}

@@ -13,7 +13,7 @@ import { inAuditPhase } from './audit-phase.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
-import type { AvoidsTrigger } from './loss-triggers.ts';
+import { type AvoidsTrigger, noteLeftOut } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
@@ -82,8 +82,13 @@ export async function loseMaster(trial: Trial, avoids: AvoidsTrigger): Promise<v
  */
 function canBeCutOff(trial: Trial, avoids: AvoidsTrigger): boolean {
   const inPlace = trial.running.filter((server) => trial.cluster.addressOf(server) === addressOf(server));
-  const isPossible = deadDetectionRangeMs(trial)[1] <= silenceMost && inPlace.length === trial.replicas.length;
-  return isPossible && !avoids('disconnected-master');
+  const isSlow = deadDetectionRangeMs(trial)[1] > silenceMost;
+  if (!isSlow && inPlace.length === trial.replicas.length) return !avoids('disconnected-master');
+  const reason = isSlow
+    ? `the controllers can take more than ${silenceMost / 1000} s to notice it`
+    : 'a replica is stopped or has moved';
+  noteLeftOut(trial, 'disconnected-master', reason);
+  return false;
 }
 
 async function replace(trial: Trial, fault: FaultName): Promise<void> {

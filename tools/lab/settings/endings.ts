@@ -16,6 +16,20 @@ export interface AssignedEnding {
   readonly awaitsOffsetFlush: boolean;
 }
 
+/** The values of `--ending`. With `:no-wait`, a restart does not wait for consumer offsets to be flushed. */
+export const endingChoices = [
+  'none',
+  ...endingNames,
+  ...endingNames.map((name) => `${name}:no-wait` as const),
+] as const;
+
+export type EndingChoice = (typeof endingChoices)[number];
+
+export function endingChoiceOf(assigned: AssignedEnding | undefined): EndingChoice {
+  if (assigned === undefined) return 'none';
+  return assigned.awaitsOffsetFlush ? assigned.ending : `${assigned.ending}:no-wait`;
+}
+
 /** All campaign schedules get the same endings, because shrinking reruns a schedule under other titles and must reproduce its result. */
 export const campaignEndings: readonly AssignedEnding[] = [
   { ending: 'succession', awaitsOffsetFlush: false },

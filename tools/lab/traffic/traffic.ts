@@ -256,9 +256,12 @@ export class Traffic implements AsyncDisposable {
       poll,
       all,
       { ...this.#options.deadline, id: 'acknowledged-delivered' satisfies typeof deliveryWait },
-      (seen) =>
-        describeKeys('the consumer did not get')(seen.undelivered) +
-        (seen.lastFailure === null ? '' : `, and its last error was: ${seen.lastFailure}`),
+      (seen) => ({
+        undelivered: seen.undelivered,
+        seen:
+          describeKeys('the consumer did not get')(seen.undelivered) +
+          (seen.lastFailure === null ? '' : `, and its last error was: ${seen.lastFailure}`),
+      }),
     );
   }
 

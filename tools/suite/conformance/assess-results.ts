@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { gte } from 'semver';
-import { issuesDespite } from '../../model/known-issues/known-issue.ts';
+import { issuesDespite, knownIssues } from '../../model/known-issues/known-issue.ts';
 import type { CodeChanges } from '../../lab/cluster/prepare-rules.ts';
 import { ruledOutIssues } from '../../lab/targets/build-issues.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
@@ -8,7 +8,8 @@ import { inheritedRelease } from '../../lab/targets/target.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
 import { roles } from '../../lab/settings/role.ts';
 import { readProcesses } from '../../lab/audit/issue-evidence.ts';
-import { withEvidence } from '../report/evidence.ts';
+import { cluesOf } from '../report/clues.ts';
+import { readEvidence, withEvidence } from '../report/evidence.ts';
 import {
   type ApplicableIssue,
   applyKnownIssues,
@@ -64,12 +65,20 @@ function issuesOfBuild(targets: Targets, changes: CodeChanges): Record<'issues' 
 /** The known issues are read now, before any scenario runs. */
 export function assessorOf(targets: Targets, changes: CodeChanges = { labDefect: null }): Assessor {
   const { issues, withGuest } = issuesOfBuild(targets, changes);
+  const ofApache = targetReleases(targets).length === 0 ? [] : knownIssues();
+  const fixedIssues = ofApache.filter(({ id, fixed }) => fixed !== null && issues.every((one) => one.id !== id));
   return (results, runFolder, isRerun = false) => {
     const found = results.map((result) => withEvidence(result, runFolder, isRerun));
     const processesOf = ({ evidence }: ScenarioResult) =>
       evidence === null ? [] : readProcesses(path.join(runFolder, evidence));
+    const withClues = (result: ScenarioResult): ScenarioResult => {
+      if (result.verdict !== 'fail') return result;
+      const { timeline = [] } = readEvidence(runFolder, result) ?? {};
+      const clues = cluesOf(result, { timeline, processes: processesOf(result), fixedIssues });
+      return clues.length === 0 ? result : { ...result, clues };
+    };
     return found.flatMap((result) =>
-      applyKnownIssues([result], result.tags.includes('@mixed') ? withGuest : issues, processesOf),
+      applyKnownIssues([result], result.tags.includes('@mixed') ? withGuest : issues, processesOf).map(withClues),
     );
   };
 }

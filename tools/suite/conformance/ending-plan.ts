@@ -2,7 +2,13 @@
 // only enough scenarios get one to cover every setup and kind of fault. The plan depends only on the selected
 // scenarios, their ids and the seed.
 import { createHash } from 'node:crypto';
-import { type AssignedEnding, type Ending, endingNames, locationKey } from '../../lab/settings/endings.ts';
+import {
+  type AssignedEnding,
+  type Ending,
+  type EndingChoice,
+  endingNames,
+  locationKey,
+} from '../../lab/settings/endings.ts';
 import { SetupError } from '../../base/errors.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import type { DescribedScenario } from './describe.ts';
@@ -38,6 +44,18 @@ export function planEndings(
     return [locationKey(scenario), { ending, awaitsOffsetFlush }] as const;
   });
   return Object.fromEntries(assigned);
+}
+
+/** Gives every scenario the ending that `--ending` names. */
+export function chosenEndings(
+  selected: readonly Pick<DescribedScenario, 'uri' | 'line'>[],
+  choice: EndingChoice,
+): Record<string, AssignedEnding> {
+  const ending = endingNames.find((name) => name === choice.split(':')[0]);
+  if (ending === undefined) return {};
+  return Object.fromEntries(
+    selected.map((one) => [locationKey(one), { ending, awaitsOffsetFlush: choice === ending }]),
+  );
 }
 
 /** Greedy set cover, starting from the scenarios with an `@ending:` tag. */

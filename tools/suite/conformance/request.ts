@@ -1,3 +1,4 @@
+import type { EndingChoice } from '../../lab/settings/endings.ts';
 import type { RoleTargets } from '../../lab/settings/role.ts';
 import { SetupError } from '../../base/errors.ts';
 import { canHaveDefect, isApacheDefect } from '../../lab/targets/lab-defects.ts';
@@ -33,6 +34,8 @@ export interface ConformanceRequest {
   /** Run each failed scenario again, alone. */
   readonly confirm: boolean;
   readonly skipsEndings?: boolean;
+  /** Replaces the planned ending of every scenario. */
+  readonly ending?: EndingChoice;
   readonly failOn?: readonly GateCondition[];
   /** The absolute path of the run to compare with. Default: the nearest published release. */
   readonly baseline?: string;

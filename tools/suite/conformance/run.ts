@@ -31,12 +31,12 @@ import { type Baseline, baselineOfRun, compared, publishedBaseline } from '../pu
 import { lossOf } from '../report/loss.ts';
 import { readReport } from '../report/outputs/write.ts';
 import { described } from './describe.ts';
-import { locationKey } from '../../lab/settings/endings.ts';
+import { endingChoiceOf, locationKey } from '../../lab/settings/endings.ts';
 import { assertValidRequest, type ConformanceRequest, tagsOf, targetListsOf } from './request.ts';
 import { earlierSelection } from './resume/selection.ts';
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
-import { planEndings } from './ending-plan.ts';
+import { chosenEndings, planEndings } from './ending-plan.ts';
 import { buildIssuesOf } from './expected-failures.ts';
 import { patchedIssues } from '../../lab/targets/build-issues.ts';
 import { expectedPace } from './expected-pace.ts';
@@ -107,7 +107,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const selection = described(selected, await runner.traitsOf(selected), readProfile(profile));
   const hashes = new Map(selection.map((scenario) => [locationKey(scenario), scenario.hash]));
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
-  const endings = planEndings(selection, seed, intervals);
+  const endings = request.ending ? chosenEndings(selection, request.ending) : planEndings(selection, seed, intervals);
   // A resumed shard keeps its scenarios, even if the selection would now be split differently.
   const scenarios =
     shard !== null && had !== null
@@ -165,6 +165,9 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       ...(request.knownFailing && { knownFailing: request.knownFailing }),
       ...(buildIssues && { buildIssues }),
       ...(request.failOn && { failOn: request.failOn }),
+      ...(request.baseline && { baseline: request.baseline }),
+      ...(request.ending && { ending: request.ending }),
+      ...(request.skipsEndings && { skipsEndings: true }),
       profile,
       seed,
       selection: { features, tags: request.tags },
@@ -240,6 +243,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
         result: {
           ...scenario,
           savesChecks: true as const,
+          ...(request.skipsEndings ? {} : { plannedEnding: endingChoiceOf(endings[locationKey(scenario)]) }),
           hash: hashes.get(locationKey(scenario)),
           ...(commit === null ? {} : { commit }),
         },

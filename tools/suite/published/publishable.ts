@@ -17,6 +17,7 @@ import { compactRun } from './record.ts';
 export function publishableRun(report: RunReport, skippedEndings: boolean): RecordedRun {
   const release = testedRelease(report);
   if (skippedEndings) throw refusal(report, 'it ran with --no-endings');
+  if (report.ending !== undefined) throw refusal(report, 'it ran with --ending');
   const foreign = report.scenarios.find(({ id, uri }) => id === undefined || !uri.startsWith('features/'));
   if (foreign !== undefined) throw refusal(report, `${foreign.uri} is not one of Switchlab's features`);
   return compactRun({ ...report, scenarios: endedScenarios(report) }, { release, purpose: 'suite' });

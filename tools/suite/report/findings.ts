@@ -14,7 +14,10 @@ export function findingsOf(result: ScenarioResult): string[] {
   const unexplained = failedSteps(result.steps).filter(
     (step) => (step.verdict ?? 'fail') === 'fail' && !isExplained(step),
   );
-  const ofSteps = unexplained.flatMap((step) =>
+  // Whether a consumer reads a message before it is lost depends on timing, so a wait for it adds nothing to the loss.
+  const hasLoss = unexplained.some((step) => failureParts(detailsOfStep(step)).some(isLoss));
+  const distinct = unexplained.filter(({ awaitedLost }) => !(hasLoss && awaitedLost));
+  const ofSteps = distinct.flatMap((step) =>
     keysAt(detailsOfStep(step), step.kind === 'Hook' ? 'audit' : `step ${own.indexOf(step) + 1}`),
   );
   const ofRun = result.verdict !== 'fail' ? [] : ofSteps.length > 0 ? ofSteps : keysAt(detailsOf(result), 'scenario');

@@ -20,6 +20,7 @@ const shared = [
   'patches',
   'knownFailing',
   'failOn',
+  'ending',
   'profile',
   'seed',
   'selection',

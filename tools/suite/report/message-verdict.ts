@@ -48,7 +48,8 @@ export function withMessageVerdict(result: ScenarioResult, { acknowledged, check
   );
   const wouldPass = result.verdict === 'pass' && steps === result.steps;
   const gap = mismatchIn(messages, result.messages) ?? (wouldPass ? gapIn(messages, judgements) : null);
-  if (gap === null && steps === result.steps) return { ...result, messages };
+  if (gap === null && steps === result.steps)
+    return { ...result, messages, steps: withAwaitedLosses(steps, judgements) };
   const all =
     gap === null
       ? steps
@@ -57,7 +58,22 @@ export function withMessageVerdict(result: ScenarioResult, { acknowledged, check
           failedWith(auditStep(steps), { kind: 'error', id: 'message-account', message: gap }, 'inconclusive'),
         ];
   const failed = failedSteps(all);
-  return { ...result, messages, steps: all, verdict: worstVerdict(failed), ...failureFieldsOf(failed[0]!) };
+  return {
+    ...result,
+    messages,
+    steps: withAwaitedLosses(all, judgements),
+    verdict: worstVerdict(failed),
+    ...failureFieldsOf(failed[0]!),
+  };
+}
+
+/** Marks the steps that timed out only because they waited for lost messages. */
+function withAwaitedLosses(steps: readonly StepResult[], judgements: readonly Judgement[]): StepResult[] {
+  const isLost = (key: string) => judgements.some(({ fates }) => fates.get(key)?.class === 'lost');
+  return steps.map((step) => {
+    const { undelivered = [] } = step.failureDetails ?? {};
+    return undelivered.length > 0 && undelivered.every(isLost) ? { ...step, awaitedLost: true } : step;
+  });
 }
 
 function withViolations(

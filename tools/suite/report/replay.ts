@@ -3,26 +3,30 @@ import { loadOptionsOf, userProgramOf } from '../../lab/stock-clients/program/us
 import type { RunReport, ScenarioResult } from './types.ts';
 import { featureFileText } from './text/feature-file.ts';
 
+/** The command names the scenario's ending, because the plan of endings depends on what else is selected. */
 export function replayCommand(
   report: RunReport,
-  { id, uri, line }: Pick<ScenarioResult, 'id' | 'uri' | 'line'>,
+  { id, uri, line, plannedEnding }: Pick<ScenarioResult, 'id' | 'uri' | 'line' | 'plannedEnding'>,
 ): string {
   const isBuiltIn = id !== undefined && uri.startsWith('features/');
   return switchlabCommand(
     'conformance',
-    `${options(report)} ${shellQuoted(isBuiltIn ? id : `${featureFileText(uri)}:${line}`)}`,
+    `${options({ ...report, ending: plannedEnding })} ${shellQuoted(isBuiltIn ? id : `${featureFileText(uri)}:${line}`)}`,
   );
 }
 
 export function replayRunCommand(report: RunReport): string {
-  const { shard, selection } = report;
+  const { shard, selection, failOn, baseline } = report;
+  const gate = failOn === undefined ? '' : ` --fail-on ${failOn.join(',')}`;
+  const compared = baseline === undefined ? '' : ` --baseline ${shellQuoted(baseline)}`;
   const tags = selection.tags === null ? '' : ` --tags ${shellQuoted(selection.tags)}`;
   const part = shard === null ? '' : ` --shard ${shard.index}/${shard.of}`;
   const features = selection.features.map(featureFileText).map(shellQuoted).join(' ');
-  return switchlabCommand('conformance', `${options(report)}${tags}${part} ${features}`);
+  return switchlabCommand('conformance', `${options(report)}${gate}${compared}${tags}${part} ${features}`);
 }
 
-function options({ target, guest, roles, labDefect, fixes, knownFailing, profile, seed }: RunReport): string {
+function options(report: RunReport): string {
+  const { target, guest, roles, labDefect, fixes, knownFailing, skipsEndings, ending, profile, seed } = report;
   const beside = guest === null ? '' : ` --guest ${shellQuoted(guest)}`;
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => {
     const program = role === 'client' ? userProgramOf(list) : null;
@@ -33,5 +37,6 @@ function options({ target, guest, roles, labDefect, fixes, knownFailing, profile
   const defect = labDefect === undefined ? '' : ` --lab-defect ${labDefect}`;
   const fixed = fixes === undefined ? '' : ` --fixes ${fixes.join(',')}`;
   const expected = knownFailing === undefined ? '' : ` --known-failing ${shellQuoted(knownFailing.file)}`;
-  return `--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect}${fixed}${expected} --profile ${shellQuoted(profile)} --seed ${seed}`;
+  const ends = skipsEndings ? ' --no-endings' : ending === undefined ? '' : ` --ending ${ending}`;
+  return `--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect}${fixed}${expected}${ends} --profile ${shellQuoted(profile)} --seed ${seed}`;
 }

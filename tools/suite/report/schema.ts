@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { lossEvents } from '../../lab/verdict/account.ts';
 import { gateConditions, publishedChanges, reportSchema, verdicts } from './verdicts.ts';
 import { lossKinds } from '../../lab/check/checks.ts';
-import { endingNames } from '../../lab/settings/endings.ts';
+import { endingChoices, endingNames } from '../../lab/settings/endings.ts';
 import { failureKinds } from '../../base/failure.ts';
 
 // The schema of `report.json`. The types in `types.ts` and `docs/report.schema.json` are derived from it.
@@ -41,6 +41,10 @@ const singleFailure = z.strictObject({
       lastIsJson: z.boolean(),
     })
     .optional(),
+  undelivered: z
+    .array(z.string())
+    .optional()
+    .describe('For the wait for deliveries: the keys of all messages that had not arrived.'),
   violations: z
     .array(
       z.strictObject({
@@ -108,6 +112,7 @@ export const step = z
     message: z.string().nullable(),
     failureDetails,
     verdict: verdict.optional(),
+    awaitedLost: z.literal(true).optional().describe('The step waited for messages, all of which proved to be lost.'),
     credit: z
       .strictObject({
         issues: z.array(z.string()),
@@ -234,6 +239,16 @@ export const scenario = z
       .describe('The Apache releases of the servers that it started; for other servers, their targets.'),
     loss: loss.optional(),
     messages: messages.optional(),
+    plannedEnding: z
+      .enum(endingChoices)
+      .optional()
+      .describe('The value of --ending that repeats its ending. Absent with --no-endings, and in old reports.'),
+    clues: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'For a failure, where to look: the faults around it, the servers, and fixed bugs that it resembles. The wording may change.',
+      ),
     savesChecks: z
       .literal(true)
       .optional()
@@ -351,6 +366,9 @@ export const report = z
       .optional()
       .describe('Known issues that the servers were taken to have. Absent if none derives from an Apache release.'),
     failOn: z.array(z.enum(gateConditions)).optional().describe('The value of --fail-on.'),
+    baseline: z.string().optional().describe('The path of --baseline.'),
+    ending: z.enum(endingChoices).optional().describe('The value of --ending.'),
+    skipsEndings: z.literal(true).optional().describe('The run had no endings, as with --no-endings.'),
     profile: z.string(),
     seed: z.int().min(1),
     selection: selection.describe('What the run was asked to test.'),

@@ -71,7 +71,14 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
 }
 
 /** Notes on the messages, on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
-export function runRemarks({ scenarios }: Results): string {
+export function runRemarks({
+  scenarios,
+  skipsEndings,
+  ending,
+  table,
+}: Results & Pick<RunReport, 'skipsEndings' | 'ending' | 'table'>): string {
+  // A table of failures never has endings.
+  const without = skipsEndings && table === undefined ? '--no-endings' : ending === 'none' ? '--ending none' : null;
   const flaky = scenarios.filter(isFlaky).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
@@ -80,6 +87,7 @@ export function runRemarks({ scenarios }: Results): string {
     flaky === 0 ? '' : `${flaky} of them flaky: failed once, but not when rerun alone.`,
     unsupported === 0 ? '' : `${unsupported} not supported: the tested release or this machine lacks what they need.`,
     ...auditRemarks(scenarios),
+    without === null ? '' : `Left out of the final audit: all restarts and failovers, because of ${without}.`,
   ]
     .filter((text) => text !== '')
     .join(' ')
@@ -123,6 +131,11 @@ export function reasonOf(scenario: ScenarioResult): string {
   const found = reasonFor(scenario)?.text ?? '';
   const all = isFlaky(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;
   return shortened(all, reasonLengthMax) + creditText(scenario) + frequencyOf(scenario);
+}
+
+/** The reason, followed by where to look. */
+export function reasonWithClues(scenario: ScenarioResult): string {
+  return [reasonOf(scenario), ...(scenario.clues ?? [])].join(' ');
 }
 
 /** How many messages known issues lost, or how many of a failure's lost messages they leave unexplained. */

@@ -124,7 +124,11 @@ export async function assertSendsStallAsConfigured(trial: Trial): Promise<void> 
   const text = `no send was acknowledged for ${stallMs} ms after ${server.name} was paused or killed`;
   trial.observe('stall', stallMs, text);
   if (stallMs < leastMs)
-    throw tooEarlyFailure(`${text}: shorter than ${leastMs} ms`, leastMs - stallMs, atMs - leastMs);
+    throw tooEarlyFailure(
+      `the send ${seen!.key} was acknowledged without ${server.name}, ${stallMs} ms after that replica was paused or killed, although it must stay in the SyncStateSet for ${leastMs} ms`,
+      leastMs - stallMs,
+      atMs - leastMs,
+    );
 }
 
 /** Asserts that sends after a server's fault are acknowledged sooner than it could be removed from the SyncStateSet. */

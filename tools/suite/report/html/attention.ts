@@ -1,7 +1,7 @@
 import { replayCommand } from '../replay.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
-import { reasonOf, verdictLabel } from '../verdict.ts';
+import { reasonWithClues, verdictLabel } from '../verdict.ts';
 import { counted } from '../../../base/text/units.ts';
 import { scenarioAnchor, badge, copyableCommand } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
@@ -37,7 +37,7 @@ function section(
 
 function renderCard(report: RunReport, scenario: ScenarioResult): string {
   const { verdict, name, requirements } = scenario;
-  return `<article class="card ${verdict}"><h3>${badge(verdict, verdictLabel(scenario))} <a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> <small>${escape(requirements.join(' '))}</small></h3><p>${escape(reasonOf(scenario))}</p><p class="again">Run it again: ${copyableCommand(replayCommand(report, scenario))}</p></article>`;
+  return `<article class="card ${verdict}"><h3>${badge(verdict, verdictLabel(scenario))} <a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> <small>${escape(requirements.join(' '))}</small></h3><p>${escape(reasonWithClues(scenario))}</p><p class="again">Run it again: ${copyableCommand(replayCommand(report, scenario))}</p></article>`;
 }
 
 function folded(title: string, scenarios: readonly ScenarioResult[]): string {
@@ -47,7 +47,7 @@ function folded(title: string, scenarios: readonly ScenarioResult[]): string {
 
 function listOf(scenarios: readonly ScenarioResult[]): string {
   const rows = scenarios.map((scenario) => {
-    const reason = scenario.verdict === 'pass' ? '' : `: ${escape(reasonOf(scenario))}`;
+    const reason = scenario.verdict === 'pass' ? '' : `: ${escape(reasonWithClues(scenario))}`;
     return `<li><a href="#${scenarioAnchor(scenario)}">${escape(scenario.name)}</a>${reason}</li>`;
   });
   return `<ul>${rows.join('')}</ul>`;

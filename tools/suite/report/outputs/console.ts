@@ -75,6 +75,7 @@ function describe(report: RunReport, scenario: ScenarioResult): string {
   return [
     wrapped(`${verdictLabel(scenario).toUpperCase()}  ${titleOf(scenario)}`),
     wrapped(`  ${reasonOf(scenario)}`),
+    ...(scenario.clues ?? []).map((clue) => wrapped(`  ${clue}`)),
     `  run it again: ${replayCommand(report, scenario)}`,
   ].join('\n');
 }

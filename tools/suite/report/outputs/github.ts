@@ -2,7 +2,7 @@ import { markdownCodeCell, markdownCode, markdownText } from '../text/markdown.t
 import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
 import { replayCommand, replayRunCommand } from '../replay.ts';
-import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
+import { countVerdicts, reasonWithClues, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { markdownTable } from '../../../base/text/table.ts';
 
@@ -44,7 +44,7 @@ function changesOf(report: RunReport): string[] {
 function tableOf(report: RunReport, scenarios: readonly ScenarioResult[]): string[] {
   if (scenarios.length === 0) return [];
   const rows = scenarios.slice(0, rowsMax).map((scenario) => {
-    const cells = [verdictLabel(scenario), scenario.name, reasonOf(scenario)];
+    const cells = [verdictLabel(scenario), scenario.name, reasonWithClues(scenario)];
     return cells.map(markdownText).concat(markdownCodeCell(replayCommand(report, scenario)));
   });
   const more = scenarios.length > rowsMax ? [`… and ${scenarios.length - rowsMax} more in the report.`, ''] : [];
@@ -64,7 +64,7 @@ function annotation(scenario: ScenarioResult): string {
   const { verdict, uri, line, requirements, name } = scenario;
   const command = verdict === 'fail' ? 'error' : verdict === 'inconclusive' ? 'warning' : 'notice';
   const title = property(`${verdictLabel(scenario)}: ${requirements.join(' ')} ${name}`);
-  return `::${command} file=${property(uri)},line=${line},title=${title}::${data(reasonOf(scenario))}`;
+  return `::${command} file=${property(uri)},line=${line},title=${title}::${data(reasonWithClues(scenario))}`;
 }
 
 const data = (text: string) => text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');

@@ -1,3 +1,4 @@
+import { isLeftOutFault } from '../../../lab/audit/loss-triggers.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { allCapabilities, capabilities } from '../../../lab/targets/capabilities.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
@@ -17,7 +18,6 @@ export function auditRemarks(
   const skipped = allCapabilities
     .filter((capability) => undeclared.includes(capability))
     .map((capability) => `${capabilities[capability]} (${capability})`);
-  const skippedEndings = valuesOf(auditNotes.skippedEnding).length;
   const unread = valuesOf(auditNotes.notChecked).filter((what) => what === auditNotes.unreadMessages).length;
   const shown = [...scenarios.flatMap((one) => one.knownIssues ?? []), ...valuesOf(auditNotes.knownIssue)];
   const absent = [...new Set(scenarios.flatMap(({ absentIssues = [] }) => absentIssues))].filter(
@@ -26,11 +26,7 @@ export function auditRemarks(
   return [
     ...(absent.length === 0 ? [] : [`Known issues that no longer show in this build: ${absent.sort().join(', ')}.`]),
     ...(unread === 0 ? [] : [`Not checked in ${counted(unread, 'scenario')}: ${auditNotes.unreadMessages}.`]),
-    ...(skippedEndings === 0
-      ? []
-      : [
-          `${counted(skippedEndings, 'planned ending')} of the final audit could not run; each scenario's observations say why.`,
-        ]),
+    ...leftOutFaults(scenarios),
     ...(issues.length === 0
       ? []
       : [
@@ -40,6 +36,19 @@ export function auditRemarks(
       ? []
       : [`Not checked, because the target does not declare the capability: ${skipped.join('; ')}.`]),
   ];
+}
+
+/** One sentence for each fault that endings left out, with its reason. */
+function leftOutFaults(scenarios: readonly Pick<ScenarioResult, 'observations'>[]): string[] {
+  const texts = scenarios.flatMap(({ observations }) => {
+    const faults = observations.filter(isLeftOutFault).map(({ value }) => String(value));
+    const endings = observations.filter(({ what }) => what === auditNotes.skippedEnding).map(({ text }) => text);
+    return Array.from(new Set(faults.concat(endings)));
+  });
+  return Array.from(
+    Map.groupBy(texts.sort(), String),
+    ([text, { length }]) => `Left out of the final audit in ${counted(length, 'scenario')}: ${text}.`,
+  );
 }
 
 /** A run of one scenario has room for the titles, which mean more to a new user than ids. */

@@ -1,0 +1,105 @@
+// Says where to look for the cause of a failure. Clues never change a verdict.
+import { secondsText } from '../../base/text/units.ts';
+import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';
+import { isLoss } from '../../lab/check/checks.ts';
+import { type FaultName, faults } from '../../lab/faults/faults.ts';
+import { isProcessFault, type Timed } from '../../lab/run/timeline.ts';
+import type { KnownIssue } from '../../model/known-issues/known-issue.ts';
+import { type FailurePart, failureParts, matchesPart, matchesViolation } from '../../model/known-issues/signature.ts';
+import { creditsOf, namesScenario } from './credit.ts';
+import { detailsOf } from './failure-details.ts';
+import { failedStep } from './text/reason.ts';
+import type { ScenarioResult } from './types.ts';
+
+interface ClueSources {
+  readonly timeline: readonly Timed[];
+  readonly processes: readonly ProcessEvidence[];
+  /** Issues that Apache has fixed, and that the tested build should not have. */
+  readonly fixedIssues: readonly KnownIssue[];
+}
+
+interface InjectedFault {
+  readonly atMs: number;
+  readonly text: string;
+}
+
+/** Sentences about the failure that decided the verdict. */
+export function cluesOf(result: ScenarioResult, { timeline, processes, fixedIssues }: ClueSources): string[] {
+  const parts = failureParts(detailsOf(result));
+  const similar = fixedIssues.filter((issue) => resembles(issue, result, parts, processes));
+  return [...circumstances(result, parts, timeline), ...similar.map(resemblanceText)];
+}
+
+/** A loss is found long after its cause, so it is placed at the acknowledgement of the first lost message. */
+function circumstances(result: ScenarioResult, parts: readonly FailurePart[], timeline: readonly Timed[]): string[] {
+  const foundMs = failedStep(result)?.endedMs ?? result.startedMs + result.durationMs;
+  const at = (ms: number) => `at ${secondsText(ms - result.startedMs)}`;
+  const told = (label: string, fault?: InjectedFault) => (fault ? [`${label}: ${fault.text}, ${at(fault.atMs)}.`] : []);
+  const past = timeline.filter(({ atMs }) => atMs <= foundMs);
+  const injected = injectedFaults(past);
+  const [origin] = parts
+    .filter(isLoss)
+    .flatMap(({ origins = [] }) => origins)
+    .sort((a, b) => a.fromMs - b.fromMs);
+  if (origin === undefined) return [...told('Last fault before the failure', injected.at(-1)), ...lastRoles(past)];
+  const before = injected.findLast(({ atMs }) => atMs <= origin.fromMs);
+  const [next, ...later] = injected.filter(({ atMs }) => atMs > origin.fromMs);
+  return [
+    `${origin.broker} acknowledged the first missing message ${at(origin.fromMs)}.`,
+    ...told('Last fault before that', before),
+    ...told('Next fault', next),
+    ...told('Last fault before the loss was found', later.at(-1)),
+  ];
+}
+
+/** The faults of servers, and those faults of links that are not part of one. */
+function injectedFaults(timeline: readonly Timed[]): InjectedFault[] {
+  const cutOff = new Set<string>();
+  return timeline.flatMap((event) => {
+    const { atMs } = event;
+    if (event.kind === 'link' && event.what !== 'healed' && !event.link.some((name) => cutOff.has(name)))
+      return { atMs, text: `the link from ${event.link.join(' to ')} is ${event.what}` };
+    if (event.kind !== 'fault') return [];
+    const { server, fault, what } = event;
+    if (what === 'mended') cutOff.delete(server);
+    else if (!isProcessFault(event)) cutOff.add(server);
+    return what === 'begins' ? { atMs, text: `${server} ${faults[fault as FaultName]?.what ?? fault}` } : [];
+  });
+}
+
+function lastRoles(timeline: readonly Timed[]): string[] {
+  const records = new Map(timeline.filter((event) => event.kind === 'record').map((record) => [record.group, record]));
+  return Array.from(
+    records.values(),
+    ({ group, master, inSync }) =>
+      `Last seen in ${group}: master ${master ?? 'none'}, SyncStateSet {${inSync.join(', ')}}.`,
+  );
+}
+
+/** In a scenario that the issue names, the kind of failure is enough, because another release may log other lines. */
+function resembles(
+  issue: KnownIssue,
+  result: ScenarioResult,
+  parts: readonly FailurePart[],
+  processes: readonly ProcessEvidence[],
+): boolean {
+  const signatures = (issue.shows ?? [])
+    .filter((shown) => namesScenario(shown, result))
+    .flatMap(({ failure }) => failure);
+  if (parts.some((part) => signatures.some((signature) => matchesPart(signature, part)))) return true;
+  const step = failedStep(result);
+  if (step === null) return false;
+  const isAuditFinding = (part: FailurePart) =>
+    issue.audit?.findings?.some(
+      (finding) =>
+        matchesViolation(finding, part) &&
+        settingsApply(issue, part, processes) &&
+        (finding.log === undefined || isLogged(finding.log, part, processes)),
+    );
+  return creditsOf(result, [issue], processes).has(step) || (step.kind === 'Hook' && parts.some(isAuditFinding));
+}
+
+function resemblanceText({ id, title, fixed, references, source }: KnownIssue): string {
+  const code = source.flatMap((entry) => /\b[A-Z][\w.$#]+/.exec(entry.split(' ')[0]!)?.[0] ?? []);
+  return `This resembles ${id}, fixed in ${fixed}: ${title} See ${[...new Set(code), references[0]].join(', ')}`;
+}
