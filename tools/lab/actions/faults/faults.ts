@@ -36,7 +36,7 @@ export async function injectFaultIntoAll(
       .map(async (who) => {
         const living = (await serversOf(trial, who)).filter((server) => isAlive(trial, server));
         // Topics are not in the DLedger log, so a replica can take over only after it has copied them.
-        if (meansCurrentMaster(who) && trial.options.topology.brokers[0]!.roles === 'dledger')
+        if (meansCurrentMaster(who) && trial.hasTraffic && trial.options.topology.brokers[0]!.roles === 'dledger')
           await awaitTopicOnReplicas(trial);
         return living.map((server) => ({ server, wasMaster: meansCurrentMaster(who) || undefined }));
       }),
