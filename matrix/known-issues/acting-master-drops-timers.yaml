@@ -5,16 +5,15 @@ hits:
   modes: [fixed-roles]
   settings:
     enableSlaveActingMaster: true
-    enableRemoteEscape: true
 affected: '>=5.2.0 <=5.5.1'
-seen: [5.5.0]
+seen: [5.5.0, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.timer.TimerMessageStore#doPut (from 5.2.0 on it gives up after three remote retries; before, a local retry kept the message)
   - org.apache.rocketmq.store.timer.TimerMessageStore.TimerDequeuePutMessageService#run (has the limit since 5.3.2)
 avoid:
   text: From 5.3.2 on, set timerEnableRetryUntilSuccess=true on every broker.
-cause: The retries for a message take about a second at most. Then the timer continues with the next message.
+cause: The retries for a message take about a second at most. Then the timer continues with the next message. Without enableRemoteEscape, every attempt fails.
 upstream: 7927
 analysis:
   history:
@@ -31,6 +30,9 @@ shows:
   - scenarios: [acting-master-timers-no-target]
     steps: [the other group gets each of these timer messages once]
     loses: { key: 'timer-\d' }
+    failure:
+      - { kind: violation, check: [timer-delivered] }
+  - loses: { namedBy: 'Message processing failed after 3 retries.*' }
     failure:
       - { kind: violation, check: [timer-delivered] }
 note: The report was closed without a fix. The workaround was derived from the source and not tested.

@@ -42,6 +42,11 @@ shows:
   - log: 'no need to truncate files, truncate offset is (\d+), max physical offset is (?!\1\b)'
     failure:
       - { kind: violation, check: [replica-log], fields: { after: '.*\blog (missing|older).*' } }
+  # With an older log, the slave joins and leaves again at every attempt.
+  - log: 'no need to truncate files, truncate offset is (\d+), max physical offset is (\d+)[^]{0,20000}?SLAVE: \2 MASTER: \1\b'
+    failure:
+      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
+      - { kind: timeout, id: [replicas-compared] }
 note: >-
   There is a second way in, which has no scenario. The first epoch of an upgraded group starts at the end of its old log, so an empty replica
   that restarts during its first copy is in the same state. In one run on 5.3.3, that lost 339 of 792 messages.

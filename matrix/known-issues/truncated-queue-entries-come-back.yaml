@@ -13,7 +13,8 @@ avoid: null
 cause: >-
   Truncation leaves the removed entries in the file. If the broker restarts before new entries overwrite them, recovery adds them to the
   queue again. They point into what is now other data, and hide the new messages with the same queue offsets. In a quiet queue, that
-  restart can be much later. A former master has such entries after a clean stop with unconfirmed messages, which recovery dispatches, and
+  restart can be much later. A second truncation also brings them back, without a restart.
+  A former master has such entries after a clean stop with unconfirmed messages, which recovery dispatches, and
   after an unclean election.
 analysis:
   history:
@@ -46,6 +47,9 @@ shows:
     loses: *secondMaster
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
+  - log: 'truncate dirty files to[^]*truncate dirty files to'
+    failure:
+      - { kind: violation, check: [replica-queues], id: [gap, extra], fields: { topics: WorkloadQuiet, after: '(?!.*(queues|log) (missing|older)).*' } }
   - log: 'truncate dirty files to[^]*load consume queue'
     failure:
       - kind: violation

@@ -77,7 +77,11 @@ export async function holdAt(trial: Trial, situation: Situation, point: Failpoin
     await until(`${server.name} reaches the failpoint`, () => existsSync(file), Boolean, { deadlineMs, pollMs: 20 });
     await injectFault(trial, server, fault);
     if (crossing === 'kill') return await injectFault(trial, server, 'killed');
+    const heldMs = Date.now();
     if (crossing === 'election') await causeElection(trial);
+    // What a former master's thread writes before the handshake is simply truncated, so the hold outlasts that too.
+    if (crossing === 'election' && situation === 'master')
+      await awaitEvent(trial, 'a replica joins the SyncStateSet', heldMs);
     await Promise.all([
       crossing === 'stop' ? injectFault(trial, server, 'terminated') : undefined,
       delay(overlapMs).then(() => cluster.clear(server, fault)),
