@@ -135,7 +135,7 @@ export function messageFindings(messages: ProgramMessages, { broken }: ScenarioR
     [
       messages.unacknowledged > 0 && !messages.reportsSends,
       null,
-      'Some sends got no SEND_OK, and their messages are not stored. The program or its caller must retry them.',
+      'Some sends got no SEND_OK and were not stored, so the program or its caller must retry. A send that timed out may be stored, and its retry is then a duplicate.',
     ],
     ...messages.doubts.map((doubt): Finding => [true, unknown, doubtText(doubt)]),
   ];

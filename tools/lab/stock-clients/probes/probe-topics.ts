@@ -48,7 +48,7 @@ export async function awaitBacklogOnReplicas(trial: Trial, seconds: number): Pro
   });
 }
 
-/** The key and the body of each message are its number. */
+/** The key and the body of each message are its number. A known issue is recognized by its label in a broker's log. */
 async function fill(
   trial: Trial,
   topic: string,
@@ -57,7 +57,11 @@ async function fill(
 ): Promise<void> {
   const [address, queue] = [addressOf(await trial.master()), { topic, brokerName: trial.group, queueId: 0 }];
   const send = async (n: number) => {
-    const message = { keys: String(n), body: Buffer.from(String(n)), properties: propertiesOf(n) };
+    const message = {
+      keys: String(n),
+      body: Buffer.from(String(n)),
+      properties: { ...propertiesOf(n), label: `${topic}-${n}` },
+    };
     const poll = async () => (await trial.operator.send(address, probeGroup, queue, message)).outcome.kind;
     await until(`a message for ${topic} is stored`, poll, (kind) => kind !== 'refused', trial.within('switch'));
   };

@@ -12,8 +12,11 @@ import { stockTopic } from '../stock-topic.ts';
 import { polls } from './polls.ts';
 import { deadLetterPrefix, isApplicationTopic, retryPrefix } from './tap/traffic.ts';
 
-/** Less than the 3 s for which a stock client waits for a route. */
-const holdMs = 2_500;
+/**
+ * A stock client has 3 s for its connection and its first route together, and a timeout ends a Spring service. If it gets no route
+ * instead, it only asks again later.
+ */
+const holdMs = 1_000;
 
 /**
  * Creates each topic when a program first asks for its route, and delays that request until the route exists. The program then finds its

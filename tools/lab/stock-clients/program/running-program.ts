@@ -112,7 +112,8 @@ export class RunningProgram implements AsyncDisposable {
    */
   assertRunning(isAfterFault: boolean): void {
     const { exit } = this;
-    if (exit !== null) throw isAfterFault && exit.cause === undefined ? exit : new ProgramError(exit.message);
+    if (exit !== null)
+      throw isAfterFault && exit.cause === undefined ? exit : new ProgramError(withoutStackFrames(exit.message));
     if (this.#load?.failure) throw new ProgramError(this.#load.failure.message);
     if (this.tap.producers.sends.length > sendsMax)
       throw new ProgramError(`The program sent more than ${sendsMax} messages. Send about 20 a second.`);
@@ -136,4 +137,9 @@ export class RunningProgram implements AsyncDisposable {
   #logFile(name: string): string {
     return path.join(this.#trial.options.evidenceFolder, `${name}.log`);
   }
+}
+
+/** The last output of a JVM that failed to start is mostly frames, which hide the exceptions. `program.log` has them. */
+function withoutStackFrames(output: string): string {
+  return output.replaceAll(/^\s+(?:at |\.\.\. \d+ ).*\n?/gm, '');
 }
