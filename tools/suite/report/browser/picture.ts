@@ -10,7 +10,7 @@ const [page = '', file = '', last = 'main table', first] = process.argv.slice(2)
 const widthPx = 900;
 /** Sharp on high-DPI screens, and small enough for a README. */
 const deviceScaleFactor = 1.5;
-const marginPx = 16;
+const marginPx = 8;
 
 const executablePath = await findChromium();
 if (!page.endsWith('.html') || !file.endsWith('.png') || executablePath === null) {
