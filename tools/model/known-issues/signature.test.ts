@@ -64,7 +64,12 @@ test('a wait is recognized by its id and fields, and does not explain an earlier
   const online = 'slave-dispatches-without-end';
   assert.deepEqual(issuesFor(await timeout('group-online', { lacks: 'controller' })), [online]);
   const outOfSync = await timeout('group-online', { lacks: 'sync-state-set' });
-  assert.deepEqual(issuesFor(outOfSync), ['resumed-epoch-loses-its-start', online, 'slave-stays-with-former-master']);
+  assert.deepEqual(issuesFor(outOfSync), [
+    'resumed-epoch-loses-its-start',
+    online,
+    'slave-reports-log-it-lacks',
+    'slave-stays-with-former-master',
+  ]);
   assert.deepEqual(issuesFor(causedBy(await violated('election'), outOfSync)), []);
   assert.deepEqual(issuesFor(new ConditionFailure('the group is online: not within 1 s')), []);
 });
