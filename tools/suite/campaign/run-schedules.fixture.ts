@@ -1,4 +1,5 @@
 import { rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import type { TestContext } from 'node:test';
 import { runFolderOf } from '../conformance/finish.ts';
 import { logScreen } from '../conformance/screen.ts';
@@ -17,9 +18,13 @@ export async function runAndRecord(
   target = 'reference',
   cutOffMs?: number,
 ): Promise<{ run: ScheduleRun; journal: CampaignJournal }> {
+  const outside = tmpdir();
   const scratch = await watchedScratch();
   // TMPDIR points to the scratch folder from now on, so it must last until the test ends.
-  t.after(() => scratch[Symbol.asyncDispose]());
+  t.after(async () => {
+    await scratch[Symbol.asyncDispose]();
+    process.env.TMPDIR = outside;
+  });
   const campaign = `test-campaign-${process.pid}`;
   const journal = new CampaignJournal(runFolderOf(campaign));
   await using _held = await holdCampaign(journal.folder);
