@@ -7,7 +7,7 @@ Feature: Controller deployment
   @CTL-DEP-01 @CTL-REG-03
   Rule: A controller can run inside a NameServer
 
-    @id:embedded-controller
+    @id:embedded-controller @gate
     Scenario: a NameServer with an embedded controller serves a group
       Given a group of 2 controller-mode brokers with a new NameServer with an embedded controller
       When producers and consumers work

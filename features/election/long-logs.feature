@@ -4,7 +4,7 @@ Feature: Election between replicas with very long logs
   @CTL-REG-23
   Rule: Among replicas that missed messages, the one with the longest log is elected
 
-    @id:longest-log-elected
+    @id:longest-log-elected @gate
     Scenario: the slave with the longest log is elected when the other is 3 GiB behind it
       Given controllers with enableElectUncleanMaster=true
       And a group under one controller

@@ -48,7 +48,7 @@ Feature: Loss of a master
   @CTL-REG-04 @CTL-REG-09
   Rule: A group survives the loss of its master together with the leading controller
 
-    @id:master-and-leader-killed
+    @id:master-and-leader-killed @gate
     Scenario: a group fails over when the master and the leading controller are killed together
       Given a group under three controllers, with traffic
       When the master and the leading controller are killed together
@@ -115,7 +115,7 @@ Feature: Loss of a master
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
-    @id:disconnected-master-acknowledges-nothing @CTL-REG-06 @quick
+    @id:disconnected-master-acknowledges-nothing @CTL-REG-06 @quick @gate
     Scenario: a disconnected master acknowledges nothing to clients that still reach it
       Given brokers with the settings
         | slaveTimeout | 500 |

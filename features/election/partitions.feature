@@ -10,7 +10,7 @@ Feature: Network partitions
   @CTL-BRK-07 @CTL-REG-08
   Rule: A master that cannot reach the controllers is replaced
 
-    @id:master-cut-from-controllers @ending:succession @quick
+    @id:master-cut-from-controllers @ending:succession @quick @gate
     Scenario: a master that cannot reach the controllers is replaced
       Given a group under three controllers, with traffic
       When the master cannot reach the controllers
@@ -72,7 +72,7 @@ Feature: Network partitions
   @CTL-DSN-20
   Rule: A slave follows the new master, even if the NameServers still list the old one
 
-    @id:slave-returns-during-partition @ending:planned @quick
+    @id:slave-returns-during-partition @ending:planned @quick @gate
     Scenario: a returning slave follows the new master although the NameServers still list the old one
       Given brokers with the settings
         | brokerNotActiveTimeoutMillis | 120000 |

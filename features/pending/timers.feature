@@ -33,7 +33,7 @@ Feature: Timer messages in a failover
       Then the old master comes back as master
       And every timer message is delivered once, not before its time
 
-    @id:timers-due-before-store-opens
+    @id:timers-due-before-store-opens @gate
     Scenario: a timer message that is due before a restarted master accepts writes is delivered afterwards
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 60000 |

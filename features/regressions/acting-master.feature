@@ -8,7 +8,7 @@ Feature: A slave that acts as master forwards timer messages to another group
   @CTL-REG-52
   Rule: An acting master forwards each due message once
 
-    @id:acting-master-timers
+    @id:acting-master-timers @gate
     Scenario: timer messages that become due while their master is down are forwarded once to another group
       When the master is killed
       And these timer messages become overdue
@@ -17,7 +17,7 @@ Feature: A slave that acts as master forwards timer messages to another group
   @CTL-REG-53
   Rule: An acting master keeps a due message until another group takes it
 
-    @id:acting-master-timers-no-target
+    @id:acting-master-timers-no-target @gate
     Scenario: timer messages that become due while both groups' masters are down are forwarded once the other returns
       When the master of the other group is killed
       And the master is killed

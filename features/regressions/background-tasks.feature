@@ -3,7 +3,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-12
   Rule: The master forgets a replication connection that closes before it is listed
 
-    @id:ha-port-probes
+    @id:ha-port-probes @gate
     Scenario: the master does not count HA connections that close before it has listed them
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 10000 |
@@ -18,7 +18,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-28
   Rule: A slave keeps its topics while it copies the master's topic table
 
-    @id:slave-topics-during-copy
+    @id:slave-topics-during-copy @gate
     Scenario: a slave keeps its topics in the middle of a copy
       Given a group under one controller
       And topics and consumer groups are created
@@ -33,7 +33,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-29
   Rule: A broker keeps dispatching after an error
 
-    @id:dispatcher-out-of-memory
+    @id:dispatcher-out-of-memory @gate
     Scenario: traffic continues after the master's dispatcher briefly runs out of memory
       Given the second replica starts later
       And a group under one controller, with traffic
@@ -43,7 +43,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-30 @slow
   Rule: A broker finds its controllers again after connection attempts have hung
 
-    @id:controller-probes-hang
+    @id:controller-probes-hang @gate
     Scenario: a master finds its controller again after its probes have hung for two minutes and failed
       Given the second replica starts later
       And a group under one controller
@@ -60,7 +60,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-11 @slow
   Rule: A broker keeps its controllers when a lookup of their name fails
 
-    @id:controller-lookup-fails
+    @id:controller-lookup-fails @gate
     Scenario: a master keeps its role when the periodic lookup of controllerAddr fails
       Given brokers with the settings
         | fetchControllerAddrByDnsLookup | true |
@@ -72,7 +72,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-01
   Rule: A slave gets every topic with attributes in one round of metadata copying
 
-    @id:typed-topics-copied
+    @id:typed-topics-copied @gate
     Scenario: a slave has the topics with a message type after a single copy
       Given a group under one controller
       And topics with a message type and consumer groups are created

@@ -3,7 +3,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-04
   Rule: A restarted master does not reuse the queue offsets of its unconfirmed messages
 
-    @id:unconfirmed-messages-at-restart
+    @id:unconfirmed-messages-at-restart @gate
     Scenario: a master with unconfirmed messages loses nothing acknowledged when it restarts in the same epoch
       # An election would reduce the SyncStateSet to the master, which confirms its whole log.
       Given controllers with scanInactiveMasterInterval=600000
@@ -20,7 +20,7 @@ Feature: What a broker recovers and sets up when it starts
       And the master writes 16 KiB
       And no acknowledged message is lost
 
-    @id:unconfirmed-messages-at-clean-restart
+    @id:unconfirmed-messages-at-clean-restart @gate
     Scenario: no message is lost in a failover after a master was stopped with unconfirmed messages
       Given brokers with the settings
         | allAckInSyncStateSet     | true  |
@@ -42,6 +42,33 @@ Feature: What a broker recovers and sets up when it starts
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
+  @CTL-DSN-12
+  Rule: A restarted master withholds the messages that an in-sync slave lacks
+
+    @id:unconfirmed-withheld-after-crash @gate
+    Scenario: a master delivers only its confirmed messages after a crash, and the others once its slave has them
+      # No time-out causes an election or changes the SyncStateSet.
+      Given controllers with scanInactiveMasterInterval=600000
+      And brokers with the settings
+        | allAckInSyncStateSet            | true  |
+        | controllerHeartBeatTimeoutMills | 60000 |
+        | haMaxTimeSlaveNotCatchup        | 60000 |
+        | haHousekeepingInterval          | 60000 |
+      And a group under one controller
+      And the master is sent 3 direct messages
+      And a slave is paused
+      And the master alone stores 6 direct messages
+      And every controller is killed
+      When the master is killed
+      And the killed controllers restart
+      And that master comes back as master
+      And provided that the group is still in its first epoch
+      And provided that the second replica has not left the SyncStateSet
+      And every controller is paused
+      Then the first replica delivers none of the latest direct messages for 2 s
+      When they come back
+      Then the master delivers the direct messages
+
   @CTL-REG-26
   Rule: Recovery drops a message whose properties were not written
 
@@ -62,7 +89,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-27 @slow
   Rule: A slow start does not deliver delayed messages again
 
-    @id:slow-store-load
+    @id:slow-store-load @gate
     Scenario: delayed messages are not redelivered when a master needs more than 10 s to load its store
       Given the second replica starts later
       And a group of 2 classic master/slave brokers with a new NameServer without a controller
@@ -77,7 +104,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-19
   Rule: A broker that starts as a slave can use the transient store pool as master
 
-    @id:store-pool-slave-promoted
+    @id:store-pool-slave-promoted @gate
     Scenario: a broker with brokerRole=SLAVE and transientStorePoolEnable=true accepts writes as master
       Given brokers with the settings
         | brokerRole               | SLAVE |
@@ -90,7 +117,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-20
   Rule: The only member of a SyncStateSet becomes master again after it moves to a new address
 
-    @id:lone-master-moves
+    @id:lone-master-moves @gate
     Scenario: a master without slaves is master again after it restarts at another address
       # With a shorter timeout, the heartbeat of a broker without a role can expire between its requests for an election.
       Given brokers with the settings

@@ -3,7 +3,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-40
   Rule: A broker starts although its last commit log file was created and not yet sized
 
-    @id:empty-log-file
+    @id:empty-log-file @gate
     Scenario: a slave rejoins after it restarts with a commit log file of length 0
       Given a group under one controller, with traffic
       When a slave restarts with an empty file at the end of its commit log
@@ -12,7 +12,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-41
   Rule: A broker starts although the last file of a consume queue has no entry
 
-    @id:empty-queue-file
+    @id:empty-queue-file @gate
     Scenario: a slave rejoins after it restarts with a consume queue file without entries
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |
@@ -25,7 +25,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-42
   Rule: A broker reads version counters beyond 32 bits
 
-    @id:large-version-counter
+    @id:large-version-counter @gate
     Scenario: a master comes online with a version counter above 32 bits in its topic table
       Given a group under one controller, with traffic
       When the master restarts with a version counter of 3000000000 in its topic table
@@ -34,7 +34,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-43
   Rule: With SYNC_FLUSH consumers get only flushed messages
 
-    @id:power-loss-after-stall
+    @id:power-loss-after-stall @gate
     Scenario: a master that loses power after its disk has stalled still has every delivered message
       Given brokers with the settings
         | flushDiskType    | SYNC_FLUSH |
@@ -48,7 +48,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-44
   Rule: The transient store pool works with fixed roles
 
-    @id:store-pool-fixed-role
+    @id:store-pool-fixed-role @gate
     Scenario: a master with a fixed role and transientStorePoolEnable=true delivers its messages
       Given brokers with the settings
         | transientStorePoolEnable | true |

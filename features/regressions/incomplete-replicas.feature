@@ -7,7 +7,7 @@ Feature: Replicas that return with an incomplete store
   @CTL-BRK-14
   Rule: A replica that lost only its commit log has every message when it is in sync again
 
-    @id:new-log-disk
+    @id:new-log-disk @gate
     Scenario: a slave that gets a new commit log disk in the first epoch has every message when it takes over
       Given a group under one controller, with traffic
       And every replica has the topic of the producers
@@ -23,7 +23,7 @@ Feature: Replicas that return with an incomplete store
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-    @id:new-log-disk-after-failover
+    @id:new-log-disk-after-failover @gate
     Scenario: a slave of an idle group that gets a new commit log disk after a failover has every message when it takes over
       Given a group under one controller, with traffic
       And every replica has the topic of the producers
@@ -47,7 +47,7 @@ Feature: Replicas that return with an incomplete store
   @CTL-BRK-14
   Rule: A power loss costs no message that the settings protect
 
-    @id:power-loss-after-new-log-file @slow
+    @id:power-loss-after-new-log-file @slow @gate
     Scenario: a master that loses power soon after it began a log file has every message when it takes over again
       # By default, a quiet queue stays unflushed for up to 60 s. The last two settings take that race out of the scenario.
       Given brokers with the settings
@@ -72,7 +72,7 @@ Feature: Replicas that return with an incomplete store
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-    @id:slave-first-after-power-loss
+    @id:slave-first-after-power-loss @gate
     Scenario: with SYNC_FLUSH, no message is lost when both replicas lose power and the slave starts first
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |

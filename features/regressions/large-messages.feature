@@ -3,7 +3,7 @@ Feature: Messages that do not fit into a commit log file
   @CTL-REG-70
   Rule: A message that cannot be stored is not acknowledged
 
-    @id:oversized-message
+    @id:oversized-message @gate
     Scenario: a message that is larger than a commit log file is refused
       Given brokers with the settings
         | mappedFileSizeCommitLog | 262144 |

@@ -20,7 +20,7 @@ Feature: Metrics, threads and latency of a healthy group
   @CTL-REG-59
   Rule: A send is acknowledged as soon as the last slave has the message
 
-    @id:slow-third-replica
+    @id:slow-third-replica @gate
     Scenario: sends are acknowledged within a second when one of two slaves responds later than the other
       Given brokers that wait for every in-sync replica
       And 3 replicas under an embedded controller

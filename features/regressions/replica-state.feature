@@ -16,7 +16,7 @@ Feature: What a slave needs in order to take over
   @CTL-REG-55
   Rule: Slaves copy the offsets of light message queues
 
-    @id:light-queue-offset
+    @id:light-queue-offset @gate
     Scenario: a slave copies the committed offset of a light message queue
       Given brokers with the settings
         | enableLmq           | true |
@@ -28,7 +28,7 @@ Feature: What a slave needs in order to take over
   @CTL-REG-56
   Rule: A former master that unregisters removes only itself from the routes
 
-    @id:replaced-master-terminated
+    @id:replaced-master-terminated @gate
     Scenario: the new master stays listed when a replaced master that missed the election is terminated
       Given brokers with the settings
         | registerNameServerPeriod | 60000 |

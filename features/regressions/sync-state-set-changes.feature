@@ -3,7 +3,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   @CTL-REG-05
   Rule: A master waits for a slave from the moment it asks to add it to the SyncStateSet
 
-    @id:killed-before-set-grows
+    @id:killed-before-set-grows @gate
     Scenario: no message is lost when the master is killed before it applies a larger SyncStateSet
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -26,7 +26,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   @CTL-REG-13
   Rule: A master removes both slaves whose connections close during one change
 
-    @id:second-slave-lost-during-shrink
+    @id:second-slave-lost-during-shrink @gate
     Scenario: both slaves leave the SyncStateSet when the second is lost during the removal of the first
       # The periodic check would remove the second slave, too.
       Given brokers with the settings
@@ -45,7 +45,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   @CTL-REG-10
   Rule: The periodic check removes a lost slave that the controllers were not told about
 
-    @id:slave-killed-without-controller
+    @id:slave-killed-without-controller @gate
     Scenario: a slave that is killed while the controller is down leaves the SyncStateSet afterwards
       # An election would remove the slave, too.
       Given controllers with scanInactiveMasterInterval=600000
@@ -64,7 +64,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   @CTL-REG-06
   Rule: A master delivers nothing that a disconnected member of the SyncStateSet lacks
 
-    @id:member-killed-while-master-cut-off
+    @id:member-killed-while-master-cut-off @gate
     Scenario: a master that cannot reach the controllers delivers nothing that a killed in-sync slave lacks
       Given brokers with the settings
         | allAckInSyncStateSet            | true   |

@@ -4,7 +4,7 @@ Feature: Timers that get out of step with the commit log
   @CTL-PND-02
   Rule: A timer message counts as delivered only when it is safe in its topic
 
-    @id:timers-due-while-replication-stalls
+    @id:timers-due-while-replication-stalls @gate
     Scenario: timer messages that become due while replication stalls are delivered by the next master
       # These times are RocketMQ's defaults.
       Given brokers with the settings
@@ -71,5 +71,9 @@ Feature: Timers that get out of step with the commit log
 
       Examples:
         | skip  | id       |
-        | false | default  |
         | true  | skipping |
+
+      @gate
+      Examples:
+        | skip  | id       |
+        | false | default  |

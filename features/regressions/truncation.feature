@@ -3,7 +3,7 @@ Feature: Crashes while a replica truncates its log
   @CTL-REG-18
   Rule: Truncated messages do not come back after a crash during the copy that follows
 
-    @id:killed-between-truncation-and-copy
+    @id:killed-between-truncation-and-copy @gate
     Scenario: no message is lost when an old master is killed between truncating and copying, and is elected later
       Given brokers with the settings
         | allAckInSyncStateSet     | true  |
@@ -30,7 +30,7 @@ Feature: Crashes while a replica truncates its log
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-    @id:killed-before-queues-are-rewritten
+    @id:killed-before-queues-are-rewritten @gate
     Scenario: the new master's messages survive when an old master is killed before it has rewritten its queues, and is elected later
       Given brokers that wait for every in-sync replica
       And controllers with enableElectUncleanMaster=true
@@ -54,7 +54,7 @@ Feature: Crashes while a replica truncates its log
   @CTL-REG-25
   Rule: A master that is replaced while it runs truncates its unconfirmed messages without delay
 
-    @id:slow-master-replaced
+    @id:slow-master-replaced @gate
     Scenario: a master with a slow network catches up after an operator replaces it
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic

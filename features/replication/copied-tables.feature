@@ -32,7 +32,7 @@ Feature: Replication of topic and consumer-group configuration
   @CTL-REG-02
   Rule: A slave never drops a topic or consumer group that it has copied
 
-    @id:slaves-keep-topics @quick
+    @id:slaves-keep-topics @quick @gate
     Scenario: slaves keep their topics while the master gets more
       Given a group under one controller, with traffic
       And topics and consumer groups are created

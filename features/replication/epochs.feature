@@ -13,7 +13,7 @@ Feature: Master epochs and logs after a failover
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
-    @id:two-idle-failovers
+    @id:two-idle-failovers @gate
     Scenario: replicas have the same epochs and log after two master changes without a message
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -104,7 +104,7 @@ Feature: Master epochs and logs after a failover
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
-    @id:master-returns-while-sends-wait
+    @id:master-returns-while-sends-wait @gate
     Scenario: no message is lost when a master is replaced while sends wait and is elected again before they time out
       Given brokers with the settings
         | allAckInSyncStateSet     | true  |
@@ -133,7 +133,7 @@ Feature: Master epochs and logs after a failover
   @CTL-REG-14
   Rule: Replication continues when the same master gets a new epoch
 
-    @id:master-reelected
+    @id:master-reelected @gate
     Scenario: replication continues when the controllers lose their connection to the master and elect it again
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic

@@ -14,7 +14,7 @@ Feature: How brokers find the controllers
   @CTL-REG-07
   Rule: A broker without a role stores no message
 
-    @id:no-role-refuses-sends
+    @id:no-role-refuses-sends @gate
     Scenario: brokers without a role refuse messages
       Given the first replica with controllerAddr=
       And the second replica with controllerAddr=

@@ -20,6 +20,10 @@ Feature: Classic master/slave replication
         | old     | ASYNC_MASTER | old-async-master |
         | old     | SYNC_MASTER  | old-sync-master  |
         | new     | ASYNC_MASTER | new-async-master |
+
+      @gate
+      Examples:
+        | release | role         | id               |
         | new     | SYNC_MASTER  | new-sync-master  |
 
   @CTL-PAR-01
@@ -48,8 +52,12 @@ Feature: Classic master/slave replication
       Examples:
         | role         | count | outcome             | id            |
         | SYNC_MASTER  | 1     | SEND_OK             | sync-master-1 |
-        | SYNC_MASTER  | 2     | FLUSH_SLAVE_TIMEOUT | sync-master-2 |
         | ASYNC_MASTER | 2     | SEND_OK             | async-master  |
+
+      @gate
+      Examples:
+        | role         | count | outcome             | id            |
+        | SYNC_MASTER  | 2     | FLUSH_SLAVE_TIMEOUT | sync-master-2 |
 
   @CTL-PAR-02
   Rule: Other replication settings have no effect on classic master/slave brokers
@@ -119,7 +127,7 @@ Feature: Classic master/slave replication
   @CTL-PAR-14
   Rule: With enableSlaveActingMaster and supportActingMaster a slave stands in for an absent master
 
-    @id:fixed-read-from-slave @quick
+    @id:fixed-read-from-slave @quick @gate
     Scenario: a slave acts as master for consumers while its master is down
       Given brokers with the settings
         | enableSlaveActingMaster | true |

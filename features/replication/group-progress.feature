@@ -17,7 +17,7 @@ Feature: Replication of consumer offsets
   @CTL-OPS-08
   Rule: A consumer offset that an operator has reset survives a failover
 
-    @id:offset-reset-survives-failover
+    @id:offset-reset-survives-failover @gate
     Scenario: a consumer offset that an operator has set back survives a failover
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic

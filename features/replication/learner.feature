@@ -36,7 +36,7 @@ Feature: Learners (asyncLearner)
       And the learner stays outside the SyncStateSet
       And no acknowledged message is lost
 
-    @id:learner-registers-first
+    @id:learner-registers-first @gate
     Scenario: a learner that registers first in a new group does not become master
       Given the second replica with asyncLearner=true
       And the first replica starts later

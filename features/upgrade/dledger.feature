@@ -54,7 +54,7 @@ Feature: Upgrade from DLedger to controller mode
       When the plan is run
       Then the rehearsal stops before the step that would lose data
 
-    @id:dledger-in-place-forced
+    @id:dledger-in-place-forced @gate
     Scenario: a broker in controller mode does not start on a DLedger store that is opened in place
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-in-place" with its harmful steps
       When the plan is run

@@ -10,6 +10,8 @@ export const auditNotes = {
   ending: 'ending',
   /** The value is the name of an ending that was assigned to the scenario and could not run. */
   skippedEnding: 'skipped ending',
+  /** The value lists the faults that were injected, each with the role of its server: `master killed,slave paused`. */
+  faults: 'faults',
   /** The value says what was not checked, and why. */
   notChecked: 'not checked',
   /** The value of a `notChecked` note when the scenario's acknowledged messages could not be checked. */

@@ -11,6 +11,11 @@ export interface InjectedFault {
   readonly doneMs: number;
 }
 
+/** The fault with the role that its server had, such as `master killed`. */
+export function roleAndFault({ server: { role }, name, wasMaster }: InjectedFault): string {
+  return `${wasMaster ? 'master' : role === 'broker' ? 'slave' : role} ${name}`;
+}
+
 export type FaultStart = Pick<InjectedFault, 'server' | 'atMs'>;
 
 type Entry = { -readonly [key in keyof InjectedFault]: InjectedFault[key] } & { isCleared: boolean };

@@ -10,6 +10,7 @@ import {
   locationKey,
 } from '../../lab/settings/endings.ts';
 import { SetupError } from '../../base/errors.ts';
+import { gateTag } from '../report/gate-faults.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import type { DescribedScenario } from './describe.ts';
 
@@ -87,7 +88,7 @@ function candidateOf(
   const ending = pinned ?? (isElected && hit.includes('controller') ? 'succession' : possible[rank % possible.length]!);
   const setup = [groupKindOf(scenario), ...settingTraits(scenario, intervals)].map((trait) => `${ending} ${trait}`);
   // The gate must run the same steps with every seed, so its scenarios get only the endings that their tags name.
-  const isEligible = pinned !== undefined || !scenario.tags.includes('@gate');
+  const isEligible = pinned !== undefined || !scenario.tags.includes(gateTag);
   const traits = new Set(isEligible && scenario.traits.some(({ hasTraffic }) => hasTraffic) ? [...setup, ...hit] : []);
   return { scenario, ending, rank, isPinned: pinned !== undefined, traits };
 }

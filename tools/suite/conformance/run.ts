@@ -28,6 +28,7 @@ import { LiveReport } from './resume/live-report.ts';
 import { hashOfTargets, reopenRun } from './resume/resume.ts';
 import { RunResults } from './resume/run-results.ts';
 import { type Baseline, baselineOfRun, compared, publishedBaseline } from '../published/compare.ts';
+import { gateTag, plannedFaultsOf } from '../report/gate-faults.ts';
 import { lossOf } from '../report/loss.ts';
 import { readReport } from '../report/outputs/write.ts';
 import { described } from './describe.ts';
@@ -106,6 +107,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   await using runner = new Runner(planned, stop);
   const selection = described(selected, await runner.traitsOf(selected), readProfile(profile));
   const hashes = new Map(selection.map((scenario) => [locationKey(scenario), scenario.hash]));
+  const faults = new Map(selection.map((scenario) => [locationKey(scenario), plannedFaultsOf(scenario.traits)]));
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
   const endings = request.ending ? chosenEndings(selection, request.ending) : planEndings(selection, seed, intervals);
   // A resumed shard keeps its scenarios, even if the selection would now be split differently.
@@ -244,6 +246,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
           ...scenario,
           savesChecks: true as const,
           ...(request.skipsEndings ? {} : { plannedEnding: endingChoiceOf(endings[locationKey(scenario)]) }),
+          ...(scenario.tags.includes(gateTag) ? { plannedFaults: faults.get(locationKey(scenario)) } : {}),
           hash: hashes.get(locationKey(scenario)),
           ...(commit === null ? {} : { commit }),
         },

@@ -1,4 +1,5 @@
 // Lists how two runs differ. The gate's comparison decides what is worse, with the first run as the baseline.
+import { auditNotes } from '../../lab/audit/notes.ts';
 import { isSameStep } from '../../lab/settings/former-steps.ts';
 import { isLossAmong, lossOf, lossText } from '../report/loss.ts';
 import { failedStep } from '../report/text/reason.ts';
@@ -157,7 +158,8 @@ function observedChanges(scenario: string, a: ScenarioResult, b: ScenarioResult)
   const [before, after] = [last(a), last(b)];
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((what) => {
     const [from, to] = [before.get(what), after.get(what)];
-    if (from === to) return [];
+    // The list of faults repeats other observations, and older reports lack it.
+    if (from === to || what === auditNotes.faults) return [];
     const areMeasured = typeof from === 'number' && typeof to === 'number' && Math.min(from, to) >= countsBelow;
     if (areMeasured && !differs(from, to, numberFactor, 0)) return [];
     return [{ scenario, what, from: String(from ?? 'not seen'), to: String(to ?? 'not seen') }];

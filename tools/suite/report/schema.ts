@@ -243,6 +243,10 @@ export const scenario = z
       .enum(endingChoices)
       .optional()
       .describe('The value of --ending that repeats its ending. Absent with --no-endings, and in old reports.'),
+    plannedFaults: z
+      .array(z.string())
+      .optional()
+      .describe('For a scenario of the gate, the roles and faults that its steps name, such as "master killed".'),
     clues: z
       .array(z.string())
       .optional()

@@ -4,6 +4,7 @@ import { accountRemarks } from './text/message-account.ts';
 import { shortened } from './text/readable-json.ts';
 import { auditRemarks } from './text/audit-remarks.ts';
 import { isProvenFailure } from './decide.ts';
+import { gateTag, leftOutOfGate } from './gate-faults.ts';
 import { lossOf, lossText, mayHaveLost } from './loss.ts';
 import { failedStep, severityRank, reasonFor } from './text/reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
@@ -76,9 +77,13 @@ export function runRemarks({
   skipsEndings,
   ending,
   table,
-}: Results & Pick<RunReport, 'skipsEndings' | 'ending' | 'table'>): string {
+  selection,
+  shard,
+}: Results & Pick<RunReport, 'skipsEndings' | 'ending' | 'table' | 'selection' | 'shard'>): string {
   // A table of failures never has endings.
   const without = skipsEndings && table === undefined ? '--no-endings' : ending === 'none' ? '--ending none' : null;
+  // Older reports do not record their faults.
+  const isGate = selection.tags?.includes(gateTag) && scenarios.some(({ plannedFaults }) => plannedFaults);
   const flaky = scenarios.filter(isFlaky).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
@@ -88,10 +93,11 @@ export function runRemarks({
     unsupported === 0 ? '' : `${unsupported} not supported: the tested release or this machine lacks what they need.`,
     ...auditRemarks(scenarios),
     without === null ? '' : `Left out of the final audit: all restarts and failovers, because of ${without}.`,
+    isGate ? `\nFaults that the gate left out:\n- ${leftOutOfGate(scenarios, shard !== null).join('\n- ')}` : '',
   ]
     .filter((text) => text !== '')
     .join(' ')
-    .replaceAll('\n ', '\n')
+    .replaceAll(/ ?\n\s*/g, '\n')
     .trimEnd();
 }
 

@@ -3,6 +3,7 @@ import { WrittenDeliveries } from '../../assertions/messages/written-deliveries.
 import { LogExpiry } from '../../assertions/replication/log-expiry.ts';
 import { assertReplicasAgree } from '../../assertions/replication/replica-comparison.ts';
 import { ScenarioError } from '../../../base/errors.ts';
+import { roleAndFault } from '../../cluster/fault-list.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { healEverything } from './heal-everything.ts';
 import { StoreDamages } from './store-damage.ts';
@@ -46,12 +47,6 @@ export class RecoveryCheck {
     const damages = this.#trial.with(StoreDamages).applied.slice(this.#checkedDamages);
     this.#checkedFaults += faults.length;
     this.#checkedDamages += damages.length;
-    return [
-      ...faults.map(
-        ({ server: { role }, name, wasMaster }) =>
-          `${wasMaster ? 'master' : role === 'broker' ? 'slave' : role} ${name}`,
-      ),
-      ...damages.map(({ part, how }) => `${part} ${how}`),
-    ];
+    return [...faults.map(roleAndFault), ...damages.map(({ part, how }) => `${part} ${how}`)];
   }
 }

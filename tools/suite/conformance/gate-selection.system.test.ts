@@ -1,0 +1,58 @@
+// The rules by which scenarios get the tag @gate. docs/ci.md states them for users.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readProfile } from '../../lab/settings/profile.ts';
+import { type HarmLevel, type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
+import { sourcePatches } from '../../model/known-issues/patches.ts';
+import { gateFaults, gateTag, plannedFaultsOf } from '../report/gate-faults.ts';
+import { readDurations, scenariosOfShard } from '../report/scenarios/shards.ts';
+import { described } from './describe.ts';
+import { selectScenarios } from './select-scenarios.ts';
+import { loadSteps, traitsOf } from './step-library.ts';
+
+// Loading the steps provides the settings of a run, which selecting needs too.
+const library = await loadSteps();
+const selected = await selectScenarios(['features'], gateTag);
+const traitsOfEach = selected.map((one) => traitsOf(one, library));
+const gate = described(selected, traitsOfEach, readProfile('tuned'));
+
+function withoutProofInGate(issues: readonly KnownIssue[]): string[] {
+  const isInGate = (proof: string) => gate.some(({ id }) => id === proof || id?.startsWith(`${proof}/`));
+  return issues.flatMap(({ id, proof }) => (proof && !isInGate(proof.scenario) ? `${id}: ${proof.scenario}` : []));
+}
+
+test('the gate has every kind of fault on every role', () => {
+  const planned = gate.flatMap(({ traits }) => plannedFaultsOf(traits));
+  assert.deepEqual(
+    gateFaults.filter((pair) => !planned.includes(pair)),
+    [],
+  );
+});
+
+test('the gate has the scenario of each upstream fix in the track record, unless the harm is minor', () => {
+  const minor: HarmLevel = 'untidy';
+  const fixes = knownIssues().filter(({ upstream, fixed, harm }) => upstream && fixed && harm !== minor);
+  assert.deepEqual(withoutProofInGate(fixes), []);
+});
+
+test('the gate has the proof of each known loss, and of each source patch', () => {
+  const patched = sourcePatches().flatMap(({ fixes }) => fixes);
+  const issues = knownIssues().filter(({ id, harm }) => harm === 'lost' || patched.includes(id));
+  assert.deepEqual(withoutProofInGate(issues), []);
+});
+
+test('the gate runs classic replication, both kinds of controller and the NameServer of the tested release', () => {
+  const topologies = gate.flatMap(({ topology }) => topology ?? []);
+  const groups = topologies.flatMap(({ brokers }) => brokers);
+  const controllers = topologies.flatMap((one) => one.controllers).map(({ config }) => config.controllerType);
+  assert.ok(groups.some(({ roles, release }) => roles === 'fixed' && release === 'new'));
+  assert.deepEqual(new Set(controllers), new Set([undefined, 'jRaft']));
+  assert.ok(topologies.some(({ namesrvs }) => namesrvs.every(({ release }) => release === 'new')));
+});
+
+test('the recorded durations of the gate fit into 30 minutes on two cores, and 10 in each of four shards', () => {
+  const durations = readDurations('tuned');
+  const minutesOf = (some: typeof gate) => some.reduce((sum, { id }) => sum + durations[id!]!, 0) / 2 / 60;
+  assert.ok(minutesOf(gate) <= 30, `${minutesOf(gate)} minutes`);
+  for (const index of [1, 2, 3, 4]) assert.ok(minutesOf(scenariosOfShard(gate, durations, { index, of: 4 })) <= 10);
+});

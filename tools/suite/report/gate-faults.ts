@@ -1,0 +1,86 @@
+// The release gate has every kind of fault on every role. This file defines those pairs, and says which a run lacked.
+import { auditNotes } from '../../lab/audit/notes.ts';
+import { connectionFaultNames, type FaultName, faultNames } from '../../lab/faults/faults.ts';
+import type { StepTraits } from '../../lab/settings/step-traits.ts';
+import type { ScenarioResult } from './types.ts';
+import { verdictWords } from './verdicts.ts';
+
+export const gateTag = '@gate';
+
+const brokers = ['master', 'slave'] as const;
+const others = ['controller', 'namesrv'] as const;
+const roles = [...brokers, ...others];
+
+interface Exclusion {
+  readonly roles: readonly (typeof roles)[number][];
+  readonly faults: readonly FaultName[];
+  readonly why: string;
+}
+
+const exclusions: readonly Exclusion[] = [
+  { roles, faults: ['clock-jump'], why: "the lab cannot change a JVM's clock" },
+  { roles: others, faults: ['full-disk'], why: 'the lab fills a disk through a check that only brokers have' },
+  {
+    roles: ['namesrv'],
+    faults: ['slow-disk', 'stalled-disk', 'power-loss'],
+    why: 'the lab controls only the flushes of logs, and a NameServer has none',
+  },
+];
+
+/** Pairs that are no faults of their own: a NameServer connects to nobody, and the kinds of connection are a broker's. */
+const meaningless: readonly Omit<Exclusion, 'why'>[] = [
+  { roles: ['namesrv'], faults: ['no-controllers', 'no-answers', 'no-brokers'] },
+  { roles: others, faults: connectionFaultNames },
+];
+
+/** The pairs that the gate must inject, such as `master killed`. */
+export const gateFaults: readonly string[] = [
+  ...new Set(pairsOf({ roles, faults: faultNames })).difference(
+    new Set([...exclusions, ...meaningless].flatMap(pairsOf)),
+  ),
+];
+
+/** The pairs of `gateFaults` that the steps of a scenario declare. */
+export function plannedFaultsOf(traits: readonly StepTraits[]): string[] {
+  const declared = new Set(traits.flatMap(({ faults = [] }) => faults).map(({ on, what }) => `${on} ${what}`));
+  return gateFaults.filter((pair) => declared.has(pair));
+}
+
+type Result = Pick<ScenarioResult, 'id' | 'name' | 'verdict' | 'knownIssues' | 'observations' | 'plannedFaults'>;
+
+/**
+ * One line for each reason why faults were left out. A fault counts only if the lab injected it in a scenario that
+ * has a verdict. A shard answers only for the faults of its own scenarios.
+ */
+export function leftOutOfGate(scenarios: readonly Result[], isShard: boolean): string[] {
+  const injected = new Set(scenarios.filter(hasVerdict).flatMap(injectedIn));
+  const missing = gateFaults.flatMap((pair) => {
+    const planned = scenarios.filter(({ plannedFaults }) => plannedFaults?.includes(pair));
+    if (injected.has(pair) || (isShard && planned.length === 0)) return [];
+    return { pair, why: planned.map(whyNotInjected).join('; ') || 'no scenario of this run has it' };
+  });
+  const impossible = exclusions.flatMap((one) => pairsOf(one).map((pair) => ({ pair, why: one.why })));
+  return Array.from(
+    Map.groupBy([...missing, ...impossible], ({ why }) => why),
+    ([why, some]) => `${some.map(({ pair }) => pair).join(', ')}: ${why}.`,
+  );
+}
+
+function pairsOf(pairs: Omit<Exclusion, 'why'>): string[] {
+  return pairs.roles.flatMap((role) => pairs.faults.map((fault) => `${role} ${fault}`));
+}
+
+function hasVerdict({ verdict }: Result): boolean {
+  return verdict !== 'inconclusive' && verdict !== 'unsupported';
+}
+
+function injectedIn({ observations }: Result): string[] {
+  return observations.flatMap(({ what, value }) => (what === auditNotes.faults ? String(value).split(',') : []));
+}
+
+function whyNotInjected(result: Result): string {
+  const { id, name, verdict, knownIssues = [] } = result;
+  if (!hasVerdict(result)) return `${id ?? name} was ${verdictWords[verdict]}`;
+  if (verdict === 'pass') return `in ${id ?? name}, the server had another role`;
+  return `${id ?? name} ended earlier, with ${verdict === 'fail' ? 'a failure' : knownIssues.join(' and ')}`;
+}
