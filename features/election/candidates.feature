@@ -16,6 +16,25 @@ Feature: Which replica becomes master
       And the old master comes back as master
       And no acknowledged message is lost
 
+  Rule: A group without a master gets one when an in-sync replica returns
+
+    @id:returning-slave-elected @gate
+    Scenario: a slave that was paused while its master failed is elected when it resumes
+      # No time-out removes the paused slave from the SyncStateSet.
+      Given brokers with the settings
+        | allAckInSyncStateSet     | true  |
+        | haMaxTimeSlaveNotCatchup | 60000 |
+        | haHousekeepingInterval   | 60000 |
+      And 2 replicas under an embedded controller, with traffic
+      And every replica has the topic of the producers
+      And a slave is paused
+      And the slave counts as dead
+      When the master is killed
+      And no other replica becomes master
+      And the slave comes back
+      Then another replica becomes master and accepts writes
+      And no acknowledged message is lost
+
   @CTL-CFG-08
   Rule: Unclean election promotes a replica that missed messages, which are then lost
 

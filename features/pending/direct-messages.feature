@@ -4,7 +4,7 @@ Feature: Single messages of each kind
   @CTL-CMP-13
   Rule: Clients need no change for controller mode
 
-    @id:direct-kinds-after-failover
+    @id:direct-kinds-after-failover @gate
     Scenario: a new master delivers a message of each kind that the old one acknowledged
       Given brokers with the settings
         | allAckInSyncStateSet | true |

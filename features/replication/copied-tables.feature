@@ -17,6 +17,18 @@ Feature: Replication of topic and consumer-group configuration
       And the new master has these topics and consumer groups
       And no acknowledged message is lost
 
+  Rule: The request mode of a consumer group survives a failover
+
+    @id:request-mode-survives-failover @gate
+    Scenario: a consumer group that an operator has switched to POP on the master stays so after a failover
+      Given 2 replicas under an embedded controller, with traffic
+      When an operator switches a consumer group to POP
+      Then every replica has that consumer group in POP mode
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And the new master has that consumer group in POP mode
+      And no acknowledged message is lost
+
   @CTL-PAR-10
   Rule: Acknowledged messages of a new topic have a route after a failover
 

@@ -120,7 +120,7 @@ Feature: Master epochs and logs after a failover
   @CTL-RIP-04 @CTL-REG-19
   Rule: The transient store pool works in controller mode
 
-    @id:store-pool-failover
+    @id:store-pool-failover @gate
     Scenario: a killed master with transientStorePoolEnable=true is replaced without message loss
       Given brokers with the settings
         | allAckInSyncStateSet     | true |

@@ -26,6 +26,7 @@ import { assertEpochFile } from './replication/epoch-file.ts';
 import { ForwardedTimers } from './messages/forwarded-timers.ts';
 import { assertLookupByKey } from './messages/found-by-key.ts';
 import { ReadOnlyUser } from './metadata/read-only-user.ts';
+import { awaitGroupInPopMode } from './metadata/request-mode.ts';
 import { OffsetReset } from './metadata/offset-reset.ts';
 import {
   assertStaysUnwritable,
@@ -77,6 +78,7 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
   'has these topics': (trial, servers) => trial.with(NewTopics).assertOn(servers),
   'has all of those topics': each((trial, server) => trial.with(ManyTopics).assertOn(server)),
   'has that offset': each(awaitLightOffset),
+  'has that consumer group in POP mode': each(awaitGroupInPopMode),
   'appends to that queue': each(assertAppendsToSingleQueue),
   'gets each of these timer messages once': each((trial, server) =>
     trial.with(ForwardedTimers).assertArriveOnceAt(server),

@@ -8,10 +8,10 @@ import { gateFaults, gateTag, plannedFaultsOf } from '../report/gate-faults.ts';
 import { readDurations, scenariosOfShard } from '../report/scenarios/shards.ts';
 import { described } from './describe.ts';
 import { selectScenarios } from './select-scenarios.ts';
-import { loadSteps, traitsOf } from './step-library.ts';
+import { traitsOf } from './step-library.ts';
+import { loadStepsWithoutRun } from './step-list.ts';
 
-// Loading the steps provides the settings of a run, which selecting needs too.
-const library = await loadSteps();
+const library = await loadStepsWithoutRun();
 const selected = await selectScenarios(['features'], gateTag);
 const traitsOfEach = selected.map((one) => traitsOf(one, library));
 const gate = described(selected, traitsOfEach, readProfile('tuned'));
@@ -48,6 +48,20 @@ test('the gate runs classic replication, both kinds of controller and the NameSe
   assert.ok(groups.some(({ roles, release }) => roles === 'fixed' && release === 'new'));
   assert.deepEqual(new Set(controllers), new Set([undefined, 'jRaft']));
   assert.ok(topologies.some(({ namesrvs }) => namesrvs.every(({ release }) => release === 'new')));
+});
+
+test('the gate replaces a master in each storage mode', () => {
+  const failovers = gate.filter(({ traits }) => plannedFaultsOf(traits).includes('master killed'));
+  const settings = failovers.flatMap(({ traits, topology }) => [
+    ...traits.flatMap(({ settings = {} }) => Object.entries(settings)),
+    ...Object.entries(topology?.brokers[0]?.config ?? {}),
+  ]);
+  const used = settings.map(([key, value]) => `${key}=${String(value)}`);
+  const modes = ['transientStorePoolEnable=true', 'flushDiskType=SYNC_FLUSH', 'storeType=defaultRocksDB'];
+  assert.deepEqual(
+    modes.filter((mode) => !used.includes(mode)),
+    [],
+  );
 });
 
 test('the recorded durations of the gate fit into 30 minutes on two cores, and 10 in each of four shards', () => {

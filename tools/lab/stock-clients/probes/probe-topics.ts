@@ -1,12 +1,11 @@
 // The topics of the stock clients. Nothing can be sent while a group has no master, so the consumers get their messages in advance:
 // a backlog, and timer messages of which one is due every second.
 import pMap from 'p-map';
-import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
-import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { type ClientKind, clientKinds } from '../../check/client-kinds.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';
 import { provideTopic } from '../../traffic/provide-topic.ts';
+import { setPopMode } from '../../assertions/metadata/request-mode.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /** Each client's group has this prefix, followed by its kind. */
@@ -69,12 +68,7 @@ async function fill(
   await pMap(Array.from({ length: count }).keys(), send, { concurrency: 4 });
 }
 
-/** Does what `mqadmin setConsumeMode` does. */
 async function usePop(trial: Trial): Promise<void> {
-  const mode = { topic: topicOf('pop'), consumerGroup: `${probeGroup}pop`, mode: 'POP', popShareQueueNum: 0 };
-  const request = { code: RequestCode.SET_MESSAGE_REQUEST_MODE, body: Buffer.from(JSON.stringify(mode)) };
-  for (const server of [await trial.master(), ...(await trial.slaves())]) {
-    const { code, remark } = await trial.ask(server, request);
-    if (code !== 0) throw new Inconclusive(`${server.name} refuses POP consumers with code ${code}: ${remark}`);
-  }
+  for (const server of [await trial.master(), ...(await trial.slaves())])
+    await setPopMode(trial, server, { topic: topicOf('pop'), consumerGroup: `${probeGroup}pop` });
 }
