@@ -141,7 +141,8 @@ build_jars() {
   check_jars "$1"
   fetch_sources
   compile "$1" classes
-  mkdir -p patched classes/META-INF/switchlab/fixes
+  mkdir -p patched classes/META-INF/switchlab/fixes classes/META-INF/switchlab/series
+  : > "classes/META-INF/switchlab/series/$(cat selected/*.edit | sha256 | cut -c 1-8)"
   print_notice > classes/META-INF/switchlab/PATCHES
   for issue in $(sed -n 's/^Fixes: //p' selected/*.edit); do : > "classes/META-INF/switchlab/fixes/$issue"; done
   for module in $modules; do

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { seriesDigest } from '../../model/known-issues/patches.ts';
+import { seriesOf } from './build-issues.ts';
 import { fixFile, fixFilesFor, fixIds, selectFixes } from './fixes.ts';
 import { parseTargets } from './targets.ts';
 
@@ -29,4 +31,12 @@ test('a fix that does not exist, or that would change nothing, is rejected', () 
   assert.throws(() => select('lone-master-acknowledge', 'apache:5.5.1'), /Did you mean.*lone-master-acknowledges/);
   assert.throws(() => select(since54, 'apache:5.3.3'), /does not affect apache:5\.3\.3/);
   assert.throws(() => select(true, 'reference'), /No fix applies to reference/);
+});
+
+test('"patches" selects the whole series and no rules, and only where the series applies', () => {
+  const [target, fixes] = [parseTargets('apache:5.5.1').new, select('patches', 'apache:5.5.1')];
+  assert.deepEqual(fixFilesFor(target, fixes), []);
+  assert.equal(seriesOf(target, { fixes }), seriesDigest());
+  assert.notEqual(seriesOf(target, { fixes: [since54] }), seriesDigest());
+  assert.throws(() => select('patches', 'apache:5.5.0'), /needs --target 5\.5\.1/);
 });

@@ -43,7 +43,7 @@ function hasIssue(target: Target, id: string): boolean {
 
 /**
  * Resolves the value of `--fixes` to ids. Throws `SetupError` for a fix that does not exist or that no target needs.
- * @param asked ids separated by commas, or true for all fixes that a target needs
+ * @param asked ids separated by commas, `patches` for all source patches and no rules, or true for all fixes that a target needs
  */
 export function selectFixes(asked: string | true, targets: readonly Target[]): string[] {
   const all = fixIds();
@@ -53,7 +53,10 @@ export function selectFixes(asked: string | true, targets: readonly Target[]): s
     if (needed.length > 0) return needed;
     throw new SetupError(`No fix applies to ${names}. Fixes are for Apache releases, such as --target apache:5.5.1.`);
   }
-  const ids = asked.split(',').map((id) => id.trim());
+  const ids =
+    asked === 'patches' ? sourcePatches().flatMap(({ fixes }) => fixes) : asked.split(',').map((id) => id.trim());
+  if (asked === 'patches' && targets.every((target) => patchesFor(target, ids).length === 0))
+    throw new SetupError(`--fixes patches needs --target ${fixedRelease}. For a distribution, see docs/patches.md.`);
   for (const id of ids) {
     if (!all.includes(id))
       throw new SetupError(`There is no fix "${id}".${didYouMean(id, all)} Available fixes: ${all.join(', ')}.`);

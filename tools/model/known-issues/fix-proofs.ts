@@ -1,10 +1,11 @@
 // A cause is proven if its scenario always fails without its fix, and always passes with it.
 import type { KnownIssue } from './known-issue.ts';
+import { fixedRelease } from './patches.ts';
 import { allRecordedRuns, type RecordedRun } from './recorded-results.ts';
 import { type ProofOutcome, proofsOf } from './track-record.ts';
 
-/** The release on which fixes are tested. */
-export const fixedRelease = '5.5.1';
+export { fixedRelease };
+
 /** The number of runs that a proof needs with the fix, and also without it. */
 export const proofRuns = 3;
 

@@ -1,7 +1,11 @@
 // Reads the messages of the source patches in `matrix/fixes/series`. `matrix/fixes/apply-edits.awk` defines their format.
+import { createHash } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
+
+/** The release for which the patches are written, and on which all fixes are tested. */
+export const fixedRelease = '5.5.1';
 
 export interface SourcePatch {
   /** Relative to the project. */
@@ -19,6 +23,16 @@ let read: readonly SourcePatch[] | undefined;
 export function sourcePatches(): readonly SourcePatch[] {
   read ??= globSync('matrix/fixes/series/*.edit', { cwd: projectRoot }).sort().map(readPatch);
   return read;
+}
+
+let digest: string | undefined;
+
+/** Identifies a build: the start of the SHA-256 of its patches, in order. `patch.sh` writes the same into the jars. */
+export function seriesDigest(patches?: readonly SourcePatch[]): string {
+  if (patches === undefined) return (digest ??= seriesDigest(sourcePatches()));
+  const hash = createHash('sha256');
+  for (const { file } of patches) hash.update(readFileSync(path.join(projectRoot, file)));
+  return hash.digest('hex').slice(0, 8);
 }
 
 export function patchOf(issue: string): SourcePatch | undefined {

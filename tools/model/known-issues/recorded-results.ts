@@ -8,6 +8,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { newestFirst } from './apache-releases.ts';
+import { buildFields, isStock } from './builds.ts';
 import { knownIssues } from './known-issue.ts';
 
 const runLine = z.strictObject({
@@ -22,10 +23,7 @@ const runLine = z.strictObject({
   target: z.string().optional(),
   /** The only role that ran this release, if the others ran `target`. */
   role: z.string().optional(),
-  /** The known issues whose fixes were applied. Absent for a stock release. */
-  fixes: z.array(z.string()).optional(),
-  /** The known issues that source patches removed. Absent if all fixes were Byteman rules. */
-  patches: z.array(z.string()).optional(),
+  ...buildFields,
   profile: z.string().optional(),
   seed: z.int().optional(),
   hardware: z.string().optional(),
@@ -103,7 +101,7 @@ const cache = new Map<string, readonly RecordedRun[]>();
 
 /** The recorded runs of stock releases, those of the newest release first. */
 export function recordedRuns(folder = resultsFolder): readonly RecordedRun[] {
-  return allRecordedRuns(folder).filter(({ fixes }) => fixes === undefined);
+  return allRecordedRuns(folder).filter(isStock);
 }
 
 /** Includes the runs with fixes, which say nothing about a stock release. */

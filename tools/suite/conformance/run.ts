@@ -38,7 +38,7 @@ import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
 import { chosenEndings, planEndings } from './ending-plan.ts';
 import { buildIssuesOf } from './expected-failures.ts';
-import { patchedIssues } from '../../lab/targets/build-issues.ts';
+import { patchedIssues, seriesOf } from '../../lab/targets/build-issues.ts';
 import { expectedPace } from './expected-pace.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { planScenarios, selectScenarios } from './select-scenarios.ts';
@@ -85,6 +85,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const selected = await selectScenarios(paths, tags);
   const assess = assessorOf(targets, request);
   const [patches, buildIssues] = [patchedIssues(targets.all, request), buildIssuesOf(targets, request)];
+  const [series, { distributionOf }] = [seriesOf(targets.new, request), targets.new];
   const baseline = baselineOf(request, targets);
   const targetHash = hashOfTargets(request, targets);
   const inputs = inputsOf(request);
@@ -162,6 +163,8 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       ...(labDefect === null ? {} : { labDefect }),
       ...(fixes === undefined ? {} : { fixes }),
       ...(patches.length === 0 ? {} : { patches }),
+      ...(series && { series }),
+      ...(distributionOf && { distributionOf }),
       ...(request.knownFailing && { knownFailing: request.knownFailing }),
       ...(buildIssues && { buildIssues }),
       ...(request.failOn && { failOn: request.failOn }),

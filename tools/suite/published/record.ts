@@ -42,13 +42,14 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
 }
 
 export function compactRun(report: RunReport, about: Pick<RecordedRun, 'release' | 'purpose' | 'role'>): RecordedRun {
-  const { startedMs, target, fixes, patches, profile, seed, hardware, durationMs, scenarios } = report;
+  const { startedMs, target, fixes, patches, series, profile, seed, hardware, durationMs, scenarios } = report;
   return {
     ...about,
     started: new Date(startedMs).toISOString(),
     target,
     ...(fixes === undefined ? {} : { fixes: [...fixes] }),
     ...(patches === undefined ? {} : { patches: [...patches] }),
+    ...(series === undefined ? {} : { series }),
     profile,
     seed,
     hardware,

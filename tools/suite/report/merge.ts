@@ -18,6 +18,7 @@ const shared = [
   'labDefect',
   'fixes',
   'patches',
+  'series',
   'knownFailing',
   'failOn',
   'ending',

@@ -357,6 +357,11 @@ export const report = z
       .array(z.string())
       .optional()
       .describe('Known issues that source patches removed. Absent if there are none.'),
+    series: z.string().optional().describe('The digest of those patches, which identifies the patched build.'),
+    distributionOf: z
+      .string()
+      .optional()
+      .describe('The release of the tested distribution. Absent for a fork or snapshot.'),
     knownFailing: z
       .strictObject({ file: z.string(), lines: z.record(z.string(), z.int()) })
       .optional()
