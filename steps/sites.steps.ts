@@ -3,9 +3,11 @@ import { type DataTable, Given, Then, When } from '@cucumber/cucumber';
 import { ScenarioError, SetupError } from '../tools/base/errors.ts';
 import { displayPath } from '../tools/base/paths/user-folder.ts';
 import { siteName, splitHosts } from '../tools/base/sites.ts';
+import { checkFailover, failoverCheckStep } from '../tools/lab/actions/faults/failover-check.ts';
 import { LostServers } from '../tools/lab/actions/faults/lost-servers.ts';
 import { Partition } from '../tools/lab/actions/faults/partition.ts';
 import { moveLeaderInto, moveMasterInto } from '../tools/lab/actions/leaders.ts';
+import { restartOneByOne } from '../tools/lab/actions/rolling-restart.ts';
 import { OutageMeter } from '../tools/lab/assertions/messages/outage-meter.ts';
 import {
   assertFailoverWithin,
@@ -144,6 +146,18 @@ Then(
     await this.trial.with(OutageMeter).countLosses();
   },
 );
+
+When(
+  'the replicas are restarted one by one',
+  traits(() => faultOf('terminated', 'every replica')),
+  async function (this: SwitchlabWorld) {
+    await restartOneByOne(this.trial);
+  },
+);
+
+Then(failoverCheckStep, after(`${measuring}, and the production workload runs`), async function (this: SwitchlabWorld) {
+  await checkFailover(this.trial);
+});
 
 const probing = 'stock clients of the kinds {string}';
 

@@ -135,6 +135,8 @@
   "实测最好的选择是 {0}：它{1}。"
 "Every fully measured choice lost messages. The least harmful is {0}: it {1}.":
   "所有完整实测过的选择都丢过消息。危害最小的是 {0}：它{1}。"
+"{0} with Switchlab's patches {1} is no Apache release. With {2}, it {3}.":
+  "打了 Switchlab 补丁 {1} 的 {0} 不是 Apache 发布的版本。使用 {2}时，它{3}。"
 "Failovers of {0} were not measured with these settings.":
   "没有用这些配置实测过 {0} 的主备切换。"
 "With {0}, {1} {2}.":

@@ -19,12 +19,13 @@ import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
 import { parseDurationSeconds, parseShard, positiveInteger } from './arguments.ts';
+import { type FailoverOptions, runFailovers, wantedCells, withFailoverOptions } from './campaign-failovers.ts';
 import { createProgram, printError } from './program.ts';
 import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
 import { outputArguments } from '../base/paths/user-folder.ts';
 
-interface Options {
+interface Options extends FailoverOptions {
   readonly target: string;
   readonly from?: string;
   /** The duration in seconds. */
@@ -77,17 +78,20 @@ const program = createProgram('campaign')
     '\nExit codes: 0 nothing new found, 1 violations, 2 no schedule produced a result, 3 usage or setup error.',
   );
 
+withFailoverOptions(program);
+
 async function campaign(options: Options): Promise<number> {
   const { seed, conf, against, parallel = null, shard = null } = options;
   if (against !== undefined && conf === undefined)
     throw new SetupError('--against needs --conf: it compares two folders.');
+  const cells = wantedCells(options);
   const variants = variantsOf([conf, against].filter((typed) => typed !== undefined));
   const target = await resolveTargets(options.target);
   const targets = parseTargets(target);
   const fixes = options.fixes === undefined ? {} : { fixes: selectFixes(options.fixes, targets.all) };
   const origin = options.from === undefined ? {} : { from: await settleOrigin(options.from, target) };
   // With the user's configuration, use production timeouts, so that the measured downtime is realistic.
-  const profile = options.profile ?? (conf === undefined ? null : 'documented');
+  const profile = options.profile ?? (conf === undefined && cells === null ? null : 'documented');
   const name = options.name ?? campaignName(new Date());
   await using _held = await holdCampaign(runFolderOf(name));
   await using _scratch = await watchedScratch();
@@ -95,6 +99,11 @@ async function campaign(options: Options): Promise<number> {
   await untilAborted(prepareRules(targets.all, { ...fixes, labDefect: null }), interrupted);
   await untilAborted(prepareTargets(targets.all), interrupted);
   const stage = { target, profile, parallel, seed, screen, ...fixes };
+  const again = switchlabCommand('campaign', commandLine({ ...options, ...origin, target, name }));
+  if (cells !== null) {
+    const until = { stop: interrupted, endMs: Date.now() + options.for * 1000 };
+    return await runFailovers(cells, { ...stage, ...until, profile: profile!, campaign: name }, again);
+  }
   const speeds =
     variants.length < 2 ? new Map() : await measureVariants(variants, { ...stage, campaign: name, stop: interrupted });
   const stop = withTimeLimit(interrupted, options.for * 1000);
@@ -109,7 +118,6 @@ async function campaign(options: Options): Promise<number> {
     variants.length === 0
       ? failoverCostSummary(entries.flatMap(({ masters }) => masters))
       : compareVariants(variants, entries, speeds);
-  const again = switchlabCommand('campaign', commandLine({ ...options, ...origin, target, name }));
   const outcome = `${renderCampaignSummary(journal, cases)}${cases.length === 0 ? `\n\n${cost}` : ''}\n\nTo resume:\n  ${again}`;
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome}\n`);
   console.log(`\n${outcome}`);
@@ -129,7 +137,7 @@ async function settleOrigin(typed: string, target: string): Promise<string> {
 function commandLine({ shard, ...options }: Options): string {
   const asked = { ...options, for: `${options.for}s`, ...(shard && { shard: `${shard.index}/${shard.of}` }) };
   const words = Object.entries(asked).flatMap(([name, value]) =>
-    value === true ? `--${name}` : [`--${name}`, String(value)],
+    value === true ? `--${name}` : [`--${name}`].concat([value].flat().map(String)),
   );
   return [...words, ...outputArguments()].map(shellQuoted).join(' ');
 }

@@ -6,6 +6,7 @@ import { selectFixes } from '../lab/targets/fixes.ts';
 import { fixedRelease } from '../model/known-issues/fix-proofs.ts';
 import { recordRun } from '../model/known-issues/recorded-results.ts';
 import { outcomeOf } from '../model/known-issues/track-record.ts';
+import { currentHashes } from '../suite/conformance/current-hashes.ts';
 import { writePages } from '../suite/published/pages.ts';
 import type { Shard } from '../suite/report/types.ts';
 import { type PlannedRun, plannedFixRuns, plannedRuns, unrecordedIssues } from '../suite/track-record/pairs.ts';
@@ -44,7 +45,7 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
   try {
     await pMap(queue, runRepetitions, { concurrency: options.parallel ?? runsAtATime });
   } finally {
-    writePages();
+    writePages(await currentHashes());
   }
   return unexpected === 0 ? 0 : 1;
 }

@@ -119,7 +119,11 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
 /** Folders whose subfolders are components of their own. */
 const parents = /^(reference-impl|tools(\/(model|lab|suite|operate|dev))?)\/[^/]+/;
 
+/** Scripts that nothing imports, and that need the whole suite. */
+const scripts = /^tools\/suite\/published\/(publish|write-pages)\.ts$/;
+
 /** The component of a file, by its path from the project root. */
 export function componentOf(file: string): string {
+  if (scripts.test(file)) return 'tools/cli';
   return parents.exec(file)?.[0] ?? file.split('/')[0]!;
 }

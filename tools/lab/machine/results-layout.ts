@@ -27,7 +27,7 @@ const fixedNames = anyOf(
   /(?:cluster|recovery|violations)\.json|timeline\.ndjson|checks\.ndjson\.gz|(?:attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
   /failures\.(?:feature|json|md)|failure-plan\.json|topology-[\w-]+\.yaml/,
   /runbook\.(?:md|html)|(?:steps|verdict)\.json|error\.txt/,
-  /played\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
+  /(?:played|failovers)\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
 );
 
 /** Files that are named after servers, hosts and scenarios. */
@@ -124,7 +124,7 @@ export function isUnmarkedResultFolder(folder: string): boolean {
 /** Whether a result folder belongs to a campaign, or to a run that wrote nothing. */
 export function isCampaignFolder(folder: string): boolean {
   const names = readdirSync(folder);
-  const isOfCampaign = (name: string) => /^(?:played\.ndjson|outcome\.txt|run-\w+\.feature)$/.test(name);
+  const isOfCampaign = (name: string) => /^(?:(?:played|failovers)\.ndjson|outcome\.txt|run-\w+\.feature)$/.test(name);
   return names.some(isOfCampaign) || names.every((name) => name === 'lock' || name === markerFile || isMetadata(name));
 }
 

@@ -1,17 +1,19 @@
 // The sentences with which every recommendation of a release for controller mode cites the measured failovers.
 import { t, translated } from '../../base/text/language.ts';
+import { patchedBuild } from './builds.ts';
 import {
   failoversPagePath,
   type Layout,
   layouts,
   type MeasuredChoice,
   measuredChoices,
+  patchedChoices,
   recordedFailovers,
 } from './failovers.ts';
 import { usageIssuesOf, usageWarning } from './usages.ts';
 
 /**
- * Names the stock release and settings that did best, and when to avoid that release.
+ * Names the stock release and settings that did best, when to avoid that release, and what the patched build did.
  * @param warnedOf a release whose usage warnings the caller gives
  */
 export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): string {
@@ -22,7 +24,16 @@ export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): st
     best.losing === 0
       ? t`The best measured choice is ${choice}: it ${outcomeText(best)}.`
       : t`Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
-  return [answer, ...(best.release === warnedOf ? [] : warningsOf(best.release))].join(' ');
+  return [answer, ...(best.release === warnedOf ? [] : warningsOf(best.release)), ...patchedOutcome(all)].join(' ');
+}
+
+function patchedOutcome(all: ReturnType<typeof recordedFailovers>): string[] {
+  const [best] = patchedChoices(all);
+  if (!best?.isComplete) return [];
+  const { release, series } = patchedBuild();
+  return [
+    t`${release} with Switchlab's patches ${series} is no Apache release. With ${settingsText(best)}, it ${outcomeText(best)}.`,
+  ];
 }
 
 /** @param layout null if the settings resemble no measured layout */

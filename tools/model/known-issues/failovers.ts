@@ -1,17 +1,23 @@
 // matrix/failovers.ndjson: what the failure of a master did to a real release with RocketMQ's default timeouts. Each
 // line is one `Failover`. The advice on releases and settings is derived from this file.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { satisfies } from 'semver';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { buildFields, isSameBuild, isStock, patchedBuild } from './builds.ts';
+import { knownIssues } from './known-issue.ts';
+import { recordFile } from './record-file.ts';
 
 /** The topologies in `configs/topologies/measured`, with their descriptions. Both set `allAckInSyncStateSet`. */
 export const layouts = { pair: 'two replicas', three: 'three replicas and minInSyncReplicas = 2' } as const;
 export type Layout = keyof typeof layouts;
 
+/** How many events a cell of the table needs. */
+export const wantedEvents: Readonly<Record<Layout, number>> = { pair: 10, three: 3 };
+
 export const layoutFile = (layout: string): string => `configs/topologies/measured/${layout}.yaml`;
 
-/** The measured rows of `conformance --cluster`, with their headings in the published table. */
+/** The measured rows of `conformance --cluster`, each on a new cluster, with their headings in the published table. */
 export const measuredFailures = {
   'master killed': 'Killed',
   'master paused': 'Paused',
@@ -20,22 +26,44 @@ export const measuredFailures = {
   'planned switch': 'Planned switch',
 } as const;
 
+/** The same for the events of `campaign --failovers`, which follow each other on long-lived clusters. */
+export const measuredEvents = {
+  ...measuredFailures,
+  'master loses power': 'Power loss',
+  'rolling restart': 'Rolling restart',
+} as const;
+export type EventName = keyof typeof measuredEvents;
+export const eventNames = Object.keys(measuredEvents) as EventName[];
+
 export const failoversPagePath = 'docs/reference/failovers.md';
+
+const duration = z.union([z.int(), z.enum(['unending', 'unknown'])]);
 
 const failover = z.strictObject({
   release: z.string(),
-  /** The known issues whose fixes were applied. Absent for a stock release. */
-  fixes: z.array(z.string()).optional(),
-  /** The known issues that source patches removed. Absent if all fixes were Byteman rules. */
-  patches: z.array(z.string()).optional(),
+  ...buildFields,
   layout: z.enum(Object.keys(layouts) as Layout[]),
-  failure: z.enum(Object.keys(measuredFailures)),
+  failure: z.enum(Object.keys(measuredEvents)),
   /** The number of acknowledged messages that were lost. `some` if they could not be counted, `unknown` if not checked. */
   lost: z.union([z.int(), z.enum(['some', 'unknown'])]),
   /** The longest time without an acknowledgement, in ms. `unending`: writes did not resume while the fault lasted. */
-  stopped: z.union([z.int(), z.enum(['unending', 'unknown'])]),
+  stopped: duration,
+  /** Absent if the failure had a new cluster of its own. */
+  longLived: z
+    .strictObject({
+      /** 1 for the first event on its cluster. */
+      ordinal: z.int(),
+      hasTypedTopics: z.boolean(),
+      /** How many topics of the workload the master lacked afterwards. */
+      lostTopics: z.union([z.int(), z.literal('unknown')]),
+      /** How long the SyncStateSet had one member, in ms. `unending`: it still had one when the cluster was given up. */
+      oneCopy: duration,
+    })
+    .optional(),
   /** The known issues that explain failed checks. */
   issues: z.array(z.string()).optional(),
+  /** A check failed, and no known issue explains it. */
+  unexplained: z.literal(true).optional(),
   started: z.iso.datetime(),
   seed: z.int(),
   hardware: z.string().optional(),
@@ -44,27 +72,28 @@ const failover = z.strictObject({
 
 export type Failover = z.output<typeof failover>;
 
-const failoversFile = path.join(projectRoot, 'matrix/failovers.ndjson');
-const cache = new Map<string, readonly Failover[]>();
-
-export function recordedFailovers(file = failoversFile): readonly Failover[] {
-  if (!cache.has(file)) {
-    const lines = existsSync(file) ? (readFileSync(file, 'utf8').match(/.+/g) ?? []) : [];
-    cache.set(file, z.array(failover).parse(lines.map((line): unknown => JSON.parse(line))));
-  }
-  return cache.get(file)!;
-}
-
-/** Adds the rows of one run. An earlier record of the same run is replaced. */
-export function recordFailovers(added: readonly Failover[], file = failoversFile): void {
-  const others = recordedFailovers(file).filter(({ started }) => started !== added[0]?.started);
-  writeFileSync(file, [...others, ...added].map((one) => `${JSON.stringify(one)}\n`).join(''));
-  cache.delete(file);
-}
+export const { read: recordedFailovers, add: recordFailovers } = recordFile(
+  failover,
+  path.join(projectRoot, 'matrix/failovers.ndjson'),
+);
 
 export const hasLost = ({ lost }: Failover): boolean => lost !== 0 && lost !== 'unknown';
 
-/** The measurements of one stock release in one layout. */
+export const hasLostTopics = ({ longLived }: Failover): boolean =>
+  longLived !== undefined && longLived.lostTopics !== 0 && longLived.lostTopics !== 'unknown';
+
+/** Whether an event fills its cell: its messages were checked, or the servers prevented that. */
+export const isCounted = (one: Failover): boolean =>
+  one.lost !== 'unknown' || hasLostTopics(one) || one.issues !== undefined || one.unexplained === true;
+
+/** How many more events on long-lived clusters each cell of one line of the table needs. */
+export function lackingEvents(line: readonly Failover[], wanted: number): Map<EventName, number> {
+  const done = line.filter((one) => one.longLived !== undefined && isCounted(one));
+  const lacking = (name: EventName) => Math.max(0, wanted - done.filter(({ failure }) => failure === name).length);
+  return new Map(eventNames.map((name) => [name, lacking(name)]));
+}
+
+/** The measurements of one build in one layout. */
 export interface MeasuredChoice {
   readonly release: string;
   readonly layout: Layout;
@@ -77,10 +106,33 @@ export interface MeasuredChoice {
   readonly stalling: number;
 }
 
-/** The least harmful first. A choice that is not complete comes after all that are, because it may hide a loss. */
+/**
+ * The stock releases, the least harmful first. A choice that is not complete comes after all that are, because it may hide a loss.
+ * Events with typed topics are left out where they trigger a known issue: the advice warns of that apart.
+ */
 export function measuredChoices(all = recordedFailovers()): MeasuredChoice[] {
-  const stock = all.filter(({ fixes, lost }) => fixes === undefined && lost !== 'unknown');
-  return [...Map.groupBy(stock, ({ release, layout }) => `${release} ${layout}`).values()]
+  return choicesOf(
+    all.filter((one) => isStock(one) && !(one.longLived?.hasTypedTopics && dropsTypedTopics(one.release))),
+  );
+}
+
+/** The same for those who have typed topics. */
+export function choicesWithTypedTopics(all = recordedFailovers()): MeasuredChoice[] {
+  return choicesOf(all.filter((one) => isStock(one) && !dropsTypedTopics(one.release)));
+}
+
+export function patchedChoices(all = recordedFailovers()): MeasuredChoice[] {
+  return choicesOf(all.filter((one) => isSameBuild(one, patchedBuild())));
+}
+
+export function dropsTypedTopics(release: string): boolean {
+  return knownIssues().some(({ usage, affected }) => usage?.id === 'typed-topics' && satisfies(release, affected));
+}
+
+function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
+  return [...Map.groupBy(all, ({ release, layout }) => `${release} ${layout}`).values()]
+    .map((line) => decisive(line).filter(({ lost }) => lost !== 'unknown'))
+    .filter(({ length }) => length > 0)
     .map((own) => ({
       release: own[0]!.release,
       layout: own[0]!.layout,
@@ -95,4 +147,10 @@ export function measuredChoices(all = recordedFailovers()): MeasuredChoice[] {
         a.losing / a.runs - b.losing / b.runs ||
         a.stalling / a.runs - b.stalling / b.runs,
     );
+}
+
+/** Runs on new clusters count until long-lived clusters have filled every cell of their line. */
+function decisive(line: readonly Failover[]): readonly Failover[] {
+  const isFilled = [...lackingEvents(line, wantedEvents[line[0]!.layout]).values()].every((count) => count === 0);
+  return isFilled ? line.filter(({ longLived }) => longLived !== undefined) : line;
 }

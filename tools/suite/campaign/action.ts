@@ -50,6 +50,13 @@ export function isFault(operation: Operation): boolean {
     : operation.kind !== 'check' && operation.kind !== 'recovery';
 }
 
+/** The name under which a published search counts a fault. */
+export function faultKind(operation: Operation): string {
+  if (operation.kind === 'fault') return operation.fault;
+  if (operation.kind === 'command') return operation.command === plannedSwitch ? 'planned-switch' : 'forced-election';
+  return operation.kind === 'damage' ? 'damaged-store' : operation.kind === 'hold' ? 'hold-point' : operation.kind;
+}
+
 export function caseIdsOf(actions: readonly Action[]): string[] {
   return actions.flatMap((action) => (action.kind === 'check' ? (action.ends ?? []) : []));
 }

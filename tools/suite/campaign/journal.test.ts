@@ -14,7 +14,12 @@ import { causeOf } from './cause.ts';
 import { scenario } from './draft.fixture.ts';
 
 const schedule = { group: 'a group under one controller', settings: {}, actions: [] };
-const run = { schedule, scenario: { verdict: 'pass', observations: [] }, cause: null } as unknown as ScheduleRun;
+const run = {
+  schedule,
+  scenario: { verdict: 'pass', steps: [], observations: [] },
+  cause: null,
+  report: { target: 'reference', profile: 'compressed', seed: 1, scenarios: [] },
+} as unknown as ScheduleRun;
 
 test('a campaign that is repeatedly killed while writing its journal can always resume', async () => {
   await using folder = await temporaryFolder();

@@ -1,6 +1,9 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { lossOf, mayHaveLost } from '../report/loss.ts';
+import { originOf, type RunOrigin } from '../report/origin.ts';
+import type { ScenarioResult } from '../report/types.ts';
 import { severityRank } from '../report/text/reason.ts';
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
@@ -23,6 +26,14 @@ export interface JournalEntry extends Partial<TimedProgress> {
   readonly knownIssues?: readonly string[];
   /** The folder of a failed schedule whose evidence was kept, relative to the campaign's. */
   readonly evidence?: string;
+  /** Whether protected messages were lost. `suspected`: some were missing, but may only have been late. */
+  readonly loss?: 'yes' | 'suspected' | 'unknown' | 'no';
+  readonly origin?: RunOrigin;
+}
+
+export function scheduleLoss(scenario: ScenarioResult): NonNullable<JournalEntry['loss']> {
+  const { answer } = lossOf(scenario);
+  return answer === 'unknown' && mayHaveLost(scenario) ? 'suspected' : answer;
 }
 
 /** A violation that no known issue explains. */
@@ -73,7 +84,7 @@ export class CampaignJournal {
   /** @param kept the runs whose evidence remains */
   add(runs: readonly ScheduleRun[], kept: readonly ScheduleRun[] = []): void {
     for (const run of runs) {
-      const { schedule, cutShort, scenario, cause, progress } = run;
+      const { schedule, cutShort, scenario, cause, progress, report } = run;
       const { verdict, observations, knownIssues } = scenario;
 
       const entry = {
@@ -82,7 +93,8 @@ export class CampaignJournal {
         cause,
         masters: failoverCostsIn(observations),
         ...progress,
-
+        loss: scheduleLoss(scenario),
+        origin: originOf(report),
         ...(knownIssues && { knownIssues }),
         ...(kept.includes(run) && { evidence: this.#evidenceOf(run) }),
       };

@@ -74,3 +74,18 @@ test('the tails of a schedule consist of whole cases', () => {
     [schedule.actions.slice(6), schedule.actions.slice(2)],
   );
 });
+
+test('the kinds of the injected faults are listed by check, without skipped ones', () => {
+  const steps = schedule.actions.map((action, i) => ({
+    kind: action.kind === 'check' ? 'Outcome' : 'Action',
+    text: stepText(action),
+    status: 'PASSED',
+    endedMs: i,
+  })) as StepResult[];
+  const observations = [{ what: skippedStep, value: steps[2]!.text, text: '', atMs: 2 }];
+  assert.deepEqual(progressOf(schedule, { steps, observations, verdict: 'pass' }).injected, [
+    ['killed'],
+    ['damaged-store'],
+    ['killed'],
+  ]);
+});

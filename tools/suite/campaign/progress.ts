@@ -3,7 +3,7 @@ import { cutOffNote, recoveryCheckStep } from '../../lab/actions/faults/recovery
 import { counted } from '../../base/text/units.ts';
 
 import { type ScenarioResult, skippedStep } from '../report/types.ts';
-import { type Action, byCase, caseIdsOf, isFault } from './action.ts';
+import { type Action, byCase, caseIdsOf, faultKind, isFault } from './action.ts';
 import { enumerationNames, type FaultCase } from './enumerations.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -17,6 +17,8 @@ export interface ScheduleProgress {
   readonly cases: readonly CaseResult[];
   /** The faults that were injected, and followed by a check with a verdict. */
   readonly faults: number;
+  /** The kinds of all injected faults, with one list for each check that they preceded. */
+  readonly injected: readonly (readonly string[])[];
 }
 
 /** Also returns the actions up to the step that ended the schedule. */
@@ -32,30 +34,41 @@ export function progressOf(
   const isDecided = verdict !== 'inconclusive' && verdict !== 'unsupported';
   const cases: CaseResult[] = [];
   let [faults, unchecked, isComplete] = [0, 0, true];
+  const kinds: string[][] = [[]];
+  const injected = () => kinds.filter(({ length }) => length > 0);
   for (const [i, action] of actions.entries()) {
     // A trigger has a step of its own.
     const { status = 'SKIPPED', text } = own.splice(0, action.at === null ? 1 : 2).at(-1) ?? {};
-    if (status === 'SKIPPED') return { cases, faults, actions: actions.slice(0, i) };
+    if (status === 'SKIPPED') return { cases, faults, injected: injected(), actions: actions.slice(0, i) };
     const skip = skips.findIndex(({ value, atMs }) => value === text && atMs <= (own[0]?.endedMs ?? Infinity));
     if (skip >= 0) {
       skips.splice(skip, 1);
       isComplete = false;
-    } else if (isFault(action)) unchecked++;
+    } else if (isFault(action)) {
+      unchecked++;
+      kinds.at(-1)!.push(faultKind(action));
+    }
     if (status !== 'PASSED') {
       const rest = byCase(actions.slice(i))[0]!;
 
       // A failure before the store was damaged says nothing about that damage.
       const hasRun = isDecided && rest.slice(1).every(({ kind }) => kind !== 'damage');
       for (const id of caseIdsOf(rest)) cases.push({ id, result: hasRun ? 'failed' : 'skipped' });
-      return { cases, faults: faults + (isDecided ? unchecked : 0), actions: actions.slice(0, i + 1) };
+      return {
+        cases,
+        faults: faults + (isDecided ? unchecked : 0),
+        injected: injected(),
+        actions: actions.slice(0, i + 1),
+      };
     }
     if (action.kind !== 'check') continue;
     [faults, unchecked] = [faults + unchecked, 0];
+    kinds.push([]);
     if (action.ends === undefined) continue;
     cases.push({ id: action.ends, result: isComplete ? 'passed' : 'skipped' });
     isComplete = true;
   }
-  return { cases, faults: faults + (isDecided ? unchecked : 0), actions };
+  return { cases, faults: faults + (isDecided ? unchecked : 0), injected: injected(), actions };
 }
 
 export interface TimedProgress extends ScheduleProgress {
@@ -89,7 +102,7 @@ export function progressLines(entries: readonly Partial<TimedProgress>[], cases:
 }
 
 /** The time during which any schedule ran, which leaves out the breaks of a resumed campaign. */
-function busyMs(entries: readonly TimedProgress[]): number {
+export function busyMs(entries: readonly TimedProgress[]): number {
   let [totalMs, untilMs] = [0, 0];
   for (const { startedMs, endedMs } of entries.toSorted((a, b) => a.startedMs - b.startedMs)) {
     totalMs += Math.max(0, endedMs - Math.max(startedMs, untilMs));

@@ -39,13 +39,34 @@ let lastRunNumber = 0;
 
 /**
  * Runs schedules as the scenarios of one feature, in a separate conformance run. Schedules that were stopped early are
- * omitted. Fixes must have been activated with `prepareRules`.
+ * omitted.
  */
 export async function runSchedules(
   schedules: readonly Schedule[],
-  options: ScheduleRunOptions,
+  { must, ...options }: ScheduleRunOptions,
 ): Promise<readonly ScheduleRun[]> {
-  const { campaign, must, cutOffMs, stop, screen, ...stage } = options;
+  const { report, runFolder, runId } = await runScenarios(
+    (id) => schedules.map((schedule, i) => scenarioOf(schedule, titleOf(i, id), must)),
+    options,
+  );
+  return report.scenarios.flatMap((scenario) => {
+    const schedule = schedules.find((_, i) => titleOf(i, runId) === scenario.name);
+    if (schedule === undefined) return [];
+    const { actions, ...done } = progressOf(schedule, scenario);
+    const progress = { ...done, startedMs: report.startedMs, endedMs: report.startedMs + report.durationMs };
+    const cutShort = actions.length < schedule.actions.length ? { ...schedule, actions } : undefined;
+    return [{ schedule, scenario, cause: causeAfter(actions, scenario), cutShort, progress, report, runFolder }];
+  });
+}
+
+const titleOf = (i: number, runId: string) => `schedule ${i + 1} of ${runId}`;
+
+/** Runs generated scenarios in a folder below the campaign's. Fixes must have been activated with `prepareRules`. */
+export async function runScenarios(
+  scenariosOf: (runId: string) => readonly string[],
+  options: Omit<ScheduleRunOptions, 'must'> & Pick<ConformanceRequest, 'skipsEndings'>,
+): Promise<{ readonly report: RunReport; readonly runFolder: string; readonly runId: string }> {
+  const { campaign, cutOffMs, stop, screen, ...stage } = options;
   // Runs that start in the same millisecond must not share a folder.
   lastRunNumber = Math.max(Date.now(), lastRunNumber + 1);
   const runId = `run-${lastRunNumber.toString(36)}`;
@@ -53,9 +74,7 @@ export async function runSchedules(
   const runFolder = runFolderOf(name);
   const file = `${runFolder}.feature`;
   mkdirSync(path.dirname(file), { recursive: true });
-  const titleOf = (i: number) => `schedule ${i + 1} of ${runId}`;
-  const scenarios = schedules.map((schedule, i) => scenarioOf(schedule, titleOf(i), must));
-  writeFileSync(file, `Feature: Campaign\n\n${scenarios.join('\n\n')}\n`);
+  writeFileSync(file, `Feature: Campaign\n\n${scenariosOf(runId).join('\n\n')}\n`);
   const request: ConformanceRequest = {
     ...stage,
     name,
@@ -70,14 +89,7 @@ export async function runSchedules(
   };
   await using held = new AsyncDisposableStack();
   const report = await runConformance(request, { stop, screen, verbose: false, held, hasRules: true, cutOffMs });
-  return report.scenarios.flatMap((scenario) => {
-    const schedule = schedules.find((_, i) => titleOf(i) === scenario.name);
-    if (schedule === undefined) return [];
-    const { actions, ...done } = progressOf(schedule, scenario);
-    const progress = { ...done, startedMs: report.startedMs, endedMs: report.startedMs + report.durationMs };
-    const cutShort = actions.length < schedule.actions.length ? { ...schedule, actions } : undefined;
-    return [{ schedule, scenario, cause: causeAfter(actions, scenario), cutShort, progress, report, runFolder }];
-  });
+  return { report, runFolder, runId };
 }
 
 /** Deletes the files of `runs`, except the evidence of `kept` and folders to which the user has added files. */

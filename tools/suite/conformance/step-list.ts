@@ -38,10 +38,14 @@ const noRun = {
 const exampleMost = 60;
 const examplesMost = 150;
 
+export function loadStepsWithoutRun(): ReturnType<typeof loadSteps> {
+  Object.assign(process.env, settingsToEnv(noRun));
+  return loadSteps();
+}
+
 /** Lists all steps by topic. With `words`, only the steps whose text or parameter values contain all of them. */
 export async function listSteps(words = ''): Promise<ListedStep[]> {
-  Object.assign(process.env, settingsToEnv(noRun));
-  const steps = [...stepTextsOf(await loadSteps()).values()].filter(({ former }) => !former);
+  const steps = [...stepTextsOf(await loadStepsWithoutRun()).values()].filter(({ former }) => !former);
   const places = await loadParameterValues();
   const sentences = sentencesOfFeatures();
   return steps

@@ -4,8 +4,10 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { patchedBuild } from '../../model/known-issues/builds.ts';
 import { measuredAnswer, measuredText } from '../../model/known-issues/failover-advice.ts';
 import {
+  eventNames,
   type Failover,
   layoutFile,
   measuredChoices,
@@ -64,6 +66,49 @@ test('the advice says so if every release lost messages, or if the settings were
 test('the table shows every run, and a failure without one as not run', () => {
   const all = [measured('1')[0]!, measured('1', { lost: 7, stopped: 'unending' })[0]!];
   assert.ok(failoversPage(all).includes('| 1, pair | 0, **7** lost<br>2, **∞** s | not run |'));
+});
+
+const longLived = { ordinal: 1, hasTypedTopics: false, lostTopics: 0, oneCopy: 30_000 };
+const events = (release: string, times: number, fields: Partial<Failover> = {}): Failover[] =>
+  eventNames.flatMap((failure) =>
+    Array.from({ length: times }, () => Object.assign(measured(release)[0]!, { failure, longLived }, fields)),
+  );
+const patched = { patches: ['x'], series: patchedBuild().series };
+
+test('runs on new clusters count for the advice until long-lived ones have filled their line', () => {
+  const summary = (times: number) =>
+    measuredChoices([...measured('1', { lost: 1 }), ...events('1', times)]).map(({ runs, losing }) => [runs, losing]);
+  assert.deepEqual([summary(9), summary(10)], [[[68, 1]], [[70, 0]]]);
+});
+
+test('typed topics do not rank a release that is known to drop them, and the page names the choice without that bug', () => {
+  const typed = events('5.3.3', 1, { lost: 5, longLived: { ...longLived, hasTypedTopics: true } });
+  const all = [...typed, ...events('5.3.3', 1), ...measured('5.5.1', { lost: 1 })];
+  assert.equal(measuredChoices(all)[0]!.release, '5.3.3');
+  assert.match(failoversPage(all), /without that bug is 5\.5\.1/);
+});
+
+test('the advice names the best stock choice beside the current patches, and ignores other patches', () => {
+  const stock = measured('5.5.0', { lost: 1 });
+  assert.match(
+    measuredAnswer([...stock, ...events('5.5.1', 1, patched)]),
+    /least harmful is 5\.5\.0 .* patches \w{8} .* lost no message in 7 /,
+  );
+  const superseded = [...stock, ...events('5.5.1', 1, { ...patched, series: 'other' })];
+  assert.equal(failoversPage(superseded), failoversPage(stock));
+});
+
+test('a cell of long-lived clusters sums the losses, and shows what is unknown or never ended', () => {
+  const cell: Partial<Failover>[] = [
+    { lost: 7, stopped: 9000 },
+    { stopped: 'unending' },
+    { lost: 'unknown', longLived: { ...longLived, lostTopics: 8, oneCopy: 'unending' } },
+    { lost: 'unknown' },
+  ];
+  const page = failoversPage(cell.map((fields) => events('1', 1, fields)[0]!));
+  const text =
+    'events: 3<br>lost: **7 in 1**, ? in 1<br>topics: **8 in 1**<br>stop: 9/9 s, **∞** in 1<br>one copy: 30/30 s, **∞** in 1';
+  assert.ok(page.includes(`| 1, pair, no typed topics | ${text} | not run |`), page);
 });
 
 test('only rows of a measured layout with default timeouts are published, and only once', async () => {

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { currentHashes } from '../conformance/current-hashes.ts';
 import { generatedPages } from './pages.ts';
 
-test('the generated pages are up to date', () => {
-  for (const [file, text] of generatedPages())
+test('the generated pages are up to date', async () => {
+  for (const [file, text] of generatedPages(await currentHashes()))
     assert.equal(readFileSync(file, 'utf8'), text, 'run node tools/suite/published/write-pages.ts');
 });

@@ -1,50 +1,87 @@
-// Records a run in `matrix`, and regenerates the pages. For a run of features, prints the ids of the scenarios that
-// still lack a result.
-// Usage: node tools/suite/published/publish.ts test-results/<run>
+// Records a run or a campaign in `matrix`, and regenerates the pages. For a run of features, or with `--lacking`, prints
+// the ids of the scenarios that lack a current result.
+//
+//   node tools/suite/published/publish.ts test-results/<run or campaign>
+//   node tools/suite/published/publish.ts --lacking <release, or "patched">
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { valid } from 'semver';
 import { SetupError } from '../../base/errors.ts';
+import { counted } from '../../base/text/units.ts';
+import { processUsing } from '../../lab/machine/held-folder.ts';
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
+import { type Build, buildName, isSameBuild, patchedBuild } from '../../model/known-issues/builds.ts';
 import { recordFailovers } from '../../model/known-issues/failovers.ts';
 import { recordRun } from '../../model/known-issues/recorded-results.ts';
+import { recordSearches, totalsOf } from '../../model/known-issues/searches.ts';
+import { measuredClusters } from '../campaign/failovers/journal.ts';
+import { CampaignJournal } from '../campaign/journal.ts';
+import { publishableEvents, publishableSearch } from '../campaign/publishable.ts';
+import { currentHashes } from '../conformance/current-hashes.ts';
 import { readReport } from '../report/outputs/write.ts';
-import type { RunReport } from '../report/types.ts';
 import { writePages } from './pages.ts';
 import { type MeasuredTable, publishableFailovers, publishableRun } from './publishable.ts';
-import { buildName, publishedReleases, publishedWithFixes } from './standing.ts';
-import { scenariosFor } from './summary.ts';
+import { publishedBuilds } from './standing.ts';
+import { lackingScenarios } from './summary.ts';
 
+const hashes = await currentHashes();
 try {
-  const [place] = process.argv.slice(2);
+  const [place, build = ''] = process.argv.slice(2);
   if (place === undefined) throw new SetupError('Specify the folder of a run, such as test-results/apache-5.5.1.');
-  const { report, folder } = readReport(place);
-  const table = path.join(folder, 'failures.json');
-  if (existsSync(table)) publishFailovers(report, JSON.parse(readFileSync(table, 'utf8')) as MeasuredTable);
-  else publishScenarios(report, folder);
-  writePages();
+  if (place === '--lacking') {
+    if (build !== 'patched' && valid(build) === null) throw new SetupError('--lacking needs a release, or "patched".');
+    printLacking(build === 'patched' ? patchedBuild() : { release: build });
+  } else {
+    if (existsSync(path.join(place, 'played.ndjson'))) await publishSearch(place);
+    else if (existsSync(path.join(place, 'failovers.ndjson'))) publishEvents(place);
+    else publishRun(place);
+    writePages(hashes);
+  }
 } catch (thrown) {
   if (!(thrown instanceof SetupError)) throw thrown;
   console.error(thrown.message);
   process.exitCode = 3;
 }
 
-function publishFailovers(report: RunReport, table: MeasuredTable): void {
-  const failovers = publishableFailovers(report, table);
-  recordFailovers(failovers);
-  console.error(`Recorded ${failovers.length} of ${table.rows.length} rows.`);
+async function publishSearch(folder: string): Promise<void> {
+  // Opening the journal trims its last line, which a running campaign may be writing.
+  const user = await processUsing(folder);
+  if (user !== null) throw new SetupError(`${folder} is in use by ${user}. Publish it when the campaign has ended.`);
+  const search = publishableSearch(new CampaignJournal(folder));
+  recordSearches([search]);
+  const { checked, losses } = totalsOf([search]);
+  console.error(
+    `Recorded ${counted(checked, 'fault')} on ${buildName(search)}, ${search.hardware}. Losses: ${losses.length}.`,
+  );
 }
 
-function publishScenarios(report: RunReport, folder: string): void {
+function publishEvents(folder: string): void {
+  const events = publishableEvents(folder, measuredClusters(folder));
+  recordFailovers(events);
+  console.error(`Recorded ${counted(events.length, 'event')}.`);
+}
+
+function publishRun(place: string): void {
+  const { report, folder } = readReport(place);
+  const read = (file: string): unknown => JSON.parse(readFileSync(path.join(folder, file), 'utf8'));
+  if (existsSync(path.join(folder, 'failures.json'))) {
+    const table = read('failures.json') as MeasuredTable;
+    const failovers = publishableFailovers(report, table);
+    recordFailovers(failovers);
+    return console.error(`Recorded ${failovers.length} of ${table.rows.length} rows.`);
+  }
   const skippedEndings = globSync('settings*.json', { cwd: folder }).some(
-    (file) => (JSON.parse(readFileSync(path.join(folder, file), 'utf8')) as RunSettings).skipsEndings,
+    (file) => (read(file) as RunSettings).skipsEndings,
   );
   const run = publishableRun(report, skippedEndings);
   recordRun(run);
-  const published = run.fixes === undefined ? publishedReleases() : publishedWithFixes();
-  const { standings } = published.find(({ runs }) => buildName(runs[0]!) === buildName(run))!;
-  const open = scenariosFor(run.release).filter(
-    ({ id }) => (standings.get(id!)?.verdict ?? 'inconclusive') === 'inconclusive',
-  );
-  console.error(`Recorded ${run.results.length} results of ${run.release}. Not run or inconclusive: ${open.length}.`);
-  for (const { id } of open) console.log(id);
+  console.error(`Recorded ${counted(run.results.length, 'result')}.`);
+  printLacking(run);
+}
+
+function printLacking(build: Build): void {
+  const published = publishedBuilds(hashes).find(({ runs }) => isSameBuild(runs[0]!, build));
+  const lacking = lackingScenarios(build.release, published?.standings ?? new Map());
+  console.error(`Scenarios without a current result on ${buildName(build)}: ${lacking.length}.`);
+  for (const id of lacking) console.log(id);
 }

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { selectFixes } from '../../lab/targets/fixes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
+import { hasRules, isSuperseded } from '../../model/known-issues/builds.ts';
 import {
   type Failover,
   type Layout,
@@ -11,16 +12,20 @@ import {
   measuredFailures,
 } from '../../model/known-issues/failovers.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
+import type { RunOrigin } from '../report/origin.ts';
 import type { RunReport } from '../report/types.ts';
 import { compactRun } from './record.ts';
+import { publishedProfile } from './standing.ts';
 
 export function publishableRun(report: RunReport, skippedEndings: boolean): RecordedRun {
-  const release = testedRelease(report);
+  const { release } = testedBuild(report);
   if (skippedEndings) throw refusal(report, 'it ran with --no-endings');
   if (report.ending !== undefined) throw refusal(report, 'it ran with --ending');
   const foreign = report.scenarios.find(({ id, uri }) => id === undefined || !uri.startsWith('features/'));
   if (foreign !== undefined) throw refusal(report, `${foreign.uri} is not one of Switchlab's features`);
-  return compactRun({ ...report, scenarios: endedScenarios(report) }, { release, purpose: 'suite' });
+  // The folder of a distribution means nothing to readers.
+  const target = report.target.replace(/^dist:[^,]+/, `dist:rocketmq-${release}`);
+  return compactRun({ ...report, target, scenarios: endedScenarios(report) }, { release, purpose: 'suite' });
 }
 
 /** The fields of `failures.json` that are published. */
@@ -37,8 +42,8 @@ export interface MeasuredTable {
 
 /** The rows of a `--cluster` run that belong to the published table, except those in which nothing was measured. */
 export function publishableFailovers(report: RunReport, table: MeasuredTable): Failover[] {
-  const { fixes, patches, startedMs, seed, hardware } = report;
-  const release = testedRelease(report, 'documented');
+  const { startedMs, seed, hardware } = report;
+  const { release, fixes, patches, series } = testedBuild(report, 'documented');
   const names = Object.keys(layouts) as Layout[];
   const layout = names.find((name) => layoutFile(name) === path.normalize(table.cluster ?? ''));
   if (layout === undefined) throw refusal(report, `--cluster must be ${names.map(layoutFile).join(' or ')}`);
@@ -48,8 +53,9 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
     if (row.loss === 'unknown' && row.writesContinue === 'unknown') return [];
     return {
       release,
-      fixes: fixes && [...fixes],
-      patches: patches && [...patches],
+      fixes,
+      patches,
+      series,
       layout,
       failure: name,
       lost: row.loss === 'no' ? 0 : row.loss === 'yes' ? (row.lostMessages ?? 'some') : 'unknown',
@@ -63,30 +69,43 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
   });
 }
 
-const refusal = ({ run }: RunReport, why: string) => new SetupError(`${run} cannot be published: ${why}.`);
+type Named = Pick<RunReport, 'run'>;
+type Tested = Named & RunOrigin & Partial<Pick<RunReport, 'guest' | 'roles' | 'labDefect' | 'knownFailing'>>;
 
-/** @param profile the profile that the run must have used; by default that of its target */
-function testedRelease(report: RunReport, profile?: string): string {
-  const { target, guest, roles = {}, labDefect, fixes } = report;
-  if (!/^apache:[\d.]+(,apache:[\d.]+)?$/.test(target) || guest !== null || Object.keys(roles).length > 0)
-    throw refusal(report, 'it must test only Apache releases from Maven, named with --target');
+export const refusal = ({ run }: Named, why: string) => new SetupError(`${run} cannot be published: ${why}.`);
+
+/** @param profile the profile that the run must have used */
+export function testedBuild(
+  report: Tested,
+  profile = publishedProfile,
+): Pick<RecordedRun, 'release' | 'fixes' | 'patches' | 'series'> {
+  const { target, distributionOf, guest = null, roles = {}, labDefect, fixes, patches, series } = report;
+  const [, source] = /^(apache:[\d.]+|dist:[^,]+)(,apache:[\d.]+)?$/.exec(target) ?? [];
+  const release = source?.startsWith('apache:') ? parseTargets(target).new.rocketmq! : source && distributionOf;
+  if (release === undefined || guest !== null || Object.keys(roles).length > 0)
+    throw refusal(report, 'it must test only Apache releases, from Maven or a distribution, named with --target');
   if (labDefect !== undefined) throw refusal(report, 'it ran with --lab-defect');
   if (report.knownFailing !== undefined) throw refusal(report, 'it ran with --known-failing');
-  const targets = parseTargets(target);
-  if (fixes !== undefined && selectFixes(true, targets.all).some((id) => !fixes.includes(id)))
-    throw refusal(report, 'it must run with all --fixes, or with none');
-  const required = profile ?? targets.defaultProfile;
-  if (report.profile !== required) throw refusal(report, `it must use the profile ${required}`);
-  return targets.new.rocketmq!;
+  const build = { release, fixes: fixes && [...fixes], patches: patches && [...patches], series };
+  if (isSuperseded(build)) throw refusal(report, 'its patches are not the whole current series');
+  const applied = [...(fixes ?? []), ...(patches ?? [])];
+  if (hasRules(build) && selectFixes(true, parseTargets(`apache:${release}`).all).some((id) => !applied.includes(id)))
+    throw refusal(report, 'it must run with all --fixes, with --fixes patches, or with none');
+  if (report.profile !== profile) throw refusal(report, `it must use the profile ${profile}`);
+  return build;
+}
+
+export function assertCommitted(report: Named, commits: readonly (string | undefined)[]): void {
+  if (commits.some((commit) => commit?.endsWith('-dirty')) || commits.every((commit) => commit === undefined))
+    throw refusal(report, 'it must run from a git checkout without uncommitted changes');
 }
 
 /** A scenario that never ended has no commit, and no result worth recording. */
 function endedScenarios(report: RunReport): RunReport['scenarios'] {
   const ended = report.scenarios.filter(({ durationMs, verdict }) => durationMs > 0 || verdict !== 'inconclusive');
-  if (
-    ended.some(({ commit }) => commit?.endsWith('-dirty') === true) ||
-    ended.every(({ commit }) => commit === undefined)
-  )
-    throw refusal(report, 'it must run from a git checkout without uncommitted changes');
+  assertCommitted(
+    report,
+    ended.map(({ commit }) => commit),
+  );
   return ended;
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fixIds } from '../../lab/targets/fixes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
+import { isStock } from '../../model/known-issues/builds.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import {
   allRecordedRuns,
@@ -14,10 +15,9 @@ import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { changeOf, compared, publishedBaseline } from './compare.ts';
 import { publishableRun } from './publishable.ts';
-import { resultsPage } from './results-page.ts';
-import { publishedReleases, publishedWithFixes } from './standing.ts';
+import { publishedReleases } from './standing.ts';
 import { statementsPage } from './statements-page.ts';
-import { lossTable, summaryTable } from './summary.ts';
+import { summaryTable } from './summary.ts';
 
 /** A known issue always fails this scenario on 5.5.0. */
 const always = {
@@ -129,36 +129,12 @@ test('only a run that a reader could repeat is published', () => {
   assert.throws(() => publishableRun(reportOf({}), true), /--no-endings/);
 });
 
-test('a run with fixes is published apart from the stock release', () => {
-  const fixed = publishedWithFixes([runOn('5.5.1', {}), publishableRun(reportOf({ fixes: fixIds() }), false)]);
-  assert.equal(fixed[0]!.runs.length, 1);
-  assert.match(summaryTable(fixed).at(-1)!, /^\| 5\.5\.1 with fixes /);
-  const hasFixes = ({ fixes }: RecordedRun) => fixes !== undefined;
-  assert.ok(allRecordedRuns().some(hasFixes) && !recordedRuns().some(hasFixes));
-});
-
-test('results of source patches are published apart from those of rules, and replace none of them', () => {
-  const rules = { ...runOn('5.5.1', { verdict: 'fail' }), fixes: ['a'] };
-  const builds = publishedWithFixes([rules, { ...runOn('5.5.1', {}), fixes: ['a', 'b'], patches: ['b'] }]);
-  assert.deepEqual(
-    builds.map(({ standings }) => standings.get('x')!.verdict),
-    ['fail', 'pass'],
-  );
-  assert.match(summaryTable(builds).at(-1)!, /^\| 5\.5\.1 with patches /);
-});
-
-test('a result with fixes is replaced only by a decided result with more fixes', () => {
-  const lost = { ...runOn('5.5.1', { verdict: 'fail', loss: 'yes' }), fixes: ['a'] };
-  const verdictAfter = (verdict: string, ...fixes: string[]) =>
-    publishedWithFixes([lost, { ...runOn('5.5.1', { verdict }), fixes }])[0]!.standings.get('x')!.verdict;
-  assert.equal(verdictAfter('pass', 'a', 'b'), 'pass');
-  assert.equal(verdictAfter('pass', 'a'), 'fail');
-  assert.equal(verdictAfter('pass', 'b', 'c'), 'fail');
-  assert.equal(verdictAfter('inconclusive', 'a', 'b'), 'fail');
+test('a run with fixes is no baseline', () => {
+  assert.ok(!allRecordedRuns().every(isStock) && recordedRuns().every(isStock));
 });
 
 test('the page lists data loss first with a command, and never counts a scenario without a result as passed', () => {
-  const page = statementsPage(publishedReleases([runOn('5.5.0', { ...always, loss: 'yes' })]));
+  const page = statementsPage(publishedReleases([runOn('5.5.0', { ...always, steps: 'deviates', loss: 'yes' })]));
   const [, first] = page.split('\n## ');
   assert.match(
     first!,
@@ -221,41 +197,5 @@ test('a loss in the final audit is listed apart, and that of other servers is no
   assert.doesNotMatch(page, /## Acknowledged messages were lost/);
   assert.match(page, /## The final audit\n[^#]*\*\*lost messages\*\*.*consumer-offsets-not-copied/);
   const ofOthers = publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]);
-  assert.match(summaryTable(ofOthers)[2]!, /^\| 5\.5\.0 \| \d+ \| 0 \| 0 \|/);
-  assert.match(lossTable(ofOthers)[2]!, /^\| 5\.5\.0 \| 0 \| 0 \|/);
-});
-
-test('losses are counted by the same rules with and without fixes', () => {
-  const lost = { ...runOn('5.5.1', { scenario: 'a', verdict: 'fail', loss: 'yes' }), started: '2026-01-01' };
-  const kept = { ...runOn('5.5.1', { scenario: 'a', verdict: 'pass' }), started: '2026-01-02' };
-  const fixed = publishedWithFixes([
-    { ...lost, fixes: ['x'] },
-    { ...kept, fixes: ['x', 'y'] },
-  ]);
-  const rows = lossTable([...publishedReleases([kept, lost]), ...fixed]).slice(2);
-  assert.equal(rows.length, 2);
-  for (const row of rows) assert.match(row, /^\|[^|]+\| 0 \| 1 \|/);
-});
-
-test('the results page lists the losses that have no fix, or an incomplete one', () => {
-  const left = resultsPage(publishedReleases()).split('\n## ').at(-1)!;
-  assert.match(left, /\[No rules\]\S*timer-progress-overtakes-log/);
-  assert.match(left, /\[The rules are incomplete\]\S*replaced-master-skips-its-slaves/);
-  assert.doesNotMatch(left, /lone-master-acknowledges/);
-});
-
-test('the results page has one row for each cause, and names a loss that has none', () => {
-  const lone = { verdict: 'deviates', loss: 'yes', issues: ['lone-master-acknowledges', 'silent-slave-stalls-sends'] };
-  const results = [
-    { ...lone, scenario: 'master-replaced/killed' },
-    { ...lone, scenario: 'disconnected-master-acknowledges-nothing' },
-    { scenario: 'killed-after-truncation', verdict: 'fail', loss: 'yes' },
-  ];
-  const page = resultsPage(publishedReleases([...results.map((one) => runOn('5.5.1', one)), runOn('5.3.3', always)]));
-  const [, losses, others] = page.split('\n## ');
-  const rows = losses!.split('\n').filter((line) => line.startsWith('| A '));
-  assert.equal(rows.length, 1);
-  assert.match(rows[0]!, /\| 2 \| not affected \| `disconnected-master-acknowledges-nothing` \| no report found/);
-  assert.match(losses!, /`killed-after-truncation` on 5\.5\.1, which \*\*lost messages/);
-  assert.match(others!, /silent-slave-stalls-sends.* \| 2 \| not seen \|/);
+  assert.match(summaryTable(ofOthers)[2]!, /^\| 5\.5\.0 \| \d+ (\| 0 ){7}\|$/);
 });

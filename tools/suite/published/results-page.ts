@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { fixIds, ruleIds } from '../../lab/targets/fixes.ts';
+import { ruleIds } from '../../lab/targets/fixes.ts';
+import { buildName } from '../../model/known-issues/builds.ts';
 import { evidenceOf, titleWithEvidence } from '../../model/known-issues/evidence.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import {
@@ -10,30 +11,37 @@ import {
   knownIssues,
   releaseMayHaveIssue,
 } from '../../model/known-issues/known-issue.ts';
-import { issueLink } from '../../model/known-issues/page.ts';
-import { isResultOf } from '../../model/known-issues/recorded-results.ts';
+import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
+import type { Search } from '../../model/known-issues/searches.ts';
 import { upstreamStatus } from '../../model/known-issues/upstream.ts';
 import { refersTo } from '../report/scenarios/scenario-ids.ts';
 import { markdownText } from '../report/text/markdown.ts';
 import { patchOf } from '../../model/known-issues/patches.ts';
-import { buildName, hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
-import { lossTable, summaryTable } from './summary.ts';
+import { causeLink } from './cause-link.ts';
+import type { Claim } from './claim.ts';
+import { englishClaim } from './claim-text.ts';
+import { losesInControllerMode, unpatchedCauses } from './remaining-causes.ts';
+import { searchesSection } from './searches-section.ts';
+import { hasFailed, type PublishedBuild, rankOf, type Standing } from './standing.ts';
+import { summaryTable } from './summary.ts';
 
 export const resultsPageFile = path.join(projectRoot, 'docs/reference/apache-results.md');
 
 interface Cause {
   readonly issue: KnownIssue;
-  /** For each published release, the failed scenarios that are credited to the issue. */
-  readonly failures: readonly (readonly Standing[])[];
+  /** For each build, the scenarios with a current failure that is credited to the issue. */
+  readonly failures: readonly (readonly RecordedResult[])[];
+  /** The same for the results that are not current. */
+  readonly earlier: readonly (readonly RecordedResult[])[];
 }
 
-export function resultsPage(published: readonly PublishedRelease[]): string {
+export function resultsPage(published: readonly PublishedBuild[], searches: readonly Search[], claim: Claim): string {
   const failures = published.map(({ release, standings }) =>
     [...standings.values()].filter((one) => isResultOf(release, one) && hasFailed(one)),
   );
   const causes = knownIssues()
-    .map((issue) => ({ issue, failures: failures.map((all) => all.filter((one) => one.issues?.includes(issue.id))) }))
-    .filter((cause) => cause.failures.flat().length > 0)
+    .map((issue) => causeOf(issue, published))
+    .filter((cause) => [...cause.failures, ...cause.earlier].flat().length > 0)
     .sort((a, b) => b.failures[0]!.length - a.failures[0]!.length);
   const releases = published.map(({ runs }) => buildName(runs[0]!));
   const [losing, others] = [causes.filter(losesData), causes.filter((cause) => !losesData(cause))];
@@ -47,22 +55,21 @@ export function resultsPage(published: readonly PublishedRelease[]): string {
   );
   return `# Results of Apache RocketMQ releases
 
-*Generated from \`matrix/results\`.*
+*Generated from \`matrix/results\` and \`matrix/searches.ndjson\`.*
+
+${englishClaim(claim, (file) => path.posix.relative('docs/reference', file))}
 
 This page shows why [scenarios](../conformance.md) failed on Apache's releases. The scenarios inject faults on purpose, and one cause can fail
 many of them, so the counts are neither failure rates nor numbers of bugs. [Results by statement](statements.md) has the details and the runs.
 
 ${summaryTable(published).join('\n')}
 
-Each scenario counts with its worst result. "With fixes" means Byteman rules, not the [source patches](../patches.md). A rerun with more of them
-replaces earlier results.
+Every build is counted by one rule. A result is current if the scenario's steps, files and profile have not changed since, and a scenario counts with
+its worst current result: a later pass hides no loss. Patches count only for the series that they were run with. The runs with
+[Byteman rules](../targets.md#fixes-and-planted-regressions) had different sets of rules, and say nothing about the [source patches](../patches.md).
 
-The next table counts the scenarios that lost messages. **A zero does not mean that a build is safe:** see [what the fixes leave](#what-the-fixes-leave).
-
-${lossTable(published).join('\n')}
-
-The runs come from several commits of Switchlab, and later [endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known
-losses. Losses that [a scenario's settings allow](../results.md#lost-messages) are not counted.
+**A zero does not mean that a build is safe.** [Endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
+that [a scenario's settings allow](../results.md#lost-messages) are not counted.
 
 To reproduce a cause, run its scenario. Some causes depend on timing, and need several attempts:
 
@@ -72,8 +79,8 @@ npm run conformance -- <scenario> --target apache:<release>
 
 ## Causes of data loss
 
-These can lose messages or the progress of consumers. The columns of the releases count failed scenarios, with or without a loss, and a
-scenario can have several causes. "Not seen" refers to the published runs only.
+These can lose messages or the progress of consumers. The columns of the builds count failed scenarios, with or without a loss, and a
+scenario can have several causes. "Earlier" means that only results which are not current show the cause. "Not seen" refers to the published runs only.
 
 ${markdownTable(['Cause', ...releases, 'Scenario', 'Upstream'], lossRows).join('\n')}
 ${unexplainedOf(failures.flat())}
@@ -83,22 +90,43 @@ ${unexplainedOf(failures.flat())}
 
 ${markdownTable(['Cause', ...releases, 'Scenario'], otherRows).join('\n')}
 
+## Searches
+
+${searchesSection(searches)}
+
+## What the patches leave
+
+These known causes of data loss in controller mode have no [source patch](../patches.md). The page of each patched cause says what its patch leaves.
+
+${unpatchedCauses()
+  .map((issue) => `- ${markdownText(titleWithEvidence(issue))} ${causeLink(issue.id, 'Details')}`)
+  .join('\n')}
+
 ## What the fixes leave
 
 ${leftByFixes(published)}
 `;
 }
 
-function leftByFixes(published: readonly PublishedRelease[]): string {
+function causeOf(issue: KnownIssue, published: readonly PublishedBuild[]): Cause {
+  const showsOn = (release: string) => (one: RecordedResult) =>
+    isResultOf(release, one) && hasFailed(one) && one.issues?.includes(issue.id);
+  return {
+    issue,
+    failures: published.map(({ release, standings }) =>
+      [...standings.values()].flatMap(({ results }) => results.find(showsOn(release)) ?? []),
+    ),
+    earlier: published.map(({ release, earlier }) => earlier.filter(showsOn(release))),
+  };
+}
+
+function leftByFixes(published: readonly PublishedBuild[]): string {
   const fixes = ruleIds();
   const complete = published
     .flatMap(({ runs }) => runs)
     .filter((run) => !run.patches && fixes.every((id) => run.fixes?.includes(id)));
   const scenarios = new Set(complete.flatMap(({ results }) => results.map(({ scenario }) => scenario)));
-  const left = issuesDespite(fixes).filter(
-    (issue) =>
-      issue.harm === 'lost' && issue.hits.modes.includes('controller') && releaseMayHaveIssue(fixedRelease, issue),
-  );
+  const left = issuesDespite(fixes).filter(losesInControllerMode);
   const observed = left.filter((issue) => evidenceOf(issue).level !== 'read');
   const items = observed.map(
     (issue) =>
@@ -114,25 +142,21 @@ Another ${left.length - observed.length} were only read in the source or in a re
 
 const losesData = ({ issue }: Cause) => issue.harm === 'lost';
 
-function countsOf({ issue, failures }: Cause, published: readonly PublishedRelease[]): string[] {
+function countsOf({ issue, failures, earlier }: Cause, published: readonly PublishedBuild[]): string[] {
   return published.map(({ release, runs }, index) => {
     const { length } = failures[index]!;
     if (length > 0) return String(length);
-    if (runs.some(({ fixes }) => fixes?.includes(issue.id))) return 'fix applied';
+    if (runs.some(({ fixes = [], patches = [] }) => [...fixes, ...patches].includes(issue.id))) return 'fix applied';
+    if (earlier[index]!.length > 0) return 'earlier';
     return releaseMayHaveIssue(release, issue) ? 'not seen' : 'not affected';
   });
 }
 
 /** The scenario to cite for an issue: its proof scenario if that failed, and otherwise the one with the worst result. */
-function scenarioOf({ issue: { proof }, failures }: Cause): string {
-  const all = failures.flat().sort((a, b) => rankOf(a) - rankOf(b));
+function scenarioOf({ issue: { proof }, failures, earlier }: Cause): string {
+  const all = [failures, earlier].flatMap((some) => some.flat().sort((a, b) => rankOf(a) - rankOf(b)));
   const own = proof && all.find(({ scenario }) => refersTo(proof.scenario, scenario));
   return `\`${(own ?? all[0]!).scenario}\``;
-}
-
-/** Links to the page of an issue that has a fix, and otherwise to its file. */
-export function causeLink(id: string, text: string): string {
-  return fixIds().includes(id) ? `[${text}](../causes/${id}.md)` : issueLink(id, text);
 }
 
 function unexplainedOf(failures: readonly Standing[]): string {

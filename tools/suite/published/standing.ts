@@ -1,4 +1,5 @@
-// Combines the runs of the whole suite into one published result for each scenario and release.
+// Combines the runs of the whole suite into one published result for each scenario and build.
+import { byBuild } from '../../model/known-issues/builds.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import {
   allRecordedRuns,
@@ -22,11 +23,19 @@ export interface Standing extends RecordedResult {
 export interface PublishedRelease {
   readonly release: string;
   readonly runs: readonly RecordedRun[];
-  /** Every result, oldest first, including those that a run with more fixes has replaced. */
-  readonly history: readonly RecordedResult[];
   /** By scenario id. */
   readonly standings: ReadonlyMap<string, Standing>;
 }
+
+export interface PublishedBuild extends PublishedRelease {
+  /** The results of scenarios that have been edited since, or whose text is unknown. They remain as evidence of causes. */
+  readonly earlier: readonly RecordedResult[];
+}
+
+/** The hash that each of today's scenarios has with `publishedProfile`, by its id. */
+export type ScenarioHashes = ReadonlyMap<string, string>;
+
+export const publishedProfile = 'tuned';
 
 type Outcome = Pick<RecordedResult, 'verdict' | 'loss'>;
 
@@ -39,45 +48,25 @@ export function rankOf({ verdict, loss }: Outcome): number {
 export const hasFailed = ({ verdict, loss }: Outcome) => verdict === 'fail' || verdict === 'deviates' || loss === 'yes';
 export const isDecided = (result: Outcome) => result.verdict === 'pass' || hasFailed(result);
 
-/** Newest first. */
+/** The baselines of `--fail-on new`, newest first. They have every result, because `changeOf` selects by the hash of the compared one. */
 export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
   const ofSuite = runs.filter(({ purpose }) => purpose === 'suite');
   return [...Map.groupBy(ofSuite, ({ release }) => release)].map(([release, own]) => ({
     release,
     runs: own,
-    history: historyOf(release, own),
     standings: standingsOf(own),
   }));
 }
 
-/** The same for the runs with Switchlab's fixes. Rules and source patches are different code, so each has its own results. */
-export function publishedWithFixes(runs = allRecordedRuns()): PublishedRelease[] {
-  const fixed = runs.filter(({ fixes, purpose }) => fixes !== undefined && purpose === 'suite');
-  return [fixed.filter(({ patches }) => !patches), fixed.filter(({ patches }) => patches)].flatMap(withLatestFixes);
-}
-
-/** After a fix is added, the rerun of a scenario replaces its earlier results. */
-function withLatestFixes(fixed: readonly RecordedRun[]): PublishedRelease[] {
-  const withoutReplaced = (run: RecordedRun): RecordedRun => {
-    const own = new Set(run.fixes);
-    const hasMore = (fixes: ReadonlySet<string>) => fixes.size > own.size && fixes.isSupersetOf(own);
-    const later = fixed.filter(({ release, fixes }) => release === run.release && hasMore(new Set(fixes)));
-    const rerun = new Set(later.flatMap(({ results }) => results.filter(isDecided)).map(({ scenario }) => scenario));
-    return { ...run, results: run.results.filter(({ scenario }) => !rerun.has(scenario)) };
-  };
-  return publishedReleases(fixed.map(withoutReplaced)).map((one) =>
-    Object.assign(one, { history: historyOf(one.release, fixed) }),
-  );
-}
-
-function historyOf(release: string, runs: readonly RecordedRun[]): RecordedResult[] {
-  const own = runs.filter((run) => run.release === release);
-  return own.sort((a, b) => a.started.localeCompare(b.started)).flatMap(({ results }) => results);
-}
-
-/** `5.5.1`, `5.5.1 with fixes` or `5.5.1 with patches`. */
-export function buildName({ release, fixes, patches }: Pick<RecordedRun, 'release' | 'fixes' | 'patches'>): string {
-  return fixes === undefined ? release : `${release} with ${patches === undefined ? 'fixes' : 'patches'}`;
+/** The columns of the published pages. In each, a scenario stands with the worst result of its present text. */
+export function publishedBuilds(hashes: ScenarioHashes, runs = allRecordedRuns()): PublishedBuild[] {
+  const isCurrent = ({ scenario, hash }: RecordedResult) => hash !== undefined && hash === hashes.get(scenario);
+  return byBuild(runs.filter(({ purpose }) => purpose === 'suite')).map((own) => ({
+    release: own[0]!.release,
+    runs: own,
+    standings: standingsOf(own.map((run) => Object.assign({}, run, { results: run.results.filter(isCurrent) }))),
+    earlier: own.flatMap(({ results }) => results.filter((one) => !isCurrent(one))),
+  }));
 }
 
 export function standingsOf(runs: readonly RecordedRun[]): Map<string, Standing> {

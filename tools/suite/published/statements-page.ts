@@ -1,12 +1,10 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import { issueLink } from '../../model/known-issues/page.ts';
-import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
-import { namesScenario } from '../report/credit.ts';
+import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { type Requirement, readRequirements } from '../report/scenarios/requirements.ts';
-import { builtInScenarios, refersTo } from '../report/scenarios/scenario-ids.ts';
+import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
 import { markdownText } from '../report/text/markdown.ts';
 import { hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
 import { scenariosFor } from './summary.ts';
@@ -56,9 +54,9 @@ export function statementsPage(published: readonly PublishedRelease[]): string {
 
 This page has the [results of Apache's releases](apache-results.md) for each statement that the scenarios test.
 
-A scenario is listed under every statement that it tests, with the worst recorded result of its steps. What the [final audit](../results.md)
-found afterwards is [listed apart](#the-final-audit). Old results do not say whether the steps or the audit failed; they count for no
-statement. Scenarios that run only servers of another release are left out. **~** marks a result that depends on timing, so the command
+A scenario is listed under every statement that it tests, with the worst current result of its steps. What the [final audit](../results.md)
+found afterwards is [listed apart](#the-final-audit). "Not run" includes a scenario that was edited after its last
+run. Scenarios that run only servers of another release are left out. **~** marks a result that depends on timing, so the command
 may need several attempts. [Known issues](known-issues.md) has the workarounds.
 
 ${[...tables, auditOf(published), ...failuresOf(published), runsOf(published)].join('\n\n')}
@@ -88,7 +86,7 @@ function rowsOf(published: readonly PublishedRelease[]): Row[] {
 function ofSteps(standing: Standing): Standing {
   const { scenario, run, results, dependsOnTiming } = standing;
   const views = results.map((result): Standing => {
-    const { steps = stepsOfOldResult(result), issues = [], inAudit = [], losses } = result;
+    const { steps = 'inconclusive', issues = [], inAudit = [], losses } = result;
     const hasLoss = steps !== 'pass' && steps !== 'inconclusive' && (losses?.some(({ step }) => step) ?? true);
     const own = steps === 'deviates' || steps === 'fail' ? issues.filter((id) => !inAudit.includes(id)) : [];
     const loss = hasLoss ? result.loss : undefined;
@@ -105,37 +103,24 @@ function ofSteps(standing: Standing): Standing {
   return views.sort((a, b) => rankOf(a) - rankOf(b))[0]!;
 }
 
-/**
- * Infers the verdict of the steps for an old result that lacks one. A failure is attributed to the steps only if one of
- * its issues is known to fail that scenario.
- */
-function stepsOfOldResult({ scenario: id, verdict, issues = [] }: RecordedResult): RecordedResult['verdict'] {
-  if (verdict !== 'deviates' && verdict !== 'fail') return verdict;
-  const failsSteps = ({ id: issue, shows = [], proof }: KnownIssue) =>
-    issues.includes(issue) && (shows.some((one) => namesScenario(one, { id })) || refersTo(proof?.scenario ?? '', id));
-  return knownIssues().some(failsSteps) ? verdict : 'inconclusive';
-}
-
 /** Lists, by cause, the failures that are not attributed to a scenario's steps, and so count against no documented statement. */
 function auditOf(published: readonly PublishedRelease[]): string {
   const rows = published.flatMap(({ release, standings }) => {
     const own = [...standings.values()].filter(
       (one) => isResultOf(release, one) && hasFailed(one) && rankOf(ofSteps(one)) > rankOf(one),
     );
-    const phaseOf = ({ steps }: Standing) => (steps === undefined ? 'steps or audit' : 'audit');
     const groups = Map.groupBy(
       own.sort((a, b) => rankOf(a) - rankOf(b)),
-      (one) => `${phaseOf(one)} ${resultText({ ...one, dependsOnTiming: false })}`,
+      (one) => resultText({ ...one, dependsOnTiming: false }),
     );
     return [...groups.values()].map(([first, ...rest]) => [
       release,
       resultText(first!),
-      phaseOf(first!),
       String(rest.length + 1),
       commandOf(first!),
     ]);
   });
-  const table = markdownTable(['Release', 'Result', 'Found by', 'Scenarios', 'One of them'], rows);
+  const table = markdownTable(['Release', 'Result', 'Scenarios', 'One of them'], rows);
   return `## The final audit\n\n${table.join('\n')}`;
 }
 

@@ -1,4 +1,5 @@
+import { currentHashes } from '../conformance/current-hashes.ts';
 import { writePages } from './pages.ts';
 
-// Run this script after changing a known issue, a procedure, the requirements or `matrix/results`.
-writePages();
+// Run this script after changing a scenario, a known issue, a patch, a procedure, the requirements or a record in `matrix`.
+writePages(await currentHashes());

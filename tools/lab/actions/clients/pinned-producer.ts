@@ -13,7 +13,6 @@ import type { Trial } from '../../trial/trial.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 
-const name = 'pinned';
 /** The default of `pollNameServerInterval` in Apache's clients. */
 const stockRoutePollMs = 30_000;
 
@@ -25,6 +24,9 @@ export class PinnedProducer implements AsyncDisposable {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
   #server: PlannedServer | null = null;
+  /** The keys of messages contain it, so each producer needs its own. */
+  #name = 'pinned';
+  #count = 0;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -34,13 +36,14 @@ export class PinnedProducer implements AsyncDisposable {
   async pinTo(server: PlannedServer): Promise<void> {
     const { cluster, traffic, group } = this.#trial;
     this.#server = server;
+    if (this.#count++ > 0) this.#name = `pinned${this.#count}`;
     // Map every replica's address to the same server.
     const onlyOne = cluster.replicas(group).map((replica) => [addressOf(replica), server.ports[0].listens] as const);
     const client = {
       ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'),
       addressBook: addressBook(Object.fromEntries(onlyOne)),
     };
-    const producer = await traffic.startExtraProducer({ name, client, rate: 50 });
+    const producer = await traffic.startExtraProducer({ name: this.#name, client, rate: 50 });
     this.#producer = producer;
     const enough = (acknowledged: number) => acknowledged >= conclusiveStreak;
     const look = () => producer.acknowledged;
@@ -63,7 +66,7 @@ export class PinnedProducer implements AsyncDisposable {
     const rows = await until('it responds without an acknowledgement', answered, enough, deadline);
     this.nothingIsAcknowledged(sinceMs);
     const { operator, traffic, group } = this.#trial;
-    const from = { topic: traffic.topic, brokerName: group, address: addressOf(this.#server!), consumer: name };
+    const from = { topic: traffic.topic, brokerName: group, address: addressOf(this.#server!), consumer: this.#name };
     const drained = drainBroker(operator, from).catch((thrown: unknown) => {
       // A broker that has fenced itself refuses pulls too.
       if (thrown instanceof RefusedError) return [];
@@ -111,6 +114,6 @@ export class PinnedProducer implements AsyncDisposable {
   }
 
   #since(sinceMs: number): SendAttempt[] {
-    return sentSince(this.#trial.traffic.ledger.attempts, sinceMs).filter(({ producer }) => producer === name);
+    return sentSince(this.#trial.traffic.ledger.attempts, sinceMs).filter(({ producer }) => producer === this.#name);
   }
 }

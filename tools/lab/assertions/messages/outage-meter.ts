@@ -27,10 +27,14 @@ import { WorkloadCheck } from './workload-check.ts';
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
 const pollMs = 500;
 
+/** The observation for each site: how long its clients could not write, in ms, or false if they still cannot. */
+export const outageNote = 'outage';
+
 /** Measures what a failure does to writes and to acknowledged messages, and expects no particular result. */
 export class OutageMeter {
   readonly #trial: Trial;
   #outage: Outage | null = null;
+  #seriesMs: number | null = null;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -47,15 +51,22 @@ export class OutageMeter {
     await awaitTopicOnReplicas(this.#trial);
   }
 
+  /** Makes the next measurement cover every fault from now on, instead of only the last. */
+  beginSeries(): void {
+    this.#seriesMs = Date.now();
+  }
+
   /** Measures the outage. The observation lasts at least `noticedAfterMs` and at most `recoveredAfterMs` from the last fault. */
   async measure(): Promise<void> {
     const trial = this.#trial;
-    const faultMs = lastFaultMs(trial);
-    const deadline = new LoadAwareDeadline(faultMs + recoveredAfterMs(trial) - Date.now());
+    const lastMs = lastFaultMs(trial);
+    const faultMs = this.#seriesMs ?? lastMs;
+    this.#seriesMs = null;
+    const deadline = new LoadAwareDeadline(lastMs + recoveredAfterMs(trial) - Date.now());
     const sites = survivingSites(trial);
     const look = () =>
       sites.map((site) => Object.assign({ site }, writeRecord(sendsFrom(trial, site), faultMs, Date.now())));
-    const isOver = () => Date.now() > faultMs + noticedAfterMs(trial) && look().every(({ isWriting }) => isWriting);
+    const isOver = () => Date.now() > lastMs + noticedAfterMs(trial) && look().every(({ isWriting }) => isWriting);
     while (!isOver() && deadline.leftMs() > 0) {
       trial.cluster.assertNoUnexpectedExit();
       await delay(pollMs);
@@ -71,7 +82,7 @@ export class OutageMeter {
     for (const { site, isWriting, stoppedMs } of clients) {
       const stop = stoppedMs > gapMs ? `could not write for ${secondsText(stoppedMs)}` : 'kept writing';
       const text = isWriting ? stop : `could not write at the end of ${secondsText(watchedMs)}`;
-      trial.observe('outage', isWriting && stoppedMs, `clients${site === null ? '' : ` in ${site}`} ${text}`);
+      trial.observe(outageNote, isWriting && stoppedMs, `clients${site === null ? '' : ` in ${site}`} ${text}`);
     }
   }
 

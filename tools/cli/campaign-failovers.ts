@@ -1,0 +1,59 @@
+// `campaign --failovers`: measures a line of the failover table instead of searching.
+import { type Command, Option } from 'commander';
+import { SetupError } from '../base/errors.ts';
+import { counted } from '../base/text/units.ts';
+import { type EventName, eventNames, type Layout, layouts, wantedEvents } from '../model/known-issues/failovers.ts';
+import { measureFailovers, type WantedCells } from '../suite/campaign/failovers/measure.ts';
+import { lineTable } from '../suite/published/long-lived-table.ts';
+import { positiveInteger } from './arguments.ts';
+
+export interface FailoverOptions {
+  readonly failovers?: Layout;
+  readonly row?: readonly EventName[];
+  readonly events?: number;
+  readonly without?: 'typed-topics';
+}
+
+export function withFailoverOptions(program: Command): void {
+  const failovers = new Option(
+    '--failovers <layout>',
+    'measure the failover table on long-lived clusters, instead of searching',
+  );
+  program
+    .addOption(failovers.choices(Object.keys(layouts)).conflicts(['conf', 'against', 'from', 'shard', 'parallel']))
+    .addOption(new Option('--row <events...>', 'with --failovers: only these events').choices(eventNames))
+    .option(
+      '--events <n>',
+      'with --failovers: events of each kind (default: 10 for a pair, 3 for three)',
+      positiveInteger,
+    )
+    .addOption(
+      new Option('--without <part>', 'with --failovers: leave this out of the workload').choices(['typed-topics']),
+    );
+}
+
+/** Null without `--failovers`. Throws `SetupError`. */
+export function wantedCells({ failovers: layout, row, events, without }: FailoverOptions): WantedCells | null {
+  if (layout !== undefined)
+    return {
+      layout,
+      hasTypedTopics: without === undefined,
+      rows: row ?? eventNames,
+      events: events ?? wantedEvents[layout],
+    };
+  if ((row ?? events ?? without) !== undefined) throw new SetupError('--row, --events and --without need --failovers.');
+  return null;
+}
+
+/** Returns the exit code. @param again the command that resumes the measurement */
+export async function runFailovers(
+  wanted: WantedCells,
+  options: Parameters<typeof measureFailovers>[1],
+  again: string,
+): Promise<number> {
+  const { line, lacking } = await measureFailovers(wanted, options);
+  options.screen.end();
+  console.log(`\n${lineTable(line).join('\n')}`);
+  if (lacking > 0) console.log(`\n${counted(lacking, 'event')} to go. To resume:\n  ${again}`);
+  return line.some(({ unexplained }) => unexplained) ? 1 : lacking > 0 ? 2 : 0;
+}

@@ -1,0 +1,64 @@
+// matrix/searches.ndjson: what campaigns found on Apache's releases and on the patched build. Each line is one `Search`.
+import path from 'node:path';
+import { z } from 'zod';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { buildFields } from './builds.ts';
+import { recordFile } from './record-file.ts';
+
+const search = z.strictObject({
+  release: z.string(),
+  ...buildFields,
+  started: z.iso.datetime(),
+  seeds: z.array(z.int()),
+  commits: z.array(z.string()),
+  hardware: z.string(),
+  minutes: z.number(),
+  /** The number of checked faults of each kind. */
+  faults: z.record(z.string(), z.int()),
+  /** The number of further faults whose check was inconclusive. */
+  unchecked: z.int(),
+  /** Each check that found protected messages lost: the faults since the check before it, and the known issues or another cause. */
+  losses: z.array(
+    z.strictObject({ after: z.array(z.string()), issues: z.array(z.string()), unexplained: z.string().optional() }),
+  ),
+  /**
+   * The lengths of the runs of consecutive checked faults without a loss, in order. A run ends where messages were missing, even
+   * if their loss was not certain.
+   */
+  cleanRuns: z.array(z.int()).min(1),
+});
+
+export type Search = z.output<typeof search>;
+
+export const { read: recordedSearches, add: recordSearches } = recordFile(
+  search,
+  path.join(projectRoot, 'matrix/searches.ndjson'),
+);
+
+export interface SearchTotals {
+  readonly checked: number;
+  /** The most frequent first. */
+  readonly kinds: readonly (readonly [kind: string, count: number])[];
+  readonly unchecked: number;
+  readonly losses: Search['losses'];
+  readonly longestRun: number;
+  readonly lastRun: number;
+}
+
+/** Adds up the searches of one build. A run of faults without a loss continues from one search into the next. */
+export function totalsOf(searches: readonly Search[]): SearchTotals {
+  const kinds = new Map<string, number>();
+  const runs = [0];
+  for (const { faults, cleanRuns } of searches.toSorted((a, b) => a.started.localeCompare(b.started))) {
+    for (const [kind, count] of Object.entries(faults)) kinds.set(kind, (kinds.get(kind) ?? 0) + count);
+    runs.push(runs.pop()! + cleanRuns[0]!, ...cleanRuns.slice(1));
+  }
+  return {
+    checked: [...kinds.values()].reduce((sum, count) => sum + count, 0),
+    kinds: [...kinds].sort(([, a], [, b]) => b - a),
+    unchecked: searches.reduce((sum, { unchecked }) => sum + unchecked, 0),
+    losses: searches.flatMap(({ losses }) => losses),
+    longestRun: Math.max(...runs),
+    lastRun: runs.at(-1)!,
+  };
+}

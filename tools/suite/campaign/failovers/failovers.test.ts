@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { lostTopicsNote } from '../../../lab/actions/faults/failover-check.ts';
+import { outageNote } from '../../../lab/assertions/messages/outage-meter.ts';
+import { spoiledMeasurement } from '../../../lab/run/outage.ts';
+import type { Timed } from '../../../lab/run/timeline.ts';
+import { type EventName, lackingEvents } from '../../../model/known-issues/failovers.ts';
+import { scenarioWith } from '../../conformance/scenario.fixture.ts';
+import type { ScenarioResult, StepResult } from '../../report/types.ts';
+import { failoversOf } from './journal.ts';
+import { lineOf } from './measure.ts';
+import { measurementsOf } from './measurements.ts';
+import { failoverScenario, planEvents } from './plan.ts';
+
+const line = { layout: 'pair', hasTypedTopics: true } as const;
+const site = 'site east isolated, master in east';
+const plan = (lacking: Partial<Record<EventName, number>>, count = 9) =>
+  planEvents(new Map(Object.entries(lacking) as [EventName, number][]), count);
+
+test('the cell that lacks most comes first, a full one never, and the master is moved back before its site is cut off', () => {
+  const names = (...given: Parameters<typeof plan>) => plan(...given).map(({ name }) => name);
+  assert.deepEqual(names({ 'master killed': 1, 'master paused': 2, 'rolling restart': 0 }), [
+    'master paused',
+    'master killed',
+    'master paused',
+  ]);
+  assert.deepEqual(names({ [site]: 5 }, 2), [site, 'planned switch', site]);
+});
+
+test('the workload has typed topics unless the line is without them', () => {
+  assert.match(failoverScenario(line, [], 1), /workload runs\n/);
+  assert.match(failoverScenario({ ...line, hasTypedTopics: false }, [], 1), /workload runs without typed-topics\n/);
+});
+
+/** Three events of four steps each. Step i takes from second i to i + 1, and step 0 starts the cluster. */
+function measure(failsAt: number, fields: Partial<ScenarioResult>, faultsAt = [1.5, 5.5, 9.5]) {
+  const steps = Array.from({ length: 14 }, (_, i) => ({
+    kind: 'Outcome',
+    text: '',
+    status: i > failsAt ? 'SKIPPED' : 'PASSED',
+    endedMs: (i + 1) * 1000,
+    durationMs: 1000,
+  })) as StepResult[];
+  const record = (seconds: number, ...inSync: string[]) => ({ kind: 'record', atMs: seconds * 1000, inSync });
+  const timeline = [
+    ...faultsAt.map((seconds) => ({ kind: 'fault', atMs: seconds * 1000 })),
+    ...[record(0, 'a', 'b'), record(2, 'b'), record(3.5, 'a', 'b'), record(6, 'a')],
+  ] as Timed[];
+  return measurementsOf(line, plan({ 'master killed': 3 }), { ...scenarioWith('x'), steps, ...fields }, timeline);
+}
+const note = (seconds: number, what: string, value: number | boolean) => ({
+  what,
+  value,
+  text: '',
+  atMs: seconds * 1000,
+});
+const messages = { lost: 12 } as ScenarioResult['messages'];
+
+test('the event that ends a cluster counts with its loss and its cause, and later ones do not', () => {
+  const observations = [
+    ...[false, 900, 1100].map((value) => note(2.5, outageNote, value)),
+    note(3.6, lostTopicsNote, 0),
+    note(6.5, outageNote, false),
+    note(7.5, lostTopicsNote, 8),
+  ];
+  const events = measure(7, { verdict: 'deviates', knownIssues: ['one'], messages, observations });
+  assert.deepEqual(
+    events.map(({ lost, stopped, issues, longLived }) => [lost, stopped, issues, longLived]),
+    [
+      [0, 1100, undefined, { ordinal: 1, hasTypedTopics: true, lostTopics: 0, oneCopy: 1500 }],
+      [12, 'unending', ['one'], { ordinal: 2, hasTypedTopics: true, lostTopics: 8, oneCopy: 'unending' }],
+    ],
+  );
+});
+
+test('what was not measured is unknown, and an event without a fault is none', () => {
+  const observations = [note(2.5, outageNote, 900), note(2.5, spoiledMeasurement, true)];
+  const [first, last] = measure(7, { verdict: 'inconclusive', observations });
+  assert.deepEqual(
+    [first!.stopped, last!.lost, last!.stopped, last!.longLived!.lostTopics, last!.longLived!.oneCopy],
+    Array.from({ length: 5 }, () => 'unknown'),
+  );
+  assert.deepEqual(
+    measure(7, { verdict: 'fail', messages }, [1.5]).map(({ lost, unexplained }) => [lost, unexplained]),
+    [[12, true]],
+  );
+});
+
+test('a cell counts each checked event of its own line once, whether published or not', () => {
+  const origin = { target: 'apache:5.5.1', profile: 'documented', seed: 1 };
+  const build = { release: '5.5.1' };
+  const cluster = (started: string) => ({ started, origin, events: measure(7, { verdict: 'inconclusive' }) });
+  const [ofA, ofB] = [failoversOf(cluster('a'), build), failoversOf(cluster('b'), build)];
+  const foreign = [{ release: '5.3.3' }, { layout: 'three' as const }, { fixes: ['x'] }, { longLived: undefined }];
+  const published = [...ofA, ...ofB, ...foreign.map((fields) => Object.assign({}, ofB[0]!, fields))];
+  const lacking = (hasTypedTopics: boolean) =>
+    lackingEvents(lineOf({ ...line, hasTypedTopics }, build, [cluster('a'), cluster('c')], published), 10).get(
+      'master killed',
+    );
+  assert.deepEqual([lacking(true), lacking(false)], [7, 10]);
+});

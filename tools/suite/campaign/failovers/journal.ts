@@ -1,0 +1,36 @@
+// <campaign folder>/failovers.ndjson: each line is a `MeasuredCluster` of `campaign --failovers`.
+import { appendFileSync, existsSync, truncateSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Build } from '../../../model/known-issues/builds.ts';
+import type { Failover } from '../../../model/known-issues/failovers.ts';
+import { readLines } from '../../report/evidence.ts';
+import type { RunOrigin } from '../../report/origin.ts';
+import type { Measurement } from './measurements.ts';
+
+export interface MeasuredCluster {
+  readonly started: string;
+  readonly origin: RunOrigin;
+  readonly events: readonly Measurement[];
+}
+
+const fileIn = (folder: string) => path.join(folder, 'failovers.ndjson');
+
+export function measuredClusters(folder: string): MeasuredCluster[] {
+  return readLines<MeasuredCluster>(fileIn(folder));
+}
+
+export function addMeasuredCluster(folder: string, cluster: MeasuredCluster): void {
+  const file = fileIn(folder);
+  // A killed process may have left a partial last line.
+  if (existsSync(file)) truncateSync(file, readFileSync(file).lastIndexOf('\n') + 1);
+  appendFileSync(file, `${JSON.stringify(cluster)}\n`);
+}
+
+export function failoversOf(
+  { started, origin, events }: MeasuredCluster,
+  { release }: Pick<Build, 'release'>,
+): Failover[] {
+  const { fixes, patches, series, seed, hardware, commit } = origin;
+  const build = { release, fixes: fixes && [...fixes], patches: patches && [...patches], series };
+  return events.map((event) => Object.assign({}, build, event, { started, seed, hardware, commit }));
+}

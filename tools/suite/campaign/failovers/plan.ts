@@ -1,0 +1,80 @@
+// Chooses the events for one long-lived cluster of the failover table, and writes them as a scenario.
+import path from 'node:path';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { failoverCheckStep } from '../../../lab/actions/faults/failover-check.ts';
+import { recoveryCheckStep } from '../../../lab/actions/faults/recovery-check.ts';
+import { unbatchedTransactions } from '../../../lab/workload/kinds.ts';
+import { type EventName, type Layout, layoutFile } from '../../../model/known-issues/failovers.ts';
+
+export interface TableLine {
+  readonly layout: Layout;
+  readonly hasTypedTopics: boolean;
+}
+
+export interface PlannedEvent {
+  readonly name: EventName;
+  /** With their keywords. */
+  readonly steps: readonly string[];
+}
+
+const siteEvent = 'site east isolated, master in east';
+const intoEast = 'the master is in site "east"';
+const measure = 'Then the outage is measured';
+const checks = [`Then ${failoverCheckStep}`, `Then ${recoveryCheckStep}`];
+
+const actions: Readonly<Record<EventName, readonly string[]>> = {
+  'master killed': ['When the master is killed', measure],
+  'master paused': ['When the master is paused', measure],
+  // Clients still reach a disconnected master, and lose what it acknowledges until they refresh their routes.
+  'master disconnected': [
+    'Given a producer that knows only the master',
+    'When the master is disconnected',
+    measure,
+    'Then that producer stops when a stock client must have found the new master',
+  ],
+  [siteEvent]: ['When site "east" is disconnected', measure],
+  'planned switch': ['When an operator elects an electable slave', measure],
+  'master loses power': ['When the master loses power', measure],
+  'rolling restart': ['When the replicas are restarted one by one', measure],
+};
+
+/** The files roll over about once an event, as those of a busy cluster do between its failures. */
+const settings = { mappedFileSizeCommitLog: '1048576', mappedFileSizeConsumeQueue: '60000', ...unbatchedTransactions };
+
+/** Up to `count` events, always of the cell that lacks most. A bug that ends each cluster early then starves no cell. */
+export function planEvents(lacking: ReadonlyMap<EventName, number>, count: number): PlannedEvent[] {
+  const turns = [...lacking].flatMap(([name, left]) =>
+    Array.from({ length: left }, (_, i) => ({ name, left: left - i })),
+  );
+  return turns
+    .sort((a, b) => b.left - a.left)
+    .slice(0, count)
+    .flatMap(({ name }, i): PlannedEvent[] => [
+      // The master begins in that site. Moving it back is a planned switch, whose losses must not be blamed on the next event.
+      ...(name === siteEvent && i > 0
+        ? [{ name: 'planned switch' as const, steps: [`Given ${intoEast}`, measure, ...checks] }]
+        : []),
+      { name, steps: [...actions[name], ...checks] },
+    ]);
+}
+
+/** @param warmUpSeconds how long the workload runs before the first event */
+export function failoverScenario(
+  { layout, hasTypedTopics }: TableLine,
+  events: readonly PlannedEvent[],
+  warmUpSeconds: number,
+): string {
+  return [
+    `  Scenario: failovers of one cluster with the layout ${layout}`,
+    'Given brokers with the settings',
+    ...Object.entries(settings).map(([key, value]) => `  | ${key} | ${value} |`),
+    `And the topology ${JSON.stringify(path.join(projectRoot, layoutFile(layout)))}`,
+    `And ${intoEast}`,
+    'And producers that measure outages',
+    `And the production workload runs${hasTypedTopics ? '' : ' without typed-topics'}`,
+    `And the scenario waits for ${warmUpSeconds} s`,
+    ...events.flatMap(({ steps }) => steps),
+    // `measurementsOf` counts the steps from here backwards.
+    'Then lost messages are counted, and the settings allow their loss',
+  ].join('\n    ');
+}

@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { isArtificial, storeDamages } from '../../lab/actions/faults/store-damage.ts';
+import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { appendToJournal, type RunPart } from '../conformance/resume/journal.ts';
+import { scenarioWith } from '../conformance/scenario.fixture.ts';
+import { failedStepWith } from '../report/fixture/failed.ts';
+import { fault } from './action.fixture.ts';
+import { type JournalEntry, scheduleLoss } from './journal.ts';
+import { publishableEvents, publishableSearch } from './publishable.ts';
+
+const origin = { target: 'apache:5.5.1', profile: 'tuned', seed: 3, hardware: 'a machine', commit: 'abc' };
+const schedule = { group: 'a group', settings: {}, actions: [] };
+const entry = (fields: Partial<JournalEntry>): JournalEntry => ({
+  schedule,
+  verdict: 'pass',
+  cause: null,
+  masters: [],
+  startedMs: 0,
+  endedMs: 120_000,
+  injected: [['killed'], ['paused', 'killed']],
+  loss: 'no',
+  origin,
+  ...fields,
+});
+const searchOf = (...all: Partial<JournalEntry>[]) => publishableSearch({ folder: 'c', entries: all.map(entry) });
+
+test('a loss ends the run of clean faults, and belongs to the faults before its check', () => {
+  const lost = { loss: 'yes', knownIssues: ['one'], cause: { text: 'One.', isKnown: true } } as const;
+  assert.deepEqual(JSON.parse(JSON.stringify(searchOf({}, lost, {}))), {
+    release: '5.5.1',
+    seeds: [3],
+    commits: ['abc'],
+    hardware: 'a machine',
+    started: '1970-01-01T00:00:00.000Z',
+    minutes: 2,
+    faults: { killed: 6, paused: 3 },
+    unchecked: 0,
+    losses: [{ after: ['paused', 'killed'], issues: ['one'] }],
+    cleanRuns: [4, 3],
+  });
+  assert.equal(searchOf({ loss: 'yes', cause: { text: 'new', isKnown: false } }).losses[0]!.unexplained, 'new');
+});
+
+test('an inconclusive check is not clean, and ends the run if messages were missing', () => {
+  const summary = (loss: JournalEntry['loss']) => {
+    const { cleanRuns, unchecked, losses } = searchOf({ loss }, {});
+    return [cleanRuns, unchecked, losses];
+  };
+  assert.deepEqual(summary('unknown'), [[4], 2, []]);
+  assert.deepEqual(summary('suspected'), [[1, 3], 2, []]);
+  const missing = failedStepWith([{ check: 'no-acknowledged-loss', dependsOnTiming: true }]);
+  assert.equal(scheduleLoss(scenarioWith('x', missing)), 'suspected');
+  assert.equal(scheduleLoss({ ...scenarioWith('x'), verdict: 'inconclusive' }), 'unknown');
+});
+
+test('a schedule with artificial damage does not count', () => {
+  const damage = { kind: 'damage', who: 'a slave', damages: storeDamages.find(isArtificial)!, at: null } as const;
+  const { cleanRuns, losses } = searchOf({}, { loss: 'yes', schedule: { ...schedule, actions: [damage] } });
+  assert.deepEqual([cleanRuns, losses], [[3], []]);
+});
+
+test('a campaign that readers could not repeat is refused for that reason', () => {
+  const cases: [Partial<JournalEntry>, RegExp][] = [
+    [{ origin: { ...origin, target: 'apache:5.3.3' } }, /several builds/],
+    [{ origin: { ...origin, target: 'reference' } }, /only Apache releases/],
+    [{ origin: { ...origin, commit: 'abc-dirty' } }, /uncommitted/],
+    [{ origin: { ...origin, profile: 'documented' } }, /profile tuned/],
+    [{ schedule: { ...schedule, from: '5.3.3' } }, /--from/],
+    [{ endedMs: undefined }, /too old/],
+  ];
+  for (const [fields, reason] of cases) assert.throws(() => searchOf({}, fields), reason);
+  assert.throws(() => searchOf(), /no schedule/);
+  const cluster = (fields: object) => [{ started: '', origin: { ...origin, ...fields }, events: [] }];
+  assert.throws(() => publishableEvents('c', cluster({})), /profile documented/);
+  assert.throws(() => publishableEvents('c', cluster({ profile: 'documented', commit: undefined })), /git checkout/);
+});
+
+test('the journal of an earlier version is completed from its kept runs, and a failure without one is not clean', async () => {
+  await using folder = await temporaryFolder();
+  const kept = path.join(folder.path, 'run-1');
+  const former = { origin: undefined, loss: undefined, injected: undefined };
+  const killed = { ...former, faults: 1, schedule: { ...schedule, actions: [fault('the master', 'killed')] } };
+  const entries = [
+    killed,
+    { ...killed, verdict: 'deviates' },
+    { ...former, evidence: path.join('run-1', 'scenarios') },
+  ];
+  const publish = () => publishableSearch({ folder: folder.path, entries: entries.map(entry) });
+  assert.throws(publish, /does not say which build/);
+  mkdirSync(kept);
+  appendToJournal(kept, { part: { request: { target: 'apache:5.3.3', profile: null, seed: 11 } } as RunPart });
+  const result = scenarioWith('x', failedStepWith([{ check: 'no-acknowledged-loss' }]));
+  appendToJournal(kept, { result: { ...result, commit: 'def' }, isRerun: false });
+  const { release, seeds, commits, faults, cleanRuns, losses } = publish();
+  assert.deepEqual(
+    [release, seeds, commits, faults, cleanRuns, losses.length],
+    ['5.3.3', [11], ['def'], { killed: 1 }, [1, 0, 0], 1],
+  );
+});

@@ -1,0 +1,37 @@
+// Converts the folder of a campaign into published records. Each function throws `SetupError` if readers could not repeat it.
+import { isSameBuild } from '../../model/known-issues/builds.ts';
+import type { Failover } from '../../model/known-issues/failovers.ts';
+import type { Search } from '../../model/known-issues/searches.ts';
+import { assertCommitted, refusal, testedBuild } from '../published/publishable.ts';
+import { failoversOf, type MeasuredCluster } from './failovers/journal.ts';
+import { completedEntries } from './former-entries.ts';
+import type { CampaignJournal } from './journal.ts';
+import { searchFigures } from './search-record.ts';
+
+export function publishableSearch({
+  folder: run,
+  entries: stored,
+}: Pick<CampaignJournal, 'folder' | 'entries'>): Search {
+  if (stored.length === 0) throw refusal({ run }, 'it has finished no schedule');
+  if (stored.some(({ schedule }) => schedule.from !== undefined)) throw refusal({ run }, 'it ran with --from');
+  const entries = completedEntries(run, stored);
+  const origins = entries.map(({ origin }) => origin);
+  const builds = origins.map((origin) => testedBuild({ ...origin, run }));
+  if (builds.some((one) => !isSameBuild(one, builds[0]!))) throw refusal({ run }, 'it tested several builds');
+  for (const { commit } of origins) assertCommitted({ run }, [commit]);
+  return {
+    ...builds[0]!,
+    seeds: [...new Set(origins.map(({ seed }) => seed))],
+    commits: [...new Set(origins.map(({ commit }) => commit!))],
+    hardware: [...new Set(origins.map(({ hardware }) => hardware))].join(' or '),
+    ...searchFigures(entries),
+  };
+}
+
+export function publishableEvents(run: string, clusters: readonly MeasuredCluster[]): Failover[] {
+  return clusters.flatMap((cluster) => {
+    const build = testedBuild({ ...cluster.origin, run }, 'documented');
+    assertCommitted({ run }, [cluster.origin.commit]);
+    return failoversOf(cluster, build);
+  });
+}

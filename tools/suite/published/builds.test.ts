@@ -1,0 +1,174 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { fixIds } from '../../lab/targets/fixes.ts';
+import { buildName } from '../../model/known-issues/builds.ts';
+import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
+import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
+import type { Search } from '../../model/known-issues/searches.ts';
+import { scenarioWith } from '../conformance/scenario.fixture.ts';
+import { fixtureReport } from '../report/fixture/run.ts';
+import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
+import type { RunReport } from '../report/types.ts';
+import { claimOf } from './claim.ts';
+import { chineseClaim, englishClaim } from './claim-text.ts';
+import { withClaim } from './pages.ts';
+import { publishableRun } from './publishable.ts';
+import { unpatchedCauses } from './remaining-causes.ts';
+import { resultsPage } from './results-page.ts';
+import { publishedBuilds } from './standing.ts';
+import { lackingScenarios, summaryTable } from './summary.ts';
+
+const scenario = 'master-replaced/killed';
+const hashes = new Map(builtInScenarios().map(({ id }) => [id!, 'now']));
+const patches = sourcePatches().flatMap(({ fixes }) => fixes);
+const patched = { patches, series: seriesDigest() };
+const lost = { verdict: 'deviates', loss: 'yes', issues: ['lone-master-acknowledges'] };
+
+const runOf = (fields: object, ...results: readonly object[]): RecordedRun => ({
+  release: '5.5.1',
+  purpose: 'suite',
+  started: '2026-01-01',
+  results: results.map((one) => Object.assign({ scenario, hash: 'now', verdict: 'pass' as const }, one)),
+  ...fields,
+});
+const searchOf = (fields: Partial<Search>): Search => ({
+  release: '5.5.1',
+  started: '2026-01-01T00:00:00Z',
+  seeds: [1],
+  commits: ['abc'],
+  hardware: 'a machine',
+  minutes: 1,
+  faults: { paused: 10, killed: 30 },
+  unchecked: 2,
+  losses: [],
+  cleanRuns: [40],
+  ...fields,
+});
+function pageOf(runs: readonly RecordedRun[], searches: readonly Search[] = []): string {
+  const published = publishedBuilds(hashes, runs);
+  return resultsPage(published, searches, claimOf(searches, [], published));
+}
+const publish = (fields: Partial<RunReport>) =>
+  publishableRun(
+    {
+      ...fixtureReport([{ ...scenarioWith('x'), commit: 'abc' }]),
+      target: 'apache:5.5.1',
+      profile: 'tuned',
+      ...fields,
+    },
+    false,
+  );
+
+test('a patched distribution and the same patches on the jars from Maven are one build, and rules make another', () => {
+  const dist = { target: 'dist:/home/me/mq,apache:4.9.7', distributionOf: '5.5.1' };
+  const runs = [
+    publish({ ...patched, fixes: fixIds() }),
+    publish({ ...dist, ...patched }),
+    publish({ ...patched, fixes: patches }),
+    publish(dist),
+    publish({ fixes: fixIds() }),
+  ];
+  const name = `5.5.1 with patches ${seriesDigest()}`;
+  assert.deepEqual(
+    publishedBuilds(hashes, runs).map((one) => [buildName(one.runs[0]!), one.runs.length]),
+    [
+      ['5.5.1', 1],
+      [name, 2],
+      [`${name} and Byteman rules`, 1],
+      ['5.5.1 with Byteman rules', 1],
+    ],
+  );
+  assert.equal(runs[1]!.target, 'dist:rocketmq-5.5.1,apache:4.9.7');
+});
+
+test('a fork, or another series than the current one, is not published', () => {
+  assert.throws(() => publish({ target: 'dist:fork' }), /only Apache releases/);
+  for (const series of ['other', undefined]) {
+    assert.throws(() => publish({ patches, series }), /current series/);
+    assert.deepEqual(publishedBuilds(hashes, [runOf({ patches, series }, {})]), []);
+  }
+});
+
+test('in every build, a later pass hides no current loss', () => {
+  for (const [first, later] of [
+    [{}, {}],
+    [patched, patched],
+    [{ fixes: ['a'] }, { fixes: ['a', 'b'] }],
+  ] as const) {
+    const published = publishedBuilds(hashes, [runOf(first, lost), runOf(later, {})]);
+    assert.match(summaryTable(published)[2]!, /\| \d+ \| 1 \| 0 \| 1 \| 0 \| 0 \| 0 \| 1 \|$/);
+  }
+});
+
+test('a result of an edited scenario, or without a hash, is only evidence of its cause', () => {
+  for (const hash of ['before', undefined]) {
+    const runs = [runOf({}, { ...lost, hash })];
+    const published = publishedBuilds(hashes, runs);
+    assert.match(summaryTable(published)[2]!, /(\| 0 ){7}\|$/);
+    assert.ok(lackingScenarios('5.5.1', published[0]!.standings).includes(scenario));
+    assert.match(pageOf(runs), /lone-master-acknowledges\S* \| earlier \|/);
+  }
+  const isLacking = (result: object) =>
+    lackingScenarios('5.5.1', publishedBuilds(hashes, [runOf({}, result)])[0]!.standings).includes(scenario);
+  assert.deepEqual([isLacking({}), isLacking({ verdict: 'inconclusive' })], [false, true]);
+});
+
+test('the results page has one row for each cause, and names a loss that has none', () => {
+  const lone = { ...lost, issues: ['lone-master-acknowledges', 'silent-slave-stalls-sends'] };
+  const results = [
+    lone,
+    { ...lone, scenario: 'disconnected-master-acknowledges-nothing' },
+    { scenario: 'killed-after-truncation', verdict: 'fail', loss: 'yes' },
+  ];
+  const [, losses, others] = pageOf([runOf({}, ...results), runOf({ release: '5.3.3' }, {})]).split('\n## ');
+  const rows = losses!.split('\n').filter((line) => line.startsWith('| A '));
+  assert.equal(rows.length, 1);
+  assert.match(rows[0]!, /\| 2 \| not affected \| `disconnected-master-acknowledges-nothing` \| no report found/);
+  assert.match(losses!, /`killed-after-truncation` on 5\.5\.1, which \*\*lost messages/);
+  assert.match(others!, /silent-slave-stalls-sends.* \| 2 \| not seen \|/);
+});
+
+test('the results page lists the losses that have no patch, no rules, or incomplete rules', () => {
+  const [ofPatches, ofRules] = pageOf([runOf({}, {})])
+    .split('\n## ')
+    .slice(-2);
+  assert.equal(ofPatches!.match(/^- /gm)!.length, unpatchedCauses().length);
+  assert.match(ofRules!, /\[No rules\]\S*timer-progress-overtakes-log/);
+  assert.match(ofRules!, /\[The rules are incomplete\]\S*replaced-master-skips-its-slaves/);
+  assert.doesNotMatch(ofPatches! + ofRules!, /lone-master-acknowledges/);
+});
+
+test('without a search of exactly the current patches, nothing is claimed', () => {
+  const others = [{}, { ...patched, series: 'other' }, { ...patched, fixes: fixIds() }].map(searchOf);
+  const claim = claimOf(others, [], []);
+  assert.match(englishClaim(claim), /^No \[search\].* nothing is claimed/);
+  assert.match(chineseClaim(claim), /不作任何结论/);
+  assert.doesNotMatch(englishClaim(claim), /lost no/);
+});
+
+test('the claim names the build, the faults since the last loss, all other losses, and the remaining causes', () => {
+  const loss = { after: ['killed'], issues: ['lone-master-acknowledges'] };
+  const searches = [
+    searchOf({ ...patched, started: '2026-01-02T00:00:00Z' }),
+    searchOf({ ...patched, losses: [loss], cleanRuns: [32, 7] }),
+    searchOf({ losses: [loss], cleanRuns: [30, 9] }),
+  ];
+  const runs = [runOf(patched, lost)];
+  const claim = claimOf(searches, [], publishedBuilds(hashes, runs));
+  const figures = (text: string) =>
+    text
+      .replaceAll(seriesDigest(), 'X')
+      .replaceAll('5.5.1', '')
+      .match(/\d+|X|`\w+`/g)!;
+  const causes = String(unpatchedCauses().length);
+  const wanted = ['X', '47', '80', '2', '`killed`', '`paused`', '1', '4', '1', '1', causes, '30', '40'];
+  assert.deepEqual(figures(englishClaim(claim)), wanted);
+  assert.deepEqual(figures(chineseClaim(claim)), wanted);
+  assert.match(pageOf(runs, searches), /patches \w+ \| 2 \| 80 \| 1 \| 4 \| 47 \| 47 \|[^]*1 × \[lone-master/);
+});
+
+test('only the marked block of a README is replaced, and a README without one is an error', () => {
+  const readme = (claim: string) => `a\n<!-- claim: generated -->\n${claim}\n<!-- end of claim -->\nb`;
+  assert.equal(withClaim(readme('old\n\nlines'), 'new $&'), readme('new $&'));
+  assert.throws(() => withClaim('a', 'new'), /README/);
+});

@@ -1,0 +1,76 @@
+// Prints a `Claim`, one line for the patched build and one for the stock releases.
+import { counted } from '../../base/text/units.ts';
+import { buildName } from '../../model/known-issues/builds.ts';
+import { failoversPagePath, layouts } from '../../model/known-issues/failovers.ts';
+import type { SearchTotals } from '../../model/known-issues/searches.ts';
+import type { Claim } from './claim.ts';
+
+/** Turns a path from the project's root into a link from the page. */
+type Link = (file: string) => string;
+
+const [searchesLink, causesLink] = ['searches', 'what-the-patches-leave'].map(
+  (anchor) => `docs/reference/apache-results.md#${anchor}`,
+) as [string, string];
+const typedTopicsLink = 'matrix/known-issues/topics-with-attributes-vanish-from-slaves.yaml';
+const kindsNamed = 3;
+
+const commonKinds = ({ kinds }: SearchTotals) => kinds.slice(0, kindsNamed).map(([kind]) => `\`${kind}\``);
+
+export function englishClaim(claim: Claim, link: Link = String): string {
+  const { build, search, failovers, scenarios, remainingCauses, stockSearches, bestStock: best } = claim;
+  const name = buildName(build);
+  const patched = [
+    search === null
+      ? `No [search](${link(searchesLink)}) of ${name} is recorded, so nothing is claimed for that build.`
+      : `In a [search](${link(searchesLink)}), ${name} ${search.lastRun === 0 ? 'ended with missing messages' : `lost no protected message in its last ${counted(search.lastRun, 'checked fault')}`}.`,
+    search !== null &&
+      `Of all ${search.checked} (${counted(search.kinds.length, 'kind')}, most often ${commonKinds(search).join(', ')}), ${search.losses.length} lost messages; ${search.unchecked} more were inconclusive.`,
+    failovers.of > 0 && `It lost messages in ${failovers.losing} of ${failovers.of} measured failovers.`,
+    scenarios.of > 0 && `It lost messages in ${scenarios.losing} of ${scenarios.of} scenarios.`,
+    `[Known causes of data loss without a patch](${link(causesLink)}): ${remainingCauses}.`,
+  ];
+  const runs = stockSearches.map(
+    ({ release, longestRun, checked }) => `${longestRun} of ${checked} faults on ${release}`,
+  );
+  const stock = [
+    best !== null &&
+      `Of the stock releases, ${best.release} did best in the [measured failovers](${link(failoversPagePath)}): with ${layouts[best.layout]}, it lost messages in ${best.losing} of ${best.runs}. That does not make it safe.`,
+    best?.dropsTypedTopics === true &&
+      `One failover can [remove all its topics](${link(typedTopicsLink)}) if one topic has a message type, as a Proxy requires.`,
+    runs.length > 0 && `The longest run without a loss in a search was ${runs.join(', and ')}.`,
+  ];
+  return linesOf([patched, stock], ' ');
+}
+
+export function chineseClaim(claim: Claim): string {
+  const { build, search, failovers, scenarios, remainingCauses, stockSearches, bestStock: best } = claim;
+  const name = `打了补丁 ${build.series} 的 ${build.release}`;
+  const patched = [
+    search === null
+      ? `${name} 还没有[故障搜索](${searchesLink})记录，因此对它不作任何结论。`
+      : `在[故障搜索](${searchesLink})中，${name} ${search.lastRun === 0 ? '最后一次检查时有消息缺失' : `在最近连续 ${search.lastRun} 次经过检查的故障中没有丢失受保护的消息`}。`,
+    search !== null &&
+      `全部 ${search.checked} 次故障（${search.kinds.length} 种，最多的是 ${commonKinds(search).join('、')}）中有 ${search.losses.length} 次丢了消息，另有 ${search.unchecked} 次无法判定。`,
+    failovers.of > 0 && `它在 ${failovers.of} 次实测的主备切换中有 ${failovers.losing} 次丢了消息。`,
+    scenarios.of > 0 && `它在 ${scenarios.of} 个测试场景中有 ${scenarios.losing} 个丢了消息。`,
+    `[尚无补丁的已知丢数据原因](${causesLink})有 ${remainingCauses} 个。`,
+  ];
+  const runs = stockSearches.map(
+    ({ release, longestRun, checked }) => `${release} 为 ${longestRun} 次（共 ${checked} 次）`,
+  );
+  const stock = [
+    best !== null &&
+      `在官方版本的[主备切换实测](${failoversPagePath})中，${best.release} 表现最好：使用${best.layout === 'pair' ? '两' : '三'}个副本时，${best.runs} 次中有 ${best.losing} 次丢了消息，但这不代表它是安全的。`,
+    best?.dropsTypedTopics === true &&
+      `只要有一个 Topic 设置了消息类型（Proxy 要求如此），一次主备切换就可能[使所有 Topic 消失](${typedTopicsLink})。`,
+    runs.length > 0 && `故障搜索中最长的连续无丢失故障数：${runs.join('，')}。`,
+  ];
+  return linesOf([patched, stock], '');
+}
+
+function linesOf(lines: readonly (readonly (string | false)[])[], space: string): string {
+  return lines
+    .map((sentences) => sentences.filter(Boolean).join(space))
+    .filter(Boolean)
+    .join('\n\n');
+}

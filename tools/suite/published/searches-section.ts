@@ -1,0 +1,37 @@
+// The part of the results page that shows `matrix/searches.ndjson`.
+import { markdownTable } from '../../base/text/table.ts';
+import { buildName, byBuild } from '../../model/known-issues/builds.ts';
+import { type Search, totalsOf } from '../../model/known-issues/searches.ts';
+import { markdownText } from '../report/text/markdown.ts';
+import { causeLink } from './cause-link.ts';
+
+export function searchesSection(searches: readonly Search[]): string {
+  const builds = byBuild(searches).map((own) => ({ own, name: buildName(own[0]!), totals: totalsOf(own) }));
+  if (builds.length === 0) return 'No [search](../campaigns.md) is recorded.';
+  const figures = builds.map(({ own, name, totals: { checked, losses, unchecked, longestRun, lastRun } }) =>
+    [name, own.reduce((sum, one) => sum + one.minutes, 0), checked, losses.length, unchecked, longestRun, lastRun].map(
+      String,
+    ),
+  );
+  const details = builds.map(({ own, name, totals: { kinds, losses } }) => {
+    const causes = Map.groupBy(losses, ({ issues, unexplained }) =>
+      unexplained === undefined
+        ? issues.map((id) => causeLink(id, id)).join(' and ')
+        : `**unexplained** (${markdownText(unexplained)})`,
+    );
+    const all = (field: (one: Search) => readonly (number | string)[]) => [...new Set(own.flatMap(field))].join(', ');
+    return [
+      name,
+      kinds.map(([kind, count]) => `${count} ${kind}`).join(', '),
+      Array.from(causes, ([cause, { length }]) => `${length} × ${cause}`).join('<br>'),
+      `seed ${all((one) => one.seeds)}; commit ${all((one) => one.commits)}; ${all((one) => [one.hardware])}`,
+    ];
+  });
+  return `A [search](../campaigns.md) injects one fault after another, and checks the messages that the settings protect. Faults that share a check count
+as one loss. An inconclusive check adds nothing to a run of faults without a loss, and ends the run if messages were missing. A search avoids the
+triggers of bugs that it has seen, so these are not failure rates.
+
+${markdownTable(['Build', 'Minutes', 'Checked faults', 'Losses', 'Inconclusive', 'Longest run without a loss', 'Last run'], figures).join('\n')}
+
+${markdownTable(['Build', 'Faults', 'Causes of the losses', 'Run with'], details).join('\n')}`;
+}

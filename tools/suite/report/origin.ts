@@ -1,0 +1,13 @@
+import type { RunReport } from './types.ts';
+
+/** What a campaign keeps of the report of each of its runs, so that its results can be published. */
+export type RunOrigin = Pick<
+  RunReport,
+  'target' | 'distributionOf' | 'fixes' | 'patches' | 'series' | 'profile' | 'seed' | 'hardware'
+> & { readonly commit?: string };
+
+export function originOf(report: RunReport): RunOrigin {
+  const { target, distributionOf, fixes, patches, series, profile, seed, hardware, scenarios } = report;
+  const optional = { distributionOf, fixes, patches, series, hardware, commit: scenarios[0]?.commit };
+  return { target, profile, seed, ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value)) };
+}
