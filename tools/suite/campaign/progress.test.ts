@@ -88,4 +88,6 @@ test('the kinds of the injected faults are listed by check, without skipped ones
     ['damaged-store'],
     ['killed'],
   ]);
+  const failed = steps.with(3, { ...steps[3]!, status: 'FAILED' });
+  assert.deepEqual(progressOf(schedule, { steps: failed, observations, verdict: 'fail' }).injected, [['killed'], []]);
 });

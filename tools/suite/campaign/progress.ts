@@ -50,6 +50,8 @@ export function progressOf(
     }
     if (status !== 'PASSED') {
       const rest = byCase(actions.slice(i))[0]!;
+      // If the fault before this check was skipped, an earlier one must not get the blame.
+      const untilFailure = kinds.filter(({ length }, at) => length > 0 || at === kinds.length - 1);
 
       // A failure before the store was damaged says nothing about that damage.
       const hasRun = isDecided && rest.slice(1).every(({ kind }) => kind !== 'damage');
@@ -57,7 +59,7 @@ export function progressOf(
       return {
         cases,
         faults: faults + (isDecided ? unchecked : 0),
-        injected: injected(),
+        injected: untilFailure,
         actions: actions.slice(0, i + 1),
       };
     }

@@ -24,7 +24,7 @@ export function englishClaim(claim: Claim, link: Link = String): string {
       ? `No [search](${link(searchesLink)}) of ${name} is recorded, so nothing is claimed for that build.`
       : `In a [search](${link(searchesLink)}), ${name} ${search.lastRun === 0 ? 'ended with missing messages' : `lost no protected message in its last ${counted(search.lastRun, 'checked fault')}`}.`,
     search !== null &&
-      `Of all ${search.checked} (${counted(search.kinds.length, 'kind')}, most often ${commonKinds(search).join(', ')}), ${search.losses.length} lost messages; ${search.unchecked} more were inconclusive.`,
+      `In all ${search.checked} (${counted(search.kinds.length, 'kind')}, most often ${commonKinds(search).join(', ')}), it had ${counted(search.losses.length, 'loss', 'losses')}; ${search.unchecked} more were inconclusive.`,
     failovers.of > 0 && `It lost messages in ${failovers.losing} of ${failovers.of} measured failovers.`,
     scenarios.of > 0 && `It lost messages in ${scenarios.losing} of ${scenarios.of} scenarios.`,
     `[Known causes of data loss without a patch](${link(causesLink)}): ${remainingCauses}.`,
