@@ -15,7 +15,7 @@ import { installApache } from '../../lab/targets/apache-installation.ts';
 import { everyRole, javaRunserverScript, writeDistribution } from '../../lab/targets/dist.fixture.ts';
 import { distTarget } from '../../lab/targets/dist.ts';
 import { fixFile, selectFixes } from '../../lab/targets/fixes.ts';
-import { sourcePatches } from '../../model/known-issues/patches.ts';
+import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import { runInChild } from '../conformance/child-run.ts';
 
 const skip = await skipWithout('java', 'javac', 'mvn');
@@ -44,6 +44,7 @@ void describe('a patched distribution of 5.5.1', { skip }, () => {
         .sort(),
     );
     assert.equal(readFileSync(at('patched/NOTICE'), 'utf8'), 'notice');
+    assert.equal(distTarget(at('patched')).series, seriesDigest());
     assert.deepEqual(distTarget(stock).patches, []);
   });
 

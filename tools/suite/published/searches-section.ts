@@ -15,9 +15,10 @@ export function searchesSection(searches: readonly Search[]): string {
   );
   const details = builds.map(({ own, name, totals: { kinds, losses } }) => {
     const causes = Map.groupBy(losses, ({ issues, unexplained }) =>
-      unexplained === undefined
-        ? issues.map((id) => causeLink(id, id)).join(' and ')
-        : `**unexplained** (${markdownText(unexplained)})`,
+      issues
+        .map((id) => causeLink(id, id))
+        .concat(unexplained === undefined ? [] : `**unexplained** (${markdownText(unexplained)})`)
+        .join(' and '),
     );
     const all = (field: (one: Search) => readonly (number | string)[]) => [...new Set(own.flatMap(field))].join(', ');
     return [
