@@ -82,9 +82,9 @@ export const hasLost = ({ lost }: Failover): boolean => lost !== 0 && lost !== '
 export const hasLostTopics = ({ longLived }: Failover): boolean =>
   longLived !== undefined && longLived.lostTopics !== 0 && longLived.lostTopics !== 'unknown';
 
-/** Whether an event fills its cell: its messages were checked, or the servers prevented that. */
+/** Whether an event fills its cell: its messages were checked, or lost topics or a known issue prevented that. */
 export const isCounted = (one: Failover): boolean =>
-  one.lost !== 'unknown' || hasLostTopics(one) || one.issues !== undefined || one.unexplained === true;
+  one.lost !== 'unknown' || hasLostTopics(one) || one.issues !== undefined;
 
 /** How many more events on long-lived clusters each cell of one line of the table needs. */
 export function lackingEvents(line: readonly Failover[], wanted: number): Map<EventName, number> {

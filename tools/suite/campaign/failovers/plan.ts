@@ -38,8 +38,14 @@ const actions: Readonly<Record<EventName, readonly string[]>> = {
   'rolling restart': ['When the replicas are restarted one by one', measure],
 };
 
-/** The files roll over about once an event, as those of a busy cluster do between its failures. */
-const settings = { mappedFileSizeCommitLog: '1048576', mappedFileSizeConsumeQueue: '60000', ...unbatchedTransactions };
+const settings = {
+  // The files roll over within minutes, as those of a busy cluster do between its failures.
+  mappedFileSizeCommitLog: '1048576',
+  mappedFileSizeConsumeQueue: '60000',
+  // The checks compare the queues of the slaves with the master's.
+  slaveReadEnable: 'true',
+  ...unbatchedTransactions,
+};
 
 /** Up to `count` events, always of the cell that lacks most. A bug that ends each cluster early then starves no cell. */
 export function planEvents(lacking: ReadonlyMap<EventName, number>, count: number): PlannedEvent[] {
