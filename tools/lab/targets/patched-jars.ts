@@ -11,9 +11,9 @@ const directoryEntry = /PK\cA\cB[^]{42}META-INF\/switchlab\/(fixes|series)\/([a-
 
 /** What the jars in a folder say about their patches. Jars of different series have no digest. */
 export function patchesIn(lib: string): Pick<Target, 'patches' | 'series'> {
-  const entries = globSync('rocketmq-{store,broker}-*.jar', { cwd: lib }).map((jar) => [
-    ...readFileSync(path.join(lib, jar), 'latin1').matchAll(directoryEntry),
-  ]);
+  const entries = globSync('rocketmq-{store,broker}-*.jar', { cwd: lib }).map((jar) =>
+    Array.from(readFileSync(path.join(lib, jar), 'latin1').matchAll(directoryEntry)),
+  );
   const namesIn = (own: readonly RegExpExecArray[], folder: string) =>
     own.flatMap(([, parent, name]) => (parent === folder ? name! : []));
   const digests = new Set(entries.map((own) => namesIn(own, 'series')[0]));

@@ -44,7 +44,10 @@ function measure(failsAt: number, fields: Partial<ScenarioResult>, faultsAt = [1
   const record = (seconds: number, ...inSync: string[]) => ({ kind: 'record', atMs: seconds * 1000, inSync });
   const timeline = [
     ...faultsAt.map((seconds) => ({ kind: 'fault', atMs: seconds * 1000 })),
-    ...[record(0, 'a', 'b'), record(2, 'b'), record(3.5, 'a', 'b'), record(6, 'a')],
+    record(0, 'a', 'b'),
+    record(2, 'b'),
+    record(3.5, 'a', 'b'),
+    record(6, 'a'),
   ] as Timed[];
   return measurementsOf(line, plan({ 'master killed': 3 }), { ...scenarioWith('x'), steps, ...fields }, timeline);
 }

@@ -38,6 +38,9 @@ const actions: Readonly<Record<EventName, readonly string[]>> = {
   'rolling restart': ['When the replicas are restarted one by one', measure],
 };
 
+/** The master begins in the site that is cut off. Moving it back is a planned switch, whose losses are its own. */
+const moveBack: PlannedEvent = { name: 'planned switch', steps: [`Given ${intoEast}`, measure, ...checks] };
+
 const settings = {
   // The files roll over within minutes, as those of a busy cluster do between its failures.
   mappedFileSizeCommitLog: '1048576',
@@ -55,13 +58,10 @@ export function planEvents(lacking: ReadonlyMap<EventName, number>, count: numbe
   return turns
     .sort((a, b) => b.left - a.left)
     .slice(0, count)
-    .flatMap(({ name }, i): PlannedEvent[] => [
-      // The master begins in that site. Moving it back is a planned switch, whose losses must not be blamed on the next event.
-      ...(name === siteEvent && i > 0
-        ? [{ name: 'planned switch' as const, steps: [`Given ${intoEast}`, measure, ...checks] }]
-        : []),
-      { name, steps: [...actions[name], ...checks] },
-    ]);
+    .flatMap(({ name }, i) => {
+      const event = { name, steps: actions[name].concat(checks) };
+      return name === siteEvent && i > 0 ? [moveBack, event] : event;
+    });
 }
 
 /** @param warmUpSeconds how long the workload runs before the first event */
