@@ -83,7 +83,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/planted': [...wholeLab, ...suite('report conformance')],
   'tools/suite/track-record': [...wholeLab, ...suite('report conformance published')],
   'tools/suite/bisect': [...wholeLab, ...suite('report matrix conformance')],
-  'tools/suite/campaign': [...wholeLab, ...model('deployment'), ...suite('report conformance')],
+  'tools/suite/campaign': [...wholeLab, ...model('deployment'), ...suite('report conformance published')],
 
   'tools/operate/convert': [...base, ...server('config message raft dledger store ha'), ...lab('machine')],
   'tools/operate/doctor': [
@@ -119,7 +119,11 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
 /** Folders whose subfolders are components of their own. */
 const parents = /^(reference-impl|tools(\/(model|lab|suite|operate|dev))?)\/[^/]+/;
 
+/** Scripts that nothing imports, and that need the whole suite. */
+const scripts = /^tools\/suite\/published\/(publish|write-pages)\.ts$/;
+
 /** The component of a file, by its path from the project root. */
 export function componentOf(file: string): string {
+  if (scripts.test(file)) return 'tools/cli';
   return parents.exec(file)?.[0] ?? file.split('/')[0]!;
 }
