@@ -43,14 +43,16 @@ analysis:
     cd ../..
     ```
 
-    In one run of each on two cores of AMD EPYC, the lone master of 5.5.1 acknowledged 354 messages in 5 s, and all were lost. The patch
-    deletes lines 111 and 112 of `AutoSwitchHAService.java`, which shrink the local set. Sends then time out until the controllers agree, as
-    on 5.3.3: the lone master acknowledged none, and none was lost.
+    In one run of each on two cores of AMD EPYC, the lone master of 5.5.1 acknowledged 354 messages in 5 s, and all were lost. The core of
+    the patch deletes lines 111 and 112 of `AutoSwitchHAService.java`, which shrink the local set. Sends then time out until the controllers
+    agree, as on 5.3.3: the lone master acknowledged none, and none was lost.
 
     The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912; RocketMQ opens 10912 and 11912 on all interfaces. Logs and
     stores stay in `run-*`.
   patchLimits: >-
-    By the source, a failed proposal stays pending, so a later one can briefly remove a healthy slave.
+    By the source, if a proposal to add a slave fails and that slave stays away, sends time out until the SyncStateSet changes again, as
+    without the patch. A slave is still checked before the master begins to wait for it, so it can miss a message that is acknowledged
+    between the two steps.
 references: [https://github.com/apache/rocketmq/pull/9897, https://github.com/apache/rocketmq/issues/5663]
 searched: 2026-12-30
 introducedBy: 9897
