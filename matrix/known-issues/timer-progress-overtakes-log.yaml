@@ -22,10 +22,10 @@ analysis:
     - Timer messages become due. A writes them to their topics, and B copies the progress of the timer.
     - A fails. B is elected, and continues after those messages.
   patchLimits: >-
-    **It trades the loss for duplicates:** a master that stops before its slaves have confirmed a due message delivers it again. In one of
-    two scenarios that ran with endings, a timer message came twice after all servers had been stopped together, which failed the scenario.
-    It needs `allAckInSyncStateSet=true`, and covers neither delay levels nor `timerRocksDBEnable`. By the source, each slot with messages
-    now takes a round trip to the slaves, and with `transientStorePoolEnable` also up to `commitIntervalCommitLog`.
+    It needs `allAckInSyncStateSet=true` and `enableSlaveActingMaster=false`, and covers neither delay levels nor `timerRocksDBEnable`. While
+    a member of the SyncStateSet lags by more than 2.5 s, no slave gets newer progress, so a failover repeats more deliveries. By the source,
+    a former master keeps its own progress until it has copied its successor's, at least 3 s later. If it is elected again before that, it
+    skips the truncated deliveries that its successor had not yet repeated and replicated.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
 searched: 2026-12-30
 proof:
