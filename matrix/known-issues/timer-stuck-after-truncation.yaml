@@ -24,8 +24,9 @@ analysis:
     - B is elected. A returns, truncates the message, and copies another one to its offset.
     - A is elected again. When the old entry is due, its timer stops.
   patchLimits: >-
-    The timer log is still not truncated. By the source, an old entry can deliver a due timer message of the same size a second time, and the
-    timer can skip new timer messages that took the queue offsets of truncated ones.
+    The timer log is still not truncated. By the source, a timer message with the offset and size of a truncated one can still be delivered
+    twice if the old entry rolls, or if the new message is overdue on arrival. A restart before the next timer message derives the timer's
+    queue offset from the old entry. It does not cover `timerRocksDBEnable`.
 references: [https://github.com/apache/rocketmq/issues/10668]
 proof:
   scenario: timer-of-truncated-message/default
