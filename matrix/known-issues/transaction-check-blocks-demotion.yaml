@@ -13,6 +13,12 @@ avoid: null
 cause: >-
   A check first writes the half message again, which a slave's store refuses. It retries without a pause until its limit of 60 s, and logs
   "PutBackToHalfQueueReturnResult write failed" each time. The change of role waits for it, so a pair has only one copy for that minute.
+analysis:
+  history:
+    - A is master, and checks open transactions.
+    - An operator elects B. A sets its role to `SLAVE`, and waits for the check to end.
+    - The check retries its write for 60 s. A copies nothing from B until then.
+  patchLimits: It has no effect with `enableSlaveActingMaster`, and does not change the check of `transRocksDBEnable`.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.java]
 searched: 2026-12-30
 proof:

@@ -116,3 +116,6 @@
 
 - issue: timer-stuck-after-truncation
   text: Look for a repeated "Unknown error" with a NumberFormatException in the master's store log.
+
+- issue: transaction-check-blocks-demotion
+  text: Look for a repeated "PutBackToHalfQueueReturnResult write failed" after "Begin to change to slave".
