@@ -84,13 +84,17 @@ void describe('a patched distribution of 5.5.1', { skip }, () => {
     );
     const probe = path.join(import.meta.dirname, 'StoreProbe.java');
     const { stdout } = await execa('java', [...opens, '-cp', at('patched/lib/*'), probe, at('stores')]);
-    assert.deepEqual(
-      stdout.match(/(?<=^RESULT ).*/gm),
-      ['default', 'writeWithoutMmap', 'transientStorePool', 'rocksDB'].flatMap((mode) => [
-        `${mode} truncation entries=3 returnedBytes=0`,
+    assert.deepEqual(stdout.match(/(?<=^RESULT ).*/gm), [
+      'default proposals awaited=[1, 2, 3] later=[1, 2]',
+      ...['default', 'writeWithoutMmap', 'transientStorePool', 'rocksDB'].flatMap((mode) => [
+        `${mode} truncation files=1 entries=3 emptied=0 returnedBytes=0 refilled=true`,
         `${mode} recovery entries=3 next=5 asSlave=SERVICE_NOT_AVAILABLE`,
+        `${mode} tornLog returnedBytes=0`,
+        `${mode} slowQueues next=5`,
+        `${mode} timers delivered=2`,
+        `${mode} oversized MESSAGE_ILLEGAL then=PUT_OK`,
       ]),
-    );
+    ]);
   });
 
   test('loses nothing in a cluster whose master is disconnected or replaced', async ({ signal }) => {
