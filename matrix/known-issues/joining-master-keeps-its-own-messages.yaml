@@ -17,4 +17,7 @@ cause: >-
   A log from before controller mode has no epochs, so the joining broker truncates nothing. Its longer log is treated as caught up, and
   it confirms messages that it does not have. They are lost when it is elected.
 references: [https://github.com/apache/rocketmq/pull/6100]
-note: The affected range was determined from the source.
+note: >-
+  The affected range was determined from the source.
+  A fix would refuse a slave without epochs whose log extends beyond the start of the master's first epoch. Equal content takes a
+  checksum in the handshake.

@@ -12,4 +12,6 @@ avoid: null
 cause: >-
   The broker acknowledges the retry message before it is flushed or replicated, and the consumer then commits its offset.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AbstractSendMessageProcessor.java]
-note: Found in the source; not observed on a release.
+note: >-
+  Found in the source; not observed on a release.
+  A fix would wait for the replicas as an ordinary send does, without blocking the thread.

@@ -26,4 +26,6 @@ shows:
       - { kind: violation, check: [no-acknowledged-loss] }
     sometimes: true
 sometimes: true
-note: The range of releases was derived from the source.
+note: >-
+  The range of releases was derived from the source.
+  A fix would make a slave with SYNC_FLUSH flush each transfer before it reports the offset, which adds a flush to every send.

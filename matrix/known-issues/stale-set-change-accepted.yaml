@@ -12,4 +12,6 @@ avoid: null
 cause: >-
   The controller compares only the epochs, and a quick restart changes neither.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/ReplicasInfoManager.java]
-note: Found in the source; no scenario reproduces it on a release.
+note: >-
+  Found in the source; no scenario reproduces it on a release.
+  A fix would begin a new master epoch at each restart, which changes the controller.
