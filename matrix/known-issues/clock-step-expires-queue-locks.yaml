@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.broker.client.rebalance.RebalanceLockManager#isExpired
 avoid:
   text: Let NTP slew the clock instead of stepping it.
+ownServer: >-
+  Uses a monotonic clock (reference-impl/base/clock.ts).
 cause: >-
   The age of a queue lock is measured with the wall clock.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/client/rebalance/RebalanceLockManager.java]

@@ -11,6 +11,8 @@ fixed: null
 source:
   - org.apache.rocketmq.controller.impl.heartbeat.DefaultBrokerHeartbeatManager#onBrokerHeartbeat
 avoid: null
+ownServer: >-
+  Waits for the newest connection to close (reference-impl/controller/state/liveness.ts).
 cause: >-
   Later heartbeats update the time of the entry, but not its connection.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/heartbeat/DefaultBrokerHeartbeatManager.java]

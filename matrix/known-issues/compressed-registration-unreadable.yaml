@@ -14,6 +14,8 @@ source:
 avoid:
   text: Remove compressedRegister from the file before the broker starts on 5.x.
   settings: { compressedRegister: false }
+ownServer: >-
+  Flags its registrations as compressed (reference-impl/broker/registration/registration.ts).
 cause: >-
   The broker compresses its registration but flags it as uncompressed, so NameServers cannot decode it.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/out/BrokerOuterAPI.java]

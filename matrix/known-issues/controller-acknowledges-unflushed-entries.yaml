@@ -12,6 +12,8 @@ source:
   - io.openmessaging.storage.dledger.store.file.DLedgerMmapFileStore#appendAsFollower
 avoid:
   text: Put the controllers on separate power supplies.
+ownServer: >-
+  Flushes entries before it acknowledges them (reference-impl/dledger/dledger-store.ts).
 cause: >-
   A member acknowledges an entry before it is flushed.
 references: [https://github.com/openmessaging/dledger]

@@ -11,6 +11,8 @@ fixed: null
 source:
   - io.openmessaging.storage.dledger.DLedgerEntryPusher#doWork
 avoid: null
+ownServer: >-
+  Commits entries of earlier terms only with one of the leader's own term (reference-impl/raft/leader.ts).
 cause: >-
   The leader commits the index that a majority has, regardless of that entry's term. Raft allows this only for entries of its own term.
 references: [https://github.com/openmessaging/dledger]

@@ -12,6 +12,8 @@ fixed: null
 source:
   - org.apache.rocketmq.controller.metrics.ControllerMetricsManager#recordRole
 avoid: null
+ownServer: >-
+  Reports 3 for a leader, 2 for a follower, 1 for a candidate (reference-impl/controller/metrics/prometheus.ts).
 cause: >-
   The metric adds up the differences between roles, and misses the initial one.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/metrics/ControllerMetricsManager.java]

@@ -11,6 +11,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.processor.SendMessageProcessor#handleRetryAndDLQ
 avoid: null
+ownServer: >-
+  Names the consumer group and the original topic (reference-impl/broker/metrics/log-events.ts).
 cause: >-
   The labels are taken from the send request by which the client returns the message.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/SendMessageProcessor.java]

@@ -11,6 +11,8 @@ source:
   - org.apache.rocketmq.store.CommitLog#recoverNormally and recoverAbnormally (from 4.5.0, the first release with DLedger, to 5.5.1 an empty folder counts as deleted files)
 avoid:
   text: Drain the DLedger group first, or move its messages with a plan of the rehearse command. Never start a broker on that store with DLedger turned off.
+ownServer: >-
+  Refuses to start (reference-impl/store/open.ts).
 cause: >-
   DLedger keeps its log in a separate folder and in its own format. A broker without DLedger looks in storePathCommitLog, finds nothing,
   removes the consume queues and begins at offset 0.

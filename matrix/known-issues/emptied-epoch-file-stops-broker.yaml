@@ -13,6 +13,8 @@ avoid:
   text: Check that epochFileCheckpoint.bak is intact (beside storePathEpochFile, by default in the store).
   procedures:
     restore-file: If it is
+ownServer: >-
+  Replaces the epoch file with a new one, instead of overwriting it (reference-impl/ha/epoch-file.ts).
 cause: >-
   The file is truncated before it is rewritten. If the broker finds it empty at startup, it exits with a NumberFormatException and does
   not fall back to the .bak file.

@@ -11,6 +11,10 @@ source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (the progress of the checks is copied with the consumer offsets)
 avoid:
   text: Make consumers ignore duplicate messages. A shorter transactionOpBatchInterval (3000 by default) reduces their number.
+ownServer: >-
+  Writes commits and rollbacks before it responds. With messageIndexEnable, a new master also finds commits in its log
+  (reference-impl/broker/transactions/recover-half-messages.ts). A new master rereads the minute before its check offsets, and checks each
+  transaction once (reference-impl/broker/transactions/recover-half-messages.ts).
 cause: >-
   The master records ended transactions in batches, up to transactionOpBatchInterval later. The new master treats transactions that were
   not yet recorded as open, and also starts checking from an older offset.

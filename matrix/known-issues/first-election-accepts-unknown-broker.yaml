@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.controller.impl.manager.ReplicasInfoManager#electMaster
 avoid:
   text: Let the brokers of a new group request their first election.
+ownServer: >-
+  Refuses an unknown id with code 2010 (reference-impl/controller/requests/elect-master.ts).
 cause: >-
   The first election takes the requested id without checking that such a broker is registered.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/ReplicasInfoManager.java]

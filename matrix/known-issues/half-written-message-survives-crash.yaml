@@ -9,6 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.store.CommitLog#checkMessageAndReturnSize (checks only the body from 4.0.0 to 5.5.1, unless forceVerifyPropCRC is set, which was added in 5.2.0)
 avoid: null
+ownServer: >-
+  Ends the log before a record with a wrong offset or a missing sector (reference-impl/store/recovery/recovery.ts).
 cause: >-
   A process that is killed while it writes or copies a message leaves zeros for the rest of it. Recovery verifies only the length and the
   body's checksum, and keeps the message although its properties are zeros. A message that is zeroed from its topic on is rejected.

@@ -9,6 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#scanAvailableControllerAddresses
 avoid: null
+ownServer: >-
+  Sends heartbeats to every controller in controllerAddr (reference-impl/broker/role/controller-list.ts).
 cause: >-
   Heartbeats go only to the controllers that were reachable at the last scan, which runs every 3 seconds. A restarted controller that
   looks for inactive masters before that scan has had no heartbeat, and replaces a healthy master.

@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.store.ha.autoswitch.EpochFileCache#appendEntry (the same from 5.0.0 to 5.5.1)
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate (changed in 5.4.0 by pull request 9942, which did not fix this)
 avoid: null
+ownServer: >-
+  Keeps the newer epoch (reference-impl/ha/epoch-list.ts).
 cause: >-
   The epoch list rejects an entry that starts at the same offset as the last one. A new master with no newer messages therefore continues
   in the former master's epoch. If the former master has written unreplicated messages meanwhile, the lists still match. It then

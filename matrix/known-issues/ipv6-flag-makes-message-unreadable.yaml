@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.store.CommitLog#asyncPutMessage
 avoid:
   text: When you forward a consumed message, build a new message.
+ownServer: >-
+  Stores it readably (reference-impl/message/record.ts).
 cause: >-
   The broker sets the IPv6 flags when needed but never clears the client's, so the record's flags contradict its layout.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]

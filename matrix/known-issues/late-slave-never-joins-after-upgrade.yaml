@@ -14,6 +14,9 @@ avoid:
   text: Let all slaves catch up before you stop the group for the upgrade.
   procedures:
     resync-replica: For a slave that was left behind
+ownServer: >-
+  Lets a slave without a common epoch truncate to the start of both logs, if that is the same. A slave without epochs truncates to the
+  master's first epoch (reference-impl/ha/epoch-list.ts).
 cause: >-
   The first epoch of an upgraded master begins where its log ended. A slave with a shorter log requests an earlier offset, which belongs
   to no epoch, and the master sends it nothing but heartbeats.

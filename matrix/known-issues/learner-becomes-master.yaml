@@ -16,6 +16,9 @@ source:
 avoid:
   text: Keep enableElectUncleanMaster=false on every controller. Start a learner only when its group has a master.
   settings: { enableElectUncleanMaster: false }
+ownServer: >-
+  Never elects a learner, whose heartbeats carry asyncLearner, and a learner never requests an election
+  (reference-impl/broker/role/role-decision.ts).
 cause: >-
   Learners identify themselves only to their master, so the controllers do not know which replicas are learners. An unclean election
   picks any live replica. The first broker to register in a group also becomes master, even if it is a learner.

@@ -11,6 +11,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.offset.ConsumerOffsetManager#whichTopicByConsumer (LmqConsumerOffsetManager does not override it)
 avoid: null
+ownServer: >-
+  Lists the queues (reference-impl/broker/offsets/offset-table.ts).
 cause: >-
   The offsets of such groups are in a separate table, which the lookup of their topics ignores.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/offset/ConsumerOffsetManager.java]

@@ -12,6 +12,8 @@ source:
   - org.apache.rocketmq.broker.offset.LmqConsumerOffsetManager#configFilePath
 avoid:
   text: Set enableLmq only on new brokers, or stop the consumers and restore their offsets after the change.
+ownServer: >-
+  Imports consumerOffset.json (reference-impl/broker/offsets/offset-table.ts).
 cause: >-
   With enableLmq, the broker keeps all offsets in another file, and does not import consumerOffset.json.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/offset/LmqConsumerOffsetManager.java]

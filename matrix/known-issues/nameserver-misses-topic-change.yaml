@@ -12,6 +12,9 @@ source:
   - org.apache.rocketmq.broker.BrokerController#registerBrokerAll and registerIncrementBrokerData
 avoid:
   text: Leave forceRegister at its default, true.
+ownServer: >-
+  Registers again with that NameServer. Slaves register every period, to learn of a new master
+  (reference-impl/broker/registration/registration.ts).
 cause: >-
   An incremental registration carries the broker's current data version, so the periodic check finds nothing to register.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/BrokerController.java]

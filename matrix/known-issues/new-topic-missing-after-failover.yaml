@@ -11,6 +11,10 @@ source:
   - org.apache.rocketmq.broker.BrokerController#handleSlaveSynchronize (the same for DLedger since 4.5.0; since 5.0.0 in DLedgerRoleChangeHandler)
 avoid:
   text: Wait 15 seconds after you create a topic before you send to it. After a failover, create a missing topic again; its messages are preserved.
+ownServer: >-
+  Recreates the topics and queues in its log, including recently deleted ones (reference-impl/broker/topics/restore-topics.ts). It also
+  waits up to about a second for the in-sync slaves or DLedger members to have an operator's changes
+  (reference-impl/broker/slave/admin-change-replicator.ts).
 cause: >-
   Messages are replicated at once, but slaves fetch the list of topics at intervals of 10 s or more. A new master refuses reads of a
   topic that is not in its list (code 17), although its log has the messages.

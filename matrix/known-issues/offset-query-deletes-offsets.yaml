@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.broker.offset.ConsumerOffsetManager#queryMinOffsetInAllGroup
 avoid:
   text: Do not pass filter groups with that request.
+ownServer: >-
+  Keeps the offsets (reference-impl/broker/offsets/tool-handlers.ts).
 cause: >-
   The filter removes the groups from the offset table itself instead of from a copy.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/offset/ConsumerOffsetManager.java]

@@ -9,6 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.processor.AckMessageProcessor#appendAck
 avoid: null
+ownServer: >-
+  Returns FLUSH_SLAVE_TIMEOUT (reference-impl/broker/pop/confirmed-replies.ts).
 cause: >-
   The broker only logs the result of storing the acknowledgement.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AckMessageProcessor.java]

@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.broker.processor.PopMessageProcessor#appendCheckPoint
 avoid:
   text: Keep invisible times below timerMaxDelaySec, 3 days by default.
+ownServer: >-
+  Refuses the request with code 13 (reference-impl/broker/pop/pop-path.ts).
 cause: >-
   The checkpoint is a timer message, which the store refuses. The consumer gets the message anyway.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/PopMessageProcessor.java]

@@ -11,6 +11,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.metrics.ConsumerLagCalculator#getConsumerLagStats
 avoid: null
+ownServer: >-
+  Reports 0 (reference-impl/broker/metrics/consumer-lag.ts).
 cause: >-
   Without a retry topic, the time of the earliest message is Long.MAX_VALUE.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/metrics/ConsumerLagCalculator.java]

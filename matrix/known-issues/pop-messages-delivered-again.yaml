@@ -11,6 +11,9 @@ source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#handleSlaveSynchronize (calls it at intervals of 10 s or more)
 avoid:
   text: Make consumers ignore duplicate messages.
+ownServer: >-
+  Finds the messages in flight in its log (reference-impl/broker/pop/pop-offsets.ts). It revives each once
+  (reference-impl/broker/pop/revival.ts).
 cause: >-
   A group's POP progress is stored as a consumer offset, which slaves fetch at intervals of 10 s or more. A new master resumes from the
   last offset that it fetched, even if later messages are invisible or acknowledged.

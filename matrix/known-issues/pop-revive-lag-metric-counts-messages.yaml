@@ -11,6 +11,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.metrics.PopMetricsManager#calculatePopReviveLag
 avoid: null
+ownServer: >-
+  Reports 0 (reference-impl/broker/metrics/gauges.ts).
 cause: >-
   The gauge is declared in milliseconds, but records how many messages the revive service is behind.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/metrics/PopMetricsManager.java]

@@ -13,6 +13,8 @@ source:
 avoid:
   text: Leave popConsumerKVServiceEnable at its default, false.
   settings: { popConsumerKVServiceEnable: false }
+ownServer: >-
+  Always keeps the POP state in the log (reference-impl/broker/pop/revive-log.ts).
 cause: >-
   The records of in-flight messages are not in the commit log, so the new master does not have them.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/pop/PopConsumerService.java]

@@ -9,6 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#changeToMaster (read in 5.0.0, 5.3.3 and 5.5.1)
 avoid: null
+ownServer: >-
+  Lets a slave without a common epoch truncate to the start of both logs, if that is the same (reference-impl/ha/epoch-list.ts).
 cause: >-
   A master that restarts before the controllers replace it becomes master again with the same epoch. It removes that epoch from its list and
   appends it again, starting at the current end of its log. Even if their logs are equal, a slave that has no earlier epoch in

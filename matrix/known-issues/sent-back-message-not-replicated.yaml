@@ -9,6 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.processor.AbstractSendMessageProcessor#consumerSendMsgBack (clears waitStoreMsgOK; in SendMessageProcessor in 4.x)
 avoid: null
+ownServer: >-
+  Flushes and replicates such a message like a produced one (reference-impl/broker/send/send-back.ts).
 cause: >-
   The broker acknowledges the retry message before it is flushed or replicated, and the consumer then commits its offset.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AbstractSendMessageProcessor.java]

@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.broker.processor.ClientManageProcessor#heartBeatV2
 avoid:
   text: Leave useHeartbeatV2 off in the clients.
+ownServer: >-
+  Requests the subscriptions again (reference-impl/broker/clients/clients.ts).
 cause: >-
   The broker asks for the subscriptions only if it knows a different fingerprint, and after a restart it knows none.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/ClientManageProcessor.java]

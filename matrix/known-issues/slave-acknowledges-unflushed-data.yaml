@@ -12,6 +12,8 @@ source:
   - org.apache.rocketmq.store.ha.DefaultHAClient#reportSlaveMaxOffsetPlus (also AutoSwitchHAClient#reportSlaveMaxOffset, and HAService in 4.x)
 avoid:
   text: After a power loss of both replicas, start the former master first.
+ownServer: >-
+  Flushes before it acknowledges (reference-impl/ha/auto-switch-slave.ts).
 cause: >-
   A slave reports the end of what it has written, not of what it has flushed.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/DefaultHAClient.java]

@@ -9,6 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.processor.AdminBrokerProcessor#rewriteRequestForStaticTopic
 avoid: null
+ownServer: >-
+  Gives the queue's first offset (reference-impl/broker/static-topics/logical-requests.ts).
 cause: >-
   A physical offset of 0 is not converted to the logical offset.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AdminBrokerProcessor.java]

@@ -11,6 +11,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.util.HookUtils#transformTimerMessage
 avoid: null
+ownServer: >-
+  Refuses it (reference-impl/broker/timer/due-time.ts).
 cause: >-
   The due time wraps around to the past, where timerMaxDelaySec is not checked.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/util/HookUtils.java]

@@ -11,6 +11,8 @@ fixed: 5.3.4
 source:
   - org.apache.rocketmq.store.metrics.DefaultStoreMetricsManager#init
 avoid: null
+ownServer: >-
+  Reports milliseconds (reference-impl/broker/metrics/gauges.ts).
 cause: >-
   The gauge records getDequeueBehind, which divides by 1000.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/metrics/DefaultStoreMetricsManager.java]

@@ -13,6 +13,9 @@ source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#handleSlaveSynchronize (calls it every 3 s)
 avoid:
   text: Make consumers ignore duplicate messages.
+ownServer: >-
+  Finds the earlier deliveries in its log (reference-impl/broker/timer/previous-deliveries.ts). It honours recalls after downtime too
+  (reference-impl/broker/timer/slot.ts).
 cause: >-
   A slave fetches its master's timer progress every 3 s. A new master resumes from the progress that it fetched last, and a master that
   is shutting down keeps delivering after it has closed its ports. A message that is overdue when the new master reads it again is

@@ -17,6 +17,8 @@ avoid:
   settings:
     timerEnableRetryUntilSuccess: true
   proof: timers-retried-until-store-opens
+ownServer: >-
+  Keeps retrying (reference-impl/broker/timer/delivery.ts).
 cause: >-
   The timer tries three times, half a second apart, to write a due message to its topic. Then it logs "Message processing failed after 3
   retries" and continues with the next one. Apache chose that as the default. A full disk is enough.

@@ -11,6 +11,8 @@ fixed: null
 source:
   - org.apache.rocketmq.store.timer.TimerMessageStore#recover
 avoid: null
+ownServer: >-
+  Delivers them (reference-impl/broker/timer/timer-service.ts).
 cause: >-
   Recovery moves the read time forward to the start of the timer wheel, which spans 7 days at the default precision.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/timer/TimerMessageStore.java]

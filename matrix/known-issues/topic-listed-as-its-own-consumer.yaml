@@ -9,6 +9,8 @@ fixed: 5.3.4
 source:
   - org.apache.rocketmq.broker.client.ConsumerManager#registerConsumer
 avoid: null
+ownServer: >-
+  Lists the online groups (reference-impl/broker/operations/statistics-handlers.ts).
 cause: >-
   The table of groups by topic gets the topic's name instead of the group's.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/client/ConsumerManager.java]

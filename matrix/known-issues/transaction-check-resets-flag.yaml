@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageBridge#renewHalfMessageInner
 avoid:
   text: Use a property instead of the flag.
+ownServer: >-
+  Preserves the flag (reference-impl/broker/transactions/half-message.ts).
 cause: >-
   A check stores a copy of the half message, and the copy omits the flag.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageBridge.java]

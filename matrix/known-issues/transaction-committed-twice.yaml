@@ -9,6 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.processor.EndTransactionProcessor#processRequest
 avoid: null
+ownServer: >-
+  Stores the message once, and repeats its response (reference-impl/broker/transactions/commit.ts).
 cause: >-
   Each commit stores the message again: the broker does not check whether the transaction has already ended.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/EndTransactionProcessor.java]

@@ -11,6 +11,9 @@ source:
   - org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckListener#sendCheckMessage
 avoid:
   text: Keep a producer of each group connected, or raise transactionCheckMax.
+ownServer: >-
+  Does not count checks without a producer, nor those made with too few replicas in sync
+  (reference-impl/broker/transactions/check-round.ts).
 cause: >-
   A check counts towards transactionCheckMax even if there is no producer to send it to.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.java]

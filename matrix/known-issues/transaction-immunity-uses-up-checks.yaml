@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl#check
 avoid:
   text: Keep the immunity time below transactionCheckMax times transactionCheckInterval.
+ownServer: >-
+  Counts no checks during that time (reference-impl/broker/transactions/verdict.ts).
 cause: >-
   Every round counts as a check, including those within the immunity time.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.java]

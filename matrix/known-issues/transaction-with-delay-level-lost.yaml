@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageBridge#parseHalfMessageInner
 avoid:
   text: Do not set a delay level on transactional messages.
+ownServer: >-
+  Drops the delay, as Java clients do (reference-impl/broker/transactions/half-message.ts).
 cause: >-
   The half message is stored as an ordinary one, so the delay level moves it to the schedule topic, and the producer gets an offset of
   that topic.

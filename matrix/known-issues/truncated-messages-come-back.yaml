@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.store.MappedFileQueue#truncateDirtyFiles (moves positions in memory only; the same from 5.0.0 to 5.5.1)
   - org.apache.rocketmq.store.CommitLog#recoverAbnormally (accepts every complete message that it finds)
 avoid: null
+ownServer: >-
+  Zeroes and flushes them (reference-impl/store/commit-log/commit-log.ts).
 cause: >-
   Truncation leaves the bytes in the file. If the broker is killed before new messages overwrite them, recovery finds valid messages
   there and adds them to the log again. If the broker has already recorded the new epoch, its epoch list matches the master's, so the

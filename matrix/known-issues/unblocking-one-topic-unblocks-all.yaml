@@ -10,6 +10,8 @@ source:
   - org.apache.rocketmq.broker.subscription.SubscriptionGroupManager#updateForbiddenValue
 avoid:
   text: Forbid the other topics again afterwards.
+ownServer: >-
+  Unblocks only that one (reference-impl/broker/groups/forbidden-topics.ts).
 cause: >-
   The broker removes the group's whole entry instead of the one topic.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/subscription/SubscriptionGroupManager.java]

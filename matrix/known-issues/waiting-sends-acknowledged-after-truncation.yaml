@@ -12,6 +12,8 @@ source:
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (compares offsets only, from 5.0.0 to 5.5.1; no change of role empties its list)
 avoid:
   text: After you have elected another master, wait longer than slaveTimeout (3 seconds by default) before you elect the old one again.
+ownServer: >-
+  Fails waiting sends with FLUSH_SLAVE_TIMEOUT when the role changes (reference-impl/broker/send/acknowledgements.ts).
 cause: >-
   A send waits until the slaves have reached its offset, and keeps waiting when its broker becomes a slave. If the broker is master again
   within slaveTimeout, slaves reach that offset with different messages, and the send is treated as replicated.

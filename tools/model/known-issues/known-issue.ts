@@ -191,6 +191,8 @@ const issueFile = z.strictObject({
     .optional(),
   /** True if the issue depends on a race, so that a passing run proves nothing. */
   sometimes: z.boolean().optional(),
+  /** What Switchlab's own server does instead, with the source files that do it. */
+  ownServer: text.optional(),
   note: text.optional(),
 });
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
@@ -36,17 +36,15 @@ test('keys that the release does not support are not listed as ignored', () => {
   );
 });
 
-test('each difference between the servers is a known issue, or by design', () => {
-  const page = readFileSync(path.join(projectRoot, 'docs/development/differences.md'), 'utf8');
-  const rows = page.split('\n').filter((line) => line.startsWith('| ') && !line.endsWith('| Code |'));
-  const ids = new Set(knownIssues().map(({ id }) => id));
-  const isAccounted = (row: string) => {
-    const linked = Array.from(row.matchAll(/\(\.\.\/\.\.\/matrix\/known-issues\/(.+?)\.yaml\)/g), ([, id]) => id!);
-    return linked.length > 0 ? linked.every((id) => ids.has(id)) : row.includes('(by design)');
+test("a known issue that Switchlab's own server avoids names the source files that do so", () => {
+  const avoided = knownIssues().filter(({ ownServer }) => ownServer !== undefined);
+  const namesFiles = (text: string) => {
+    const files = text.match(/reference-impl\/\S+\.ts/g) ?? [];
+    return files.length > 0 && files.every((file) => existsSync(path.join(projectRoot, file)));
   };
-  assert.ok(rows.length > 50);
+  assert.ok(avoided.length > 50);
   assert.deepEqual(
-    rows.filter((row) => !isAccounted(row)),
+    avoided.filter(({ ownServer }) => !namesFiles(ownServer!)).map(({ id }) => id),
     [],
   );
 });
