@@ -88,7 +88,7 @@ export class BrokerReader {
     return this.#receivedOn[what] !== undefined && this.#receivedOn[what] === this.#client.connectionIdOf(address);
   }
 
-  /** This request costs a 5.x broker up to a second of CPU time. */
+  /** This request costs a 5.x broker up to a second of CPU time. 4.x and DLedger brokers have nothing cheaper, so `follow` sends it to them in every poll. */
   async #runtime(poll: ServerPoll, hasLogEnd: boolean): Promise<BrokerSnapshot['runtime']> {
     if (this.#detail === 'status') return null;
     if (this.#detail === 'progress' && hasLogEnd && this.#isCurrent(poll, 'runtime')) return null;
