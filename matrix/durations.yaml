@@ -363,14 +363,14 @@ tuned:
   acl-offsets-survive: 36.9
   acl-topics-survive: 57.9
   acl-user-survives: 82.2
-  acting-master-timers: 33.3
-  acting-master-timers-no-target: 71.9
+  acting-master-timers: 24
+  acting-master-timers-no-target: 66.5
   active-broker-metric: 16.7
   all-ack-ignores-in-sync-replicas: 20.4
   all-ack-stall-time/3000: 28
   all-ack-stall-time/800: 25.1
-  all-ack-waits-for-slave: 45.8
-  all-ack-withholds-delivery: 75.7
+  all-ack-waits-for-slave: 39.2
+  all-ack-withholds-delivery: 117.8
   both-replicas-lose-power: 43.8
   bridge-partition: 69.4
   candidate-votes-once: 39.3
@@ -382,27 +382,29 @@ tuned:
   controller-default/enableElectUncleanMaster: 6.2
   controller-default/notifyBrokerRoleChanged: 8
   controller-duplicate-self-id: 10.5
+  controller-faults: 87.2
   controller-lacks-peer: 18.9
   controller-live-setting: 12.1
-  controller-lookup-fails: 134.6
+  controller-lookup-fails: 134.8
   controller-loses-data: 47.3
   controller-other-group: 60.9
-  controller-probes-hang: 148.8
+  controller-probes-hang: 143.4
   controller-starts-last: 38
   controller-unknown-self-id: 10.7
   controllers-cut-from-master: 67
   controllers-form-group/new-namesrv-three-standalone: 36.7
   controllers-form-group/three-new-namesrvs-embedded: 76.2
-  controllers-restart/controller: 76.5
+  controllers-restart/controller: 66
   controllers-restart/three-controllers: 34.3
   default-settings-loss: 37.9
   delay-level-out-of-range: 15.5
-  disconnected-master-acknowledges-nothing: 70.3
-  dispatcher-out-of-memory: 72.6
+  direct-kinds-after-failover: 22.8
+  disconnected-master-acknowledges-nothing: 31
+  dispatcher-out-of-memory: 11
   dledger-beside: 48.1
   dledger-emptied: 89.4
   dledger-failover: 70.8
-  dledger-in-place-forced: 88.4
+  dledger-in-place-forced: 80.2
   dledger-in-place-refused: 19.4
   dledger-lone-restart: 32
   dledger-no-majority: 63.7
@@ -410,16 +412,16 @@ tuned:
   dledger-with-its-data: 62.6
   duplicate-key-in-file: 58.4
   election-survives-leader: 54.8
-  embedded-controller: 16.8
+  embedded-controller: 13.6
   embedded-controller-routes: 34.1
   embedded-controllers-and-plain-namesrv: 36.3
   empty-controller-address: 19.8
-  empty-log-file: 45
-  empty-queue-file: 40.4
+  empty-log-file: 16.9
+  empty-queue-file: 23.3
   epoch-file: 32.5
   epochs-survive-restart: 69.7
   failover-after-controller-loss/following-controller: 35.3
-  failover-after-controller-loss/leading-controller: 46.3
+  failover-after-controller-loss/leading-controller: 41.1
   failover-after-controller-returns: 25.3
   failover-after-majority-returns: 42.7
   failover-after-namesrvs-return: 118.4
@@ -430,13 +432,13 @@ tuned:
   fixed-auto-in-sync/true-2: 23.9
   fixed-master-loses-slave/async-master: 16.4
   fixed-master-loses-slave/sync-master-1: 15.5
-  fixed-master-loses-slave/sync-master-2: 17.6
+  fixed-master-loses-slave/sync-master-2: 27.7
   fixed-max-gap/268435456: 42.1
   fixed-max-gap/4096: 19.1
-  fixed-read-from-slave: 34.8
+  fixed-read-from-slave: 30.2
   fixed-slave-promoted: 14.2
   fixed-slave-serves/new-async-master: 36.7
-  fixed-slave-serves/new-sync-master: 37.7
+  fixed-slave-serves/new-sync-master: 13.6
   fixed-slave-serves/old-async-master: 10.5
   fixed-slave-serves/old-sync-master: 10.7
   flush-never-completes: 73.3
@@ -446,21 +448,21 @@ tuned:
   group-out-of-service: 34.9
   ha-connection-threads: 16.8
   ha-connections-without-handshake: 16.3
-  ha-port-probes: 14.3
+  ha-port-probes: 10.9
   half-written-message: 27
   hindered-master-replaced/slow-disk: 57.4
   hindered-master-replaced/slow-network: 102.4
   id-after-restart: 38.9
   id-and-role-from-controller: 42.4
   id-of-moved-master: 23.4
-  id-of-moved-slave: 22.4
+  id-of-moved-slave: 32.8
   id-requested-twice: 16
   identity-files-lost: 21.2
   idle-failovers: 180.6
-  idle-paused-master-steps-down: 28.2
+  idle-paused-master-steps-down: 29.1
   idle-set-stable: 25.5
   ids-after-failover: 52.2
-  in-sync-replicas-majority: 29
+  in-sync-replicas-majority: 23.8
   in-sync-replicas-time-out/false: 32.9
   in-sync-replicas-time-out/true: 141.1
   in-sync-slave-loses-disk: 49.8
@@ -468,22 +470,24 @@ tuned:
   isolated-leader-steps-down: 38.7
   java-client-old-brokers: 13.5
   jittery-replication: 44.4
-  jraft-paused-master: 39.8
+  jraft-no-majority: 33.7
+  jraft-paused-master: 24.9
   killed-after-truncation: 36.6
-  killed-before-set-grows: 52.3
-  killed-between-truncation-and-copy: 108.7
+  killed-before-queues-are-rewritten: 92
+  killed-before-set-grows: 62.4
+  killed-between-truncation-and-copy: 52.3
   killed-during-registration/id-assigned: 20.5
   killed-during-registration/in-set: 20.3
   killed-during-registration/learns-id-assigned: 20
   killed-during-registration/reaches-controller: 18.7
   killed-during-registration/registered: 18.3
   killed-master-detected: 14.8
-  killed-mid-write: 46.5
+  killed-mid-write: 33.1
   killed-slave-no-election: 23.4
   killed-slave-rejoins: 107.1
   killed-twice-without-slave: 96.8
-  lagging-slave-not-elected: 77
-  large-version-counter: 34.9
+  lagging-slave-not-elected: 53.6
+  large-version-counter: 19.6
   last-controller-restarts: 54.7
   last-replica-accepts/false: 145
   last-replica-accepts/true: 46.9
@@ -494,51 +498,55 @@ tuned:
   learner-copies-epochs: 24
   learner-handshake: 29.6
   learner-has-same-log: 15.1
-  learner-not-elected: 30.2
+  learner-not-elected: 27.2
   learner-not-elected-unclean: 16.2
   learner-outside-set: 22.7
-  learner-registers-first: 6.8
-  light-queue-offset: 43.5
+  learner-registers-first: 5.2
+  light-queue-offset: 41.6
   live-setting-survives-restart: 27.4
-  lone-master-moves: 15.6
-  longer-log-beats-priority: 63
-  longest-log-elected: 11.7
+  lone-master-moves: 16.1
+  longer-log-beats-priority: 31.8
+  longest-log-elected: 12.3
   master-and-controller-lose-power: 96
-  master-and-leader-killed: 167
+  master-and-leader-killed: 35.3
   master-and-slave-cut-from-controllers: 41.2
-  master-cut-from-controllers: 54
+  master-cut-from-controllers: 41.8
+  master-faults: 82.2
   master-killed-as-slave-joins: 28.7
   master-loses-disk: 37.4
   master-moves-unnoticed: 17.3
-  master-reelected: 56.4
+  master-reelected: 20
   master-replaced/disconnected: 26.9
   master-replaced/killed: 50.3
   master-replaced/paused: 21.5
-  master-replaced/terminated: 67.3
+  master-replaced/terminated: 45.2
   master-restarts-without-controller: 30.4
-  master-returns-while-sends-wait: 38
-  member-killed-while-master-cut-off: 79.7
+  master-returns-while-sends-wait: 20.7
+  member-killed-while-master-cut-off: 46.6
   min-in-sync-at-start: 14.4
   min-in-sync-ignores-learner: 19.1
   min-in-sync-of-three/1: 71.1
   min-in-sync-of-three/2: 43.1
-  min-in-sync-refuses: 31.8
+  min-in-sync-refuses: 23.9
   mqadmin-after-failover: 50
   namesrv-default: 9.7
   namesrv-embeds-controller: 9.8
+  namesrv-faults: 58.4
   namesrv-restarts-without-controller: 69.2
   namesrv-starts-last: 20.7
   namesrvs-lose-data: 129.9
+  new-log-disk: 65
+  new-log-disk-after-failover: 96
   new-topics-after-failover: 83.3
   next-broker-id: 12.7
   next-leader-knows-replicas: 99.5
-  no-role-refuses-sends: 20.4
+  no-role-refuses-sends: 52.9
   notifications-lost: 57.3
   notifications-off: 76.7
   notifications-off-slow-polling: 25.7
   notifications-sent: 14.9
-  offset-reset-survives-failover: 46.4
-  offsets-survive-failover: 83.5
+  offset-reset-survives-failover: 37.5
+  offsets-survive-failover: 71.2
   old-and-new-namesrv-routes: 10.8
   old-brokers-register: 42.5
   old-client-failover: 128.7
@@ -556,7 +564,7 @@ tuned:
   operator-stops-and-resumes/makes-topic-read-only: 14.5
   operator-stops-and-resumes/min-in-sync-replicas: 13.6
   out-of-sync-not-elected: 74.6
-  oversized-message: 18.4
+  oversized-message: 10.3
   paused-master-resumes: 19.3
   paused-slave-counts-as-dead: 35
   paused-slave-leaves-set: 23.9
@@ -568,24 +576,28 @@ tuned:
   pop-failover/killed: 30.3
   pop-failover/terminated: 61.6
   pop-unacknowledged-redelivered: 41.7
-  power-loss-after-stall: 22
+  power-loss-after-new-log-file: 69.6
+  power-loss-after-stall: 24
   power-loss-async-flush: 14.3
   power-loss-sync-flush: 15
   priority-election-live/second: 71.4
   priority-election-live/third: 74.2
   priority-election/second: 34.2
-  priority-election/third: 60.3
+  priority-election/third: 36.9
   proxy-failover/killed: 71.4
   proxy-failover/paused: 71.7
   proxy-restarted: 53.2
   removed-id-not-reused: 13.2
-  replaced-master-steps-down: 30.4
-  replaced-master-terminated: 37.6
+  replaced-master-steps-down: 30
+  replaced-master-terminated: 30.1
+  replaced-while-storing: 26.7
+  request-mode-survives-failover: 25.8
   retries-failover/killed: 35.4
   retries-failover/terminated: 49.4
+  returning-slave-elected: 37.1
   ring-partition: 43.9
-  rocksdb-many-topics: 46
-  rocksdb-slave-restarts: 37.7
+  rocksdb-many-topics: 17
+  rocksdb-slave-restarts: 31.2
   rollback-after-step/10: 57.6
   rollback-after-step/11: 69.1
   rollback-after-step/3: 62.4
@@ -608,8 +620,8 @@ tuned:
   running-id-not-removed: 11.3
   scan-interval/300: 17.7
   scan-interval/3000: 19.2
-  second-master-killed-early: 67.2
-  second-slave-lost-during-shrink: 121.2
+  second-master-killed-early: 56.9
+  second-slave-lost-during-shrink: 38.3
   sends-ignore-learner: 78.7
   server-default/broker-allAckInSyncStateSet: 6.1
   server-default/broker-asyncLearner: 6.5
@@ -624,33 +636,36 @@ tuned:
   server-default/broker-syncControllerMetadataPeriod: 6.4
   server-default/broker-syncFromLastFile: 6.6
   set-changed-behind-master: 28.2
-  set-growth-response-lost: 32.7
+  set-growth-response-lost: 40
   set-shrink-sender/master: 8.8
-  set-shrink-sender/master-older-epoch: 17.1
-  set-shrink-sender/master-older-set: 16.5
+  set-shrink-sender/master-older-epoch: 16.8
+  set-shrink-sender/master-older-set: 15.8
   set-shrink-sender/slave: 7.8
   single-controller-failover: 16.9
   slave-elected-over-learner: 36.1
-  slave-far-behind: 54.4
+  slave-far-behind: 43.6
+  slave-faults: 121.1
+  slave-first-after-power-loss: 35.6
   slave-gap/1: 104.7
   slave-gap/268435456: 51.2
-  slave-killed-before-append: 51.8
-  slave-killed-without-controller: 28.9
+  slave-killed-before-append: 49.8
+  slave-killed-without-controller: 18.5
   slave-loses-disk: 35.6
-  slave-loses-messages: 29.7
+  slave-loses-messages: 24.4
   slave-pause-limit/10000: 24.2
   slave-pause-limit/300: 45.8
+  slave-restarts-under-workload: 39.4
   slave-restarts-without-controller: 34.9
-  slave-returns-during-partition: 111.2
-  slave-topics-during-copy: 36.7
+  slave-returns-during-partition: 100.7
+  slave-topics-during-copy: 33
   slave-with-many-files-elected: 68.4
   slaves-catch-up-without-controller: 95
-  slaves-keep-topics: 98.4
+  slaves-keep-topics: 55.9
   sliced-election: 94.2
   sliced-traffic: 138.4
-  slow-master-replaced: 28.2
-  slow-store-load: 77.3
-  slow-third-replica: 26.9
+  slow-master-replaced: 29.9
+  slow-store-load: 41.6
+  slow-third-replica: 14.6
   stalled-disk: 50.5
   stock-client-failover/go-killed: 59.7
   stock-client-failover/go-paused: 64.6
@@ -659,9 +674,9 @@ tuned:
   stock-client-failover/java-5.3.3-killed: 49.1
   stock-client-failover/java-5.3.3-paused: 73.6
   stock-client-filters: 74.1
-  store-pool-failover: 59.2
-  store-pool-fixed-role: 46.3
-  store-pool-slave-promoted: 45.2
+  store-pool-failover: 17.8
+  store-pool-fixed-role: 25.5
+  store-pool-slave-promoted: 5.9
   survivors-restart-without-namesrv: 94
   survivors-restart-without-one-controller: 46.4
   sync-flush-power-loss: 53.5
@@ -690,6 +705,9 @@ tuned:
   three-masters-killed: 114.9
   three-sites-host-killed: 73.1
   three-sites-master-isolated: 48.4
+  timer-of-truncated-message/default: 76.2
+  timers-due-before-store-opens: 80.4
+  timers-due-while-replication-stalls: 58.3
   timers-failover/killed: 22.3
   timers-failover/terminated: 35.7
   topics-on-upgraded-slave: 44.7
@@ -704,12 +722,13 @@ tuned:
   two-sites-majority-lost: 76.7
   two-slaves-leave-set: 36.2
   typed-topics-after-failover: 90
-  typed-topics-copied: 25.7
+  typed-topics-copied: 21.7
   unclean-election: 55.2
   unclean-election-live: 53.8
-  unconfirmed-messages-at-restart: 42.9
-  unconfirmed-slave-elected: 39
-  unconfirmed-slave-restarts: 54.1
+  unconfirmed-messages-at-clean-restart: 58
+  unconfirmed-messages-at-restart: 80.5
+  unconfirmed-slave-elected: 39.6
+  unconfirmed-slave-restarts: 43.9
   upgrade-5.1.0: 56.7
   upgrade-5.1.0-slave-behind: 110.9
   upgrade-5.1.0-slave-first: 60.3

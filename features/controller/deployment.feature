@@ -58,7 +58,7 @@ Feature: Controller deployment
         | lost                   | id                   |
         | a following controller | following-controller |
 
-      @CTL-REG-09 @gate
+      @CTL-REG-09
       Examples:
         | lost                   | id                 |
         | the leading controller | leading-controller |

@@ -81,7 +81,6 @@ Feature: Which replica becomes master
         | preferred | id     |
         | second    | second |
 
-      @gate
       Examples:
         | preferred | id    |
         | third     | third |

@@ -21,7 +21,6 @@ Feature: Loss of a master
         | fault           | id     |
         | is killed       | killed |
 
-      @gate
       Examples:
         | fault         | id         |
         | is terminated | terminated |
@@ -87,7 +86,7 @@ Feature: Loss of a master
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
-    @id:second-master-killed-early @gate
+    @id:second-master-killed-early
     Scenario: an old master that is not yet in sync is not elected when the new master is killed
       Given a group under one controller, with traffic
       And the master is killed

@@ -30,7 +30,7 @@ Feature: Broker identity
   @CTL-ID-02 @CTL-ID-09 @CTL-REG-20
   Rule: A broker that moves to another address keeps its id
 
-    @id:id-of-moved-slave @gate
+    @id:id-of-moved-slave
     Scenario: a slave keeps its broker id at another address
       Given a group under one controller, with traffic
       When a slave restarts at another address

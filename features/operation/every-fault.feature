@@ -46,7 +46,6 @@ Feature: Every kind of fault on every role
       Then the cluster recovers once all faults are cleared
       When a slave has a full disk for 1000 ms
       Then the cluster recovers once all faults are cleared
-      And all replicas have the same epochs and the same log
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost

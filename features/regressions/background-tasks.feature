@@ -84,7 +84,7 @@ Feature: Background tasks of a broker that are delayed or fail
 
   Rule: A master's background tasks do not delay its change to slave
 
-    @id:replaced-while-checking-transactions
+    @id:replaced-while-checking-transactions @gate
     Scenario: a master that is replaced while it checks open transactions becomes a slave
       Given 2 replicas under an embedded controller
       And transactions, some of them open

@@ -46,7 +46,7 @@ Feature: What a broker recovers and sets up when it starts
   Rule: A restarted master withholds the messages that an in-sync slave lacks
 
     @id:unconfirmed-withheld-after-crash @gate
-    Scenario: a master delivers only its confirmed messages after a crash, and the others once its slave has them
+    Scenario: after a crash, a master neither delivers its unconfirmed messages early nor reuses their queue offsets
       # No time-out causes an election or changes the SyncStateSet.
       Given controllers with scanInactiveMasterInterval=600000
       And brokers with the settings
@@ -61,12 +61,14 @@ Feature: What a broker recovers and sets up when it starts
       And every controller is killed
       When the master is killed
       And the killed controllers restart
-      And that master comes back as master
+      And the old master starts and is held before it proposes a new SyncStateSet
+      And the first replica is the master
       And provided that the group is still in its first epoch
       And provided that the second replica has not left the SyncStateSet
-      And every controller is paused
       Then the first replica delivers none of the latest direct messages for 2 s
-      When they come back
+      When the first replica comes back
+      And only the master is in the SyncStateSet
+      And the master is sent 3 direct messages
       Then the master delivers the direct messages
 
   @CTL-REG-26
@@ -89,7 +91,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-27 @slow
   Rule: A slow start does not deliver delayed messages again
 
-    @id:slow-store-load @gate
+    @id:slow-store-load
     Scenario: delayed messages are not redelivered when a master needs more than 10 s to load its store
       Given the second replica starts later
       And a group of 2 classic master/slave brokers with a new NameServer without a controller

@@ -46,7 +46,7 @@ Feature: Master epochs and logs after a failover
   @CTL-DSN-03
   Rule: No half-written message is served after a failover
 
-    @id:killed-mid-write @quick @gate
+    @id:killed-mid-write @quick
     Scenario: no half-written message remains when the master is killed during a write
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic

@@ -127,7 +127,7 @@ Feature: Classic master/slave replication
   @CTL-PAR-14
   Rule: With enableSlaveActingMaster and supportActingMaster a slave stands in for an absent master
 
-    @id:fixed-read-from-slave @quick @gate
+    @id:fixed-read-from-slave @quick
     Scenario: a slave acts as master for consumers while its master is down
       Given brokers with the settings
         | enableSlaveActingMaster | true |

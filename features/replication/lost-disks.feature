@@ -17,7 +17,7 @@ Feature: Brokers that lose their disk
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-    @id:slave-loses-messages @gate
+    @id:slave-loses-messages
     Scenario: a slave that comes back with its id and without its messages has every message when it takes over
       Given a slave is killed
       And the slave leaves the SyncStateSet

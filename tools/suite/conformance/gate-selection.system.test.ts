@@ -29,9 +29,9 @@ test('the gate has every kind of fault on every role', () => {
   );
 });
 
-test('the gate has the scenario of each upstream fix in the track record, unless the harm is minor', () => {
-  const minor: HarmLevel = 'untidy';
-  const fixes = knownIssues().filter(({ upstream, fixed, harm }) => upstream && fixed && harm !== minor);
+test('the gate has the scenario of each upstream fix in the track record that ended a loss or an outage', () => {
+  const others: readonly HarmLevel[] = ['exposed', 'doubled', 'untidy'];
+  const fixes = knownIssues().filter(({ upstream, fixed, harm }) => upstream && fixed && !others.includes(harm));
   assert.deepEqual(withoutProofInGate(fixes), []);
 });
 

@@ -34,14 +34,21 @@ export function baselineOfRun(report: RunReport): Baseline {
   return { release, run, standings: standingsOf([compactRun(report, { release, purpose: 'suite' })]) };
 }
 
-/** Adds to each result its comparison with the baseline. Published results are not compared with a user's own scenario. */
-export function compared(results: readonly ScenarioResult[], baseline: Baseline | undefined): ScenarioResult[] {
+/**
+ * Adds to each result its comparison with the baseline. Published results are not compared with a user's own scenario.
+ * @param fixed the known issues that the tested build does not have
+ */
+export function compared(
+  results: readonly ScenarioResult[],
+  baseline: Baseline | undefined,
+  fixed: readonly string[] = [],
+): ScenarioResult[] {
   if (baseline === undefined) return [...results];
   const { release, run, standings } = baseline;
   return withStableKeys(results).map(([key, result]) => {
     if (run === undefined && (result.id === undefined || !result.uri.startsWith('features/'))) return result;
     const before = standings.get(key);
-    const change = changeOf(before, compactResult(result));
+    const change = changeOf(before, compactResult(result), fixed);
     const published = { release, ...(run === undefined ? {} : { run }), verdict: before?.verdict ?? null, change };
     return Object.assign({}, result, { published });
   });
@@ -55,7 +62,11 @@ function nearestTo(version: string, published: readonly PublishedRelease[]): Pub
   return published.toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-export function changeOf(before: Standing | undefined, now: RecordedResult): PublishedChange {
+export function changeOf(
+  before: Standing | undefined,
+  now: RecordedResult,
+  fixed: readonly string[] = [],
+): PublishedChange {
   const decided = before?.results.filter(isDecided) ?? [];
   // A result without a hash may be of an older text of the scenario, so it counts only if there is no other.
   const current = decided.filter(({ hash }) => hash === now.hash || now.hash === undefined);
@@ -70,6 +81,9 @@ export function changeOf(before: Standing | undefined, now: RecordedResult): Pub
   const isOld = (finding: string) =>
     earlier.some((one) => one.findings?.includes(finding) ?? oldFindings(one).includes(withoutPlace(finding)));
   if (now.verdict === 'fail' && (now.findings ?? oldFindings(now)).some((one) => !isOld(one))) return 'new-failure';
+  // A bug that this build has fixed ended the baseline's scenario, and so hid the known issues of later steps.
+  const wasHidden = earlier.every(({ issues = [] }) => issues.some((id) => fixed.includes(id)));
+  if (now.verdict === 'deviates' && wasHidden) return 'unchanged';
   // Old reports do not name their known issues.
   if (now.verdict === 'deviates' && now.issues === undefined && !earlier.some(hasFailed)) return 'new-failure';
   // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are compared below.

@@ -98,6 +98,16 @@ test('a failure is unchanged only if it is the same failure, and fixed only if i
   assert.equal(changeOf(undefined, row({})), 'not-compared');
 });
 
+test('a known issue is not new if a bug that the build has fixed ended every run of the baseline', () => {
+  const [hiding, hidden] = ['lone-master-acknowledges', 'lone-master-gives-out-unconfirmed'];
+  const before = { verdict: 'deviates', issues: [hiding] } as const;
+  const now = row({ verdict: 'deviates', issues: [hidden] });
+  assert.equal(changeOf(standingOf(before), now, [hiding]), 'unchanged');
+  assert.equal(changeOf(standingOf(before), now, []), 'new-failure');
+  assert.equal(changeOf(standingOf({}), now, [hiding]), 'new-failure');
+  assert.equal(changeOf(standingOf(before), row({ verdict: 'fail', findings: ['x'] }), [hiding]), 'new-failure');
+});
+
 test('a build is compared with the nearest published release, and the summary begins with that', () => {
   const published = publishedReleases([runOn('5.5.1', { verdict: 'fail' }), runOn('5.3.3', {})]);
   const onTarget = (target: string, result = passed) =>
