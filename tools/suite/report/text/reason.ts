@@ -1,4 +1,4 @@
-import { failedSteps } from '../decide.ts';
+import { failedSteps, isPrecondition } from '../decide.ts';
 import { type Check, isSafetyViolation, violationsIn } from '../../../lab/check/checks.ts';
 import { checkDescriptions } from './check-descriptions.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
@@ -92,7 +92,7 @@ function whenOf(scenario: ScenarioResult, which: 'all' | 'last' = 'last'): strin
   const { steps } = scenario;
   const failed = failedStep(scenario);
   const before = failed === null ? steps : steps.slice(0, steps.indexOf(failed));
-  const actions = before.filter(({ kind }) => kind === 'Action').map(({ text }) => text);
+  const actions = before.filter((step) => step.kind === 'Action' && !isPrecondition(step)).map(({ text }) => text);
   const moment = (failed && detailsOfStep(failed).phase) ?? sequenceText(which === 'all' ? actions : actions.slice(-1));
   return moment === '' ? '' : ` when ${moment}`;
 }
