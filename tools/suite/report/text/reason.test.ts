@@ -62,6 +62,13 @@ test("a timeout's reason states what was expected and seen, and keeps the raw va
   assert.equal(reasonFor(scenario)!.data, `Last seen: ${JSON.stringify([refusal, refusal])}`);
 });
 
+test('a precondition is not named as the event before a failure', () => {
+  const scenario = failing('it works', assertion('It did not.'));
+  const action = scenario.steps.find(({ kind }) => kind === 'Action')!;
+  const steps = scenario.steps.toSpliced(-1, 0, { ...action, text: 'provided that the group is still in its first epoch' });
+  assert.equal(reasonOf({ ...scenario, steps }), reasonOf(scenario));
+});
+
 test('the reason for a condition that had to stay true quotes it without negation', async () => {
   const promise = 'no other replica becomes master';
   const scenario = failing(promise, await lapseFailure(promise, 'broker-a-1', (name) => `${name} did`));
