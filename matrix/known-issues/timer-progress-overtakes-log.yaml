@@ -23,9 +23,10 @@ analysis:
     - A fails. B is elected, and continues after those messages.
   patchLimits: >-
     It needs `allAckInSyncStateSet=true` and `enableSlaveActingMaster=false`, and covers neither delay levels nor `timerRocksDBEnable`. While
-    a member of the SyncStateSet lags by more than 2.5 s, no slave gets newer progress, so a failover repeats more deliveries. By the source,
-    a former master keeps its own progress until it has copied its successor's, at least 3 s later. If it is elected again before that, it
-    skips the truncated deliveries that its successor had not yet repeated and replicated.
+    a member of the SyncStateSet lags by more than 2.5 s, no slave gets newer progress, not even a healthy one among three replicas. A
+    failover then repeats more deliveries than without the patch. By the source, a former master keeps its own progress until it has copied
+    its successor's, at least 3 s later. If it is elected again before that, it skips the truncated deliveries that its successor had not yet
+    repeated and replicated.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
 searched: 2026-12-30
 proof:
