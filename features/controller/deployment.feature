@@ -104,7 +104,7 @@ Feature: Controller deployment
       Then producers and consumers work
       And no acknowledged message is lost
 
-    @id:failover-after-controller-returns @quick
+    @id:failover-after-controller-returns @quick @gate
     Scenario: a master killed while the only controller is down is replaced when it is back
       Given a group under one controller, with traffic
       And every controller is killed

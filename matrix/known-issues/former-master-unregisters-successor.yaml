@@ -21,4 +21,5 @@ shows:
     steps: [stays listed as master]
     failure:
       - { kind: lapse, id: [master-still-listed] }
+      - { kind: assertion, id: [master-still-listed] }
     sometimes: true

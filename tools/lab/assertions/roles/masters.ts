@@ -4,6 +4,7 @@ import { masterEpochMonotone, oneMasterPerEpoch } from '../../check/replicas.ts'
 import { hostText } from '../../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
 import { conclusiveStreak } from '../../check/sends.ts';
+import { firstUnlisting } from '../../cluster/master-listing.ts';
 import type { GroupView } from '../../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { faults } from '../../faults/faults.ts';
@@ -25,11 +26,17 @@ export async function awaitListedAsMaster(trial: Trial, server: PlannedServer): 
   });
 }
 
+/** Also covers the time since the latest fault, because a step such as a clean stop can outlast a gap in the routes. */
 export async function assertStaysListedAsMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [server]).throughout(
     `the NameServers list ${server.name} as master`,
     { ...trial.within('quiet'), id: 'master-still-listed' },
   );
+  const gap = firstUnlisting(trial.cluster.observer.history, server.name, trial.faults.lastMs);
+  if (gap !== undefined)
+    throw new ConditionFailure(`${gap.namesrv} listed ${gap.master ?? 'nobody'} as master for a while.`, {
+      id: 'master-still-listed',
+    });
 }
 
 export async function awaitListedAsSlave(trial: Trial, server: PlannedServer): Promise<void> {

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Timed } from '../run/timeline.ts';
+import { firstUnlisting } from './master-listing.ts';
+
+const route = (atMs: number, master: string | null, group = 'a'): Timed => ({
+  atMs,
+  kind: 'route',
+  namesrv: 'n',
+  group,
+  master,
+  slaves: [],
+});
+
+test('a gap in the routes is found after it has closed, unless it began before the given time', () => {
+  const history = [route(1, 'new'), route(5, null), route(8, 'new')];
+  assert.equal(firstUnlisting(history, 'new', 4), history[1]);
+  assert.equal(firstUnlisting(history, 'new', 6), undefined);
+});
+
+test('routes before the broker was first listed, and those of other groups, are no gap', () => {
+  assert.equal(
+    firstUnlisting([route(1, 'old'), route(5, null), route(8, 'new'), route(9, null, 'b')], 'new', 0),
+    undefined,
+  );
+});
