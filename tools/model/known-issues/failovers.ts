@@ -131,14 +131,14 @@ export function dropsTypedTopics(release: string): boolean {
 
 function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
   return [...Map.groupBy(all, ({ release, layout }) => `${release} ${layout}`).values()]
-    .map((line) => decisive(line).filter(({ lost }) => lost !== 'unknown'))
+    .map((line) => decisive(line).filter((one) => one.lost !== 'unknown' || hasLostTopics(one)))
     .filter(({ length }) => length > 0)
     .map((own) => ({
       release: own[0]!.release,
       layout: own[0]!.layout,
       runs: own.length,
       isComplete: Object.keys(measuredFailures).every((name) => own.some(({ failure }) => failure === name)),
-      losing: own.filter(hasLost).length,
+      losing: own.filter((one) => hasLost(one) || hasLostTopics(one)).length,
       stalling: own.filter(({ stopped }) => stopped === 'unending').length,
     }))
     .sort(

@@ -41,6 +41,8 @@ export interface SearchTotals {
   readonly kinds: readonly (readonly [kind: string, count: number])[];
   readonly unchecked: number;
   readonly losses: Search['losses'];
+  /** The number of checks that found messages missing, but could not prove their loss. */
+  readonly suspected: number;
   readonly longestRun: number;
   readonly lastRun: number;
 }
@@ -53,11 +55,13 @@ export function totalsOf(searches: readonly Search[]): SearchTotals {
     for (const [kind, count] of Object.entries(faults)) kinds.set(kind, (kinds.get(kind) ?? 0) + count);
     runs.push(runs.pop()! + cleanRuns[0]!, ...cleanRuns.slice(1));
   }
+  const losses = searches.flatMap((one) => one.losses);
   return {
     checked: [...kinds.values()].reduce((sum, count) => sum + count, 0),
     kinds: [...kinds].sort(([, a], [, b]) => b - a),
     unchecked: searches.reduce((sum, { unchecked }) => sum + unchecked, 0),
-    losses: searches.flatMap(({ losses }) => losses),
+    losses,
+    suspected: runs.length - 1 - losses.length,
     longestRun: Math.max(...runs),
     lastRun: runs.at(-1)!,
   };

@@ -39,7 +39,7 @@ import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
 import { chosenEndings, planEndings } from './ending-plan.ts';
 import { buildIssuesOf } from './expected-failures.ts';
-import { patchedIssues, seriesOf, ruledOutIssues } from '../../lab/targets/build-issues.ts';
+import { patchedIssues, seriesOf } from '../../lab/targets/build-issues.ts';
 import { expectedPace } from './expected-pace.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { planScenarios, selectScenarios } from './select-scenarios.ts';
@@ -87,7 +87,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const assess = assessorOf(targets, request);
   const [patches, buildIssues] = [patchedIssues(targets.all, request), buildIssuesOf(targets, request)];
   const [series, { distributionOf }] = [seriesOf(targets.new, request), targets.new];
-  const [baseline, fixed] = [baselineOf(request, targets), ruledOutIssues(targets.all, request)];
+  const baseline = baselineOf(request, targets);
   const targetHash = hashOfTargets(request, targets);
   const inputs = inputsOf(request);
   const { parallel, computing } = parallelismOf(request, targets);
@@ -182,7 +182,9 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       durationMs: (earlier?.durationMs ?? 0) + Date.now() - startedMs,
       hardware: hardwareText(),
       versions,
-      scenarios: compared(results.all(), baseline, fixed).map((one) => Object.assign({}, one, { loss: lossOf(one) })),
+      scenarios: compared(results.all(), baseline, buildIssues).map((one) =>
+        Object.assign({}, one, { loss: lossOf(one) }),
+      ),
       ...(left === 0 ? {} : { left }),
     };
   }

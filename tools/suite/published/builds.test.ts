@@ -4,6 +4,7 @@ import { fixIds } from '../../lab/targets/fixes.ts';
 import { buildName } from '../../model/known-issues/builds.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
+import type { Failover } from '../../model/known-issues/failovers.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
@@ -171,4 +172,15 @@ test('only the marked block of a README is replaced, and a README without one is
   const readme = (claim: string) => `a\n<!-- claim: generated -->\n${claim}\n<!-- end of claim -->\nb`;
   assert.equal(withClaim(readme('old\n\nlines'), 'new $&'), readme('new $&'));
   assert.throws(() => withClaim('a', 'new'), /README/);
+});
+
+test('the claim counts neither an unknown nor a suspected loss, nor lost topics, as no loss', () => {
+  const searches = [searchOf({ ...patched, cleanRuns: [3, 4] })];
+  const longLived = { ordinal: 1, hasTypedTopics: true, oneCopy: 'unknown' } as const;
+  const event = { release: '5.5.1', ...patched, layout: 'pair', failure: 'master killed', lost: 'unknown' };
+  const events = [12, 'unknown'].map((lostTopics) => Object.assign({ longLived: { ...longLived, lostTopics } }, event));
+  const runs = [runOf(patched, { verdict: 'deviates', loss: 'unknown' })];
+  const text = englishClaim(claimOf(searches, events as unknown as Failover[], publishedBuilds(hashes, runs)));
+  assert.match(text, /In 1 check, messages were missing.* in 1 of 1 measured failovers\..*could not be checked: 2\./);
+  assert.doesNotMatch(text, /of 1 scenarios/);
 });

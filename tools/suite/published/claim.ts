@@ -4,6 +4,7 @@ import {
   dropsTypedTopics,
   type Failover,
   hasLost,
+  hasLostTopics,
   type MeasuredChoice,
   measuredChoices,
 } from '../../model/known-issues/failovers.ts';
@@ -13,12 +14,14 @@ import { isDecided, type PublishedRelease } from './standing.ts';
 
 interface Share {
   readonly losing: number;
+  /** The number of those whose messages were checked. */
   readonly of: number;
+  readonly unknown: number;
 }
 
 export interface Claim {
   readonly build: Build;
-  /** Null if no fault of a search was checked on this build. */
+  /** Null if no search has a result on this build. */
   readonly search: SearchTotals | null;
   readonly failovers: Share;
   readonly scenarios: Share;
@@ -35,18 +38,25 @@ export function claimOf(
   const build = patchedBuild();
   const isOwn = (one: Build) => isSameBuild(one, build);
   const search = totalsOf(searches.filter(isOwn));
-  const events = failovers.filter((one) => isOwn(one) && one.lost !== 'unknown');
+  const events = failovers.filter(isOwn);
   const results = [...(published.find(({ runs }) => isOwn(runs[0]!))?.standings.values() ?? [])].filter(isDecided);
   const [best] = measuredChoices(failovers);
   return {
     build,
-    search: search.checked === 0 ? null : search,
-    failovers: { losing: events.filter(hasLost).length, of: events.length },
-    scenarios: { losing: results.filter(({ loss }) => loss === 'yes').length, of: results.length },
+    search: search.checked + search.losses.length + search.suspected === 0 ? null : search,
+    failovers: shareOf(
+      events.map((one) => (hasLost(one) || hasLostTopics(one) ? 'yes' : one.lost === 'unknown' ? 'unknown' : 'no')),
+    ),
+    scenarios: shareOf(results.map(({ loss = 'no' }) => loss)),
     remainingCauses: unpatchedCauses().length,
     stockSearches: byBuild(searches.filter(isStock)).map((own) =>
       Object.assign(totalsOf(own), { release: own[0]!.release }),
     ),
     bestStock: best === undefined ? null : { ...best, dropsTypedTopics: dropsTypedTopics(best.release) },
   };
+}
+
+function shareOf(losses: readonly ('yes' | 'no' | 'unknown')[]): Share {
+  const { yes = [], no = [], unknown = [] } = Object.groupBy(losses, (loss) => loss);
+  return { losing: yes.length, of: yes.length + no.length, unknown: unknown.length };
 }

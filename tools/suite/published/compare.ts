@@ -36,19 +36,19 @@ export function baselineOfRun(report: RunReport): Baseline {
 
 /**
  * Adds to each result its comparison with the baseline. Published results are not compared with a user's own scenario.
- * @param fixed the known issues that the tested build does not have
+ * @param buildIssues the known issues that the tested build has, if that is known
  */
 export function compared(
   results: readonly ScenarioResult[],
   baseline: Baseline | undefined,
-  fixed: readonly string[] = [],
+  buildIssues?: readonly string[],
 ): ScenarioResult[] {
   if (baseline === undefined) return [...results];
   const { release, run, standings } = baseline;
   return withStableKeys(results).map(([key, result]) => {
     if (run === undefined && (result.id === undefined || !result.uri.startsWith('features/'))) return result;
     const before = standings.get(key);
-    const change = changeOf(before, compactResult(result), fixed);
+    const change = changeOf(before, compactResult(result), buildIssues);
     const published = { release, ...(run === undefined ? {} : { run }), verdict: before?.verdict ?? null, change };
     return Object.assign({}, result, { published });
   });
@@ -65,7 +65,7 @@ function nearestTo(version: string, published: readonly PublishedRelease[]): Pub
 export function changeOf(
   before: Standing | undefined,
   now: RecordedResult,
-  fixed: readonly string[] = [],
+  buildIssues?: readonly string[],
 ): PublishedChange {
   const decided = before?.results.filter(isDecided) ?? [];
   // A result without a hash may be of an older text of the scenario, so it counts only if there is no other.
@@ -81,16 +81,19 @@ export function changeOf(
   const isOld = (finding: string) =>
     earlier.some((one) => one.findings?.includes(finding) ?? oldFindings(one).includes(withoutPlace(finding)));
   if (now.verdict === 'fail' && (now.findings ?? oldFindings(now)).some((one) => !isOld(one))) return 'new-failure';
-  // A bug that this build has fixed ended the baseline's scenario, and so hid the known issues of later steps.
-  const wasHidden = earlier.every(({ issues = [] }) => issues.some((id) => fixed.includes(id)));
-  if (now.verdict === 'deviates' && wasHidden) return 'unchanged';
   // Old reports do not name their known issues.
   if (now.verdict === 'deviates' && now.issues === undefined && !earlier.some(hasFailed)) return 'new-failure';
   // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are compared below.
-  const inSteps = now.issues?.filter((id) => !now.inAudit?.includes(id)) ?? [];
-  if (inSteps.some((id) => earlier.every(({ issues }) => !issues?.includes(id)))) return 'new-failure';
+  const isNew = issuesInSteps(now).some((id) => earlier.every(({ issues }) => !issues?.includes(id)));
+  // A bug that this build has fixed ended the baseline's steps, and so hid the known issues of later ones. Losses still count.
+  const wasHidden = earlier.every((one) => issuesInSteps(one).some((id) => buildIssues?.includes(id) === false));
+  if (isNew && !wasHidden) return 'new-failure';
   const changes = new Set(lossChanges(earlier, now));
   return (['new-failure', 'not-compared'] as const).find((change) => changes.has(change)) ?? 'unchanged';
+}
+
+function issuesInSteps({ issues = [], inAudit = [] }: RecordedResult): string[] {
+  return issues.filter((id) => !inAudit.includes(id));
 }
 
 function oldFindings({ verdict, failure = '' }: RecordedResult): string[] {

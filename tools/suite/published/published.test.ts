@@ -102,10 +102,13 @@ test('a known issue is not new if a bug that the build has fixed ended every run
   const [hiding, hidden] = ['lone-master-acknowledges', 'lone-master-gives-out-unconfirmed'];
   const before = { verdict: 'deviates', issues: [hiding] } as const;
   const now = row({ verdict: 'deviates', issues: [hidden] });
-  assert.equal(changeOf(standingOf(before), now, [hiding]), 'unchanged');
-  assert.equal(changeOf(standingOf(before), now, []), 'new-failure');
-  assert.equal(changeOf(standingOf({}), now, [hiding]), 'new-failure');
-  assert.equal(changeOf(standingOf(before), row({ verdict: 'fail', findings: ['x'] }), [hiding]), 'new-failure');
+  assert.equal(changeOf(standingOf(before), now, [hidden]), 'unchanged');
+  assert.equal(changeOf(standingOf(before), now, [hiding, hidden]), 'new-failure');
+  assert.equal(changeOf(standingOf(before), now), 'new-failure');
+  assert.equal(changeOf(standingOf({ ...before, inAudit: [hiding] }), now, [hidden]), 'new-failure');
+  const losing = { ...now, loss: 'yes', losses: [{ kind: 'message', count: 5 }] };
+  assert.equal(changeOf(standingOf(before), row(losing), [hidden]), 'new-failure');
+  assert.equal(changeOf(standingOf(before), row({ verdict: 'fail', findings: ['x'] }), [hidden]), 'new-failure');
 });
 
 test('a build is compared with the nearest published release, and the summary begins with that', () => {

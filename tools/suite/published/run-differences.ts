@@ -59,7 +59,7 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
     .filter(({ from, to }) => from !== to);
   const losses = both.flatMap(({ name, from, to }) => lossChange(name, from, to));
   const changed = new Set([...verdicts, ...losses].map(({ scenario }) => scenario));
-  const judged = withStableKeys(compared(b.scenarios, baselineOfRun(a))).filter(([key, result]) => {
+  const judged = withStableKeys(compared(b.scenarios, baselineOfRun(a), b.buildIssues)).filter(([key, result]) => {
     const effect = gateEffect(result, ['new']);
     return effect === 'fails' || (effect === 'open' && before.has(key) && changed.has(nameOf(key)));
   });

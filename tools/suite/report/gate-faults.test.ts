@@ -37,8 +37,18 @@ test('a fault of a scenario without a verdict does not count', () => {
 test('a whole run also names the faults that none of its scenarios has', () => {
   const others = gateFaults.filter((pair) => pair !== 'controller paused');
   const scenarios = [result('most', 'pass', others, others)];
-  assert.deepEqual(missing(scenarios, false), ['controller paused: no scenario of this run has it.']);
+  assert.deepEqual(missing(scenarios, false), ['controller paused: no finished scenario has it.']);
   assert.deepEqual(missing(scenarios, true), []);
+});
+
+test('an interrupted shard names every fault that it has not injected', () => {
+  const report = {
+    scenarios: [result('one', 'pass', [], [])],
+    selection: { features: [], tags: '@gate' },
+    shard: { index: 1, of: 4 },
+  };
+  assert.match(runRemarks({ ...report, left: 1 }), /namesrv killed.*: no finished scenario has it/);
+  assert.doesNotMatch(runRemarks(report), /namesrv killed/);
 });
 
 test('only the summary of a gate names them, and not that of an older report', () => {

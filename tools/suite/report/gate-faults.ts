@@ -50,14 +50,14 @@ type Result = Pick<ScenarioResult, 'id' | 'name' | 'verdict' | 'knownIssues' | '
 
 /**
  * One line for each reason why faults were left out. A fault counts only if the lab injected it in a scenario that
- * has a verdict. A shard answers only for the faults of its own scenarios.
+ * has a verdict. A finished shard answers only for the faults of its own scenarios.
  */
-export function leftOutOfGate(scenarios: readonly Result[], isShard: boolean): string[] {
+export function leftOutOfGate(scenarios: readonly Result[], isFinishedShard: boolean): string[] {
   const injected = new Set(scenarios.filter(hasVerdict).flatMap(injectedIn));
   const missing = gateFaults.flatMap((pair) => {
     const planned = scenarios.filter(({ plannedFaults }) => plannedFaults?.includes(pair));
-    if (injected.has(pair) || (isShard && planned.length === 0)) return [];
-    return { pair, why: planned.map(whyNotInjected).join('; ') || 'no scenario of this run has it' };
+    if (injected.has(pair) || (isFinishedShard && planned.length === 0)) return [];
+    return { pair, why: planned.map(whyNotInjected).join('; ') || 'no finished scenario has it' };
   });
   const impossible = exclusions.flatMap((one) => pairsOf(one).map((pair) => ({ pair, why: one.why })));
   return Array.from(

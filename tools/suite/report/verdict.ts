@@ -79,11 +79,12 @@ export function runRemarks({
   table,
   selection,
   shard,
+  left = 0,
 }: Results & Pick<RunReport, 'skipsEndings' | 'ending' | 'table' | 'selection' | 'shard'>): string {
   // A table of failures never has endings.
   const without = skipsEndings && table === undefined ? '--no-endings' : ending === 'none' ? '--ending none' : null;
   // Older reports do not record their faults.
-  const isGate = selection.tags?.includes(gateTag) && scenarios.some(({ plannedFaults }) => plannedFaults);
+  const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection.tags?.includes(gateTag);
   const flaky = scenarios.filter(isFlaky).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
@@ -93,7 +94,9 @@ export function runRemarks({
     unsupported === 0 ? '' : `${unsupported} not supported: the tested release or this machine lacks what they need.`,
     ...auditRemarks(scenarios),
     without === null ? '' : `Left out of the final audit: all restarts and failovers, because of ${without}.`,
-    isGate ? `\nFaults that the gate left out:\n- ${leftOutOfGate(scenarios, shard !== null).join('\n- ')}` : '',
+    isGate
+      ? `\nFaults that the gate left out:\n- ${leftOutOfGate(scenarios, shard !== null && left === 0).join('\n- ')}`
+      : '',
   ]
     .filter((text) => text !== '')
     .join(' ')

@@ -65,7 +65,10 @@ test("a timeout's reason states what was expected and seen, and keeps the raw va
 test('a precondition is not named as the event before a failure', () => {
   const scenario = failing('it works', assertion('It did not.'));
   const action = scenario.steps.find(({ kind }) => kind === 'Action')!;
-  const steps = scenario.steps.toSpliced(-1, 0, { ...action, text: 'provided that the group is still in its first epoch' });
+  const steps = scenario.steps.toSpliced(-1, 0, {
+    ...action,
+    text: 'provided that the group is still in its first epoch',
+  });
   assert.equal(reasonOf({ ...scenario, steps }), reasonOf(scenario));
 });
 
