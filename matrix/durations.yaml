@@ -422,7 +422,7 @@ tuned:
   epochs-survive-restart: 69.7
   failover-after-controller-loss/following-controller: 35.3
   failover-after-controller-loss/leading-controller: 41.1
-  failover-after-controller-returns: 25.3
+  failover-after-controller-returns: 35.6
   failover-after-majority-returns: 42.7
   failover-after-namesrvs-return: 118.4
   first-delayed-message: 14.7
@@ -589,7 +589,8 @@ tuned:
   proxy-restarted: 53.2
   removed-id-not-reused: 13.2
   replaced-master-steps-down: 30
-  replaced-master-terminated: 30.1
+  replaced-master-terminated: 30.4
+  replaced-while-checking-transactions: 64.8
   replaced-while-storing: 26.7
   request-mode-survives-failover: 25.8
   retries-failover/killed: 35.4
@@ -644,7 +645,7 @@ tuned:
   single-controller-failover: 16.9
   slave-elected-over-learner: 36.1
   slave-far-behind: 43.6
-  slave-faults: 121.1
+  slave-faults: 103.9
   slave-first-after-power-loss: 35.6
   slave-gap/1: 104.7
   slave-gap/268435456: 51.2
@@ -729,6 +730,7 @@ tuned:
   unconfirmed-messages-at-restart: 80.5
   unconfirmed-slave-elected: 39.6
   unconfirmed-slave-restarts: 43.9
+  unconfirmed-withheld-after-crash: 30.8
   upgrade-5.1.0: 56.7
   upgrade-5.1.0-slave-behind: 110.9
   upgrade-5.1.0-slave-first: 60.3

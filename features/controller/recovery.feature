@@ -18,7 +18,7 @@ Feature: Recovery of controller metadata
       And producers and consumers work
       And no acknowledged message is lost
 
-      @gate @ending:killed
+      @ending:killed
       Examples:
         | controllers    | id         |
         | one controller | controller |

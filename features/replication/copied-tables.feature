@@ -7,7 +7,7 @@ Feature: Replication of topic and consumer-group configuration
   @CTL-REG-01
   Rule: Topics with attributes and consumer groups survive a failover
 
-    @id:typed-topics-after-failover @ending:killed
+    @id:typed-topics-after-failover @ending:killed @gate
     Scenario: a new master has the topics with a message type
       Given a group under one controller, with traffic
       When topics with a message type and consumer groups are created

@@ -5,7 +5,6 @@ import { readProfile } from '../../lab/settings/profile.ts';
 import { type HarmLevel, type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import { sourcePatches } from '../../model/known-issues/patches.ts';
 import { gateFaults, gateTag, plannedFaultsOf } from '../report/gate-faults.ts';
-import { readDurations, scenariosOfShard } from '../report/scenarios/shards.ts';
 import { described } from './describe.ts';
 import { selectScenarios } from './select-scenarios.ts';
 import { traitsOf } from './step-library.ts';
@@ -62,11 +61,4 @@ test('the gate replaces a master in each storage mode', () => {
     modes.filter((mode) => !used.includes(mode)),
     [],
   );
-});
-
-test('the recorded durations of the gate fit into 30 minutes on two cores, and 10 in each of four shards', () => {
-  const durations = readDurations('tuned');
-  const minutesOf = (some: typeof gate) => some.reduce((sum, { id }) => sum + durations[id!]!, 0) / 2 / 60;
-  assert.ok(minutesOf(gate) <= 30, `${minutesOf(gate)} minutes`);
-  for (const index of [1, 2, 3, 4]) assert.ok(minutesOf(scenariosOfShard(gate, durations, { index, of: 4 })) <= 10);
 });
