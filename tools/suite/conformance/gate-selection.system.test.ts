@@ -51,10 +51,9 @@ test('the gate runs classic replication, both kinds of controller and the NameSe
 
 test('the gate replaces a master in each storage mode', () => {
   const failovers = gate.filter(({ traits }) => plannedFaultsOf(traits).includes('master killed'));
-  const settings = failovers.flatMap(({ traits, topology }) => [
-    ...traits.flatMap(({ settings = {} }) => Object.entries(settings)),
-    ...Object.entries(topology?.brokers[0]?.config ?? {}),
-  ]);
+  const ofSteps = failovers.flatMap(({ traits }) => traits).map(({ settings }) => settings);
+  const ofTopologies = failovers.map(({ topology }) => topology?.brokers[0]?.config);
+  const settings = [...ofSteps, ...ofTopologies].flatMap((one = {}) => Object.entries(one));
   const used = settings.map(([key, value]) => `${key}=${String(value)}`);
   const modes = ['transientStorePoolEnable=true', 'flushDiskType=SYNC_FLUSH', 'storeType=defaultRocksDB'];
   assert.deepEqual(

@@ -47,7 +47,7 @@ export function claimOf(
     failovers: shareOf(
       events.map((one) => (hasLost(one) || hasLostTopics(one) ? 'yes' : one.lost === 'unknown' ? 'unknown' : 'no')),
     ),
-    scenarios: shareOf(results.map(({ loss = 'no' }) => loss)),
+    scenarios: shareOf(results.map(({ loss }) => loss ?? 'no')),
     remainingCauses: unpatchedCauses().length,
     stockSearches: byBuild(searches.filter(isStock)).map((own) =>
       Object.assign(totalsOf(own), { release: own[0]!.release }),
@@ -56,7 +56,7 @@ export function claimOf(
   };
 }
 
-function shareOf(losses: readonly ('yes' | 'no' | 'unknown')[]): Share {
+function shareOf(losses: readonly string[]): Share {
   const { yes = [], no = [], unknown = [] } = Object.groupBy(losses, (loss) => loss);
   return { losing: yes.length, of: yes.length + no.length, unknown: unknown.length };
 }

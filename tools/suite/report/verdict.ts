@@ -78,13 +78,13 @@ export function runRemarks({
   ending,
   table,
   selection,
-  shard,
+  shard = null,
   left = 0,
-}: Results & Pick<RunReport, 'skipsEndings' | 'ending' | 'table' | 'selection' | 'shard'>): string {
+}: Results & Partial<Pick<RunReport, 'skipsEndings' | 'ending' | 'table' | 'selection' | 'shard'>>): string {
   // A table of failures never has endings.
   const without = skipsEndings && table === undefined ? '--no-endings' : ending === 'none' ? '--ending none' : null;
   // Older reports do not record their faults.
-  const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection.tags?.includes(gateTag);
+  const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection?.tags?.includes(gateTag);
   const flaky = scenarios.filter(isFlaky).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
