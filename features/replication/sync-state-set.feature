@@ -151,7 +151,7 @@ Feature: Members of the SyncStateSet
   @CTL-REG-05
   Rule: No message is lost when the SyncStateSet grows but the response to the master is lost
 
-    @id:set-growth-response-lost @ending:succession
+    @id:set-growth-response-lost @ending:succession @gate
     Scenario: no message is lost when the master misses the response to a larger SyncStateSet and is killed
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
