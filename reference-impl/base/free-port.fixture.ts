@@ -7,13 +7,20 @@ const portsCount = 2_700;
 /** A broker's three ports fit in a block, so that the range does not fragment. */
 const blockSize = 4;
 
+// get-port binds a port before it checks its own reservations, and a server that starts on it just then fails. Each block is
+// therefore probed once per round, in an order that differs between processes.
+const blocks = Array.from({ length: portsCount / blockSize }, (_, block) => ({ block, rank: Math.random() })).sort(
+  (a, b) => a.rank - b.rank,
+);
+let probed = 0;
+
 /**
  * Returns a free port whose neighbours at +1 and -2 are also free, as a broker needs. get-port reserves them for 15 to
  * 30 s; a permanent reservation would exhaust the range, because all unit tests share one process.
  */
 export async function freePort(): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt++) {
-    const wanted = portsFrom + blockSize * Math.floor((Math.random() * portsCount) / blockSize) + 2;
+    const wanted = portsFrom + blockSize * blocks[probed++ % blocks.length]!.block + 2;
     const port = await getPort({ port: wanted });
     if (port !== wanted) continue;
     const neighbours = [port + 1, port - 2];
