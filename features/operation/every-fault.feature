@@ -150,6 +150,7 @@ Feature: Every kind of fault on every role
         | flushDiskType | SYNC_FLUSH |
       And a group of 2 controller-mode brokers with a new NameServer and a standalone controller
       And producers and consumers work
+      And every replica has the topic of the producers
       # The failover comes first, because Apache's slaves can stop copying offsets for a while after a fault of a NameServer.
       When the master and the NameServer are killed together
       Then the cluster recovers once all faults are cleared
