@@ -25,7 +25,8 @@ shows:
     loses:
       acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: 'Begin to change to slave|$' }
     failure:
-      - { kind: violation, check: [no-acknowledged-loss] }
+      # A consumer may have received a message before it was lost.
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays] }
     sometimes: true
 sometimes: true
 note: >-
