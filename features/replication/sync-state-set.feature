@@ -155,6 +155,7 @@ Feature: Members of the SyncStateSet
     Scenario: no message is lost when the master misses the response to a larger SyncStateSet and is killed
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
+      And every replica has the topic of the producers
       And a slave is killed
       And the slave leaves the SyncStateSet
       When the slave comes back while the master receives nothing from the controllers
