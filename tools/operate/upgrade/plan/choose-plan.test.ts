@@ -4,6 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { SetupError } from '../../../base/errors.ts';
+import type { Target } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { type ChosenPlan, choosePlan } from './choose-plan.ts';
 import { sampleControllers as controllers, sampleServers } from '../testing/samples.fixture.ts';
@@ -42,6 +43,17 @@ function refused(asked: Asked, ...messages: readonly RegExp[]): void {
 
 test('the only plan that fits the files and releases is chosen', () => {
   assert.equal(chosen({ files: ['production'], from: 'reference:new' }), 'rolling-restart');
+});
+
+test('installing or removing source patches is an upgrade, although the release stays the same', () => {
+  const stock = parseOneTarget('apache:5.5.1');
+  const patched = { ...stock, name: 'dist:patched', series: '1a2b3c4d' };
+  const planFor = (from: Target, to: Target) =>
+    choosePlan({ goal: 'new-release' }, { servers: sampleServers(['production']), from, to }).plan.name;
+  assert.equal(planFor(stock, patched), 'elected-roles');
+  assert.equal(planFor(patched, stock), 'elected-roles');
+  assert.throws(() => planFor(patched, { ...patched, name: 'dist:copy' }), /dist:copy is not newer than dist:patched/);
+  assert.throws(() => planFor(patched, parseOneTarget('apache:5.3.3')), /5\.3\.3 is not newer than dist:patched/);
 });
 
 test('a fork is treated as the release that it is based on, regardless of its own version number', async () => {

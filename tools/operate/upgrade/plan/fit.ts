@@ -104,8 +104,8 @@ export const pluralRoleNames: Readonly<Record<Role, string>> = {
 };
 
 /**
- * Returns why the plan does not suit the two releases, or null. An upgrade plan needs a newer `to`; any other plan
- * needs equal releases. A target's release may be unknown.
+ * Returns why the plan does not suit the two releases, or null. An upgrade plan needs a newer `to`, or the same release
+ * with other source patches; any other plan needs equal releases. A target's release may be unknown.
  */
 function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to: Target): string | null {
   if (mayKeepRelease && from.name === to.name) return null;
@@ -115,6 +115,7 @@ function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to:
       ? null
       : `it does not change the release. Use ${from.name} or ${to.name} for both --from and --to.`;
   if (from.rocketmq === null || to.rocketmq === null || lt(from.rocketmq, to.rocketmq)) return null;
+  if (from.rocketmq === to.rocketmq && from.series !== to.series) return null;
   const which =
     from.name === to.name ? `--from and --to are both ${to.name}` : `${to.name} is not newer than ${from.name}`;
   return `it upgrades to a newer release, but ${which}.`;
