@@ -6,6 +6,7 @@ import { enumerateCases } from '../suite/campaign/enumerations.ts';
 import type { Shard } from '../suite/report/types.ts';
 import { prepareRules } from '../lab/cluster/prepare-rules.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
+import { patchedIssues } from '../lab/targets/build-issues.ts';
 import { selectFixes } from '../lab/targets/fixes.ts';
 import { campaignName } from '../suite/campaign/journal.ts';
 import { campaignExitCode, renderCampaignSummary } from '../suite/campaign/outcome.ts';
@@ -111,7 +112,8 @@ async function campaign(options: Options): Promise<number> {
   // The enumerated cases need the lab's own settings, and contain no upgrade.
   const cases = conf === undefined && options.from === undefined ? enumerateCases(targets.new, shard) : [];
   const endMs = Date.now() + options.for * 1000;
-  const journal = await runCampaign({ ...stage, name, space: { cases, given, shard }, endMs, stop });
+  const isPatched = patchedIssues([targets.new], fixes).length > 0;
+  const journal = await runCampaign({ ...stage, name, space: { cases, given, shard, isPatched }, endMs, stop });
   screen.end();
   const { entries, folder } = journal;
   const cost =

@@ -7,7 +7,7 @@ import type { FaultCase } from './enumerations.ts';
 import { type FixedScheduleParts, generateSchedule } from './generate.ts';
 import type { JournalEntry } from './journal.ts';
 import type { Schedule } from './schedule.ts';
-import { avoidedParts, planSchedule } from './search-plan.ts';
+import { avoidedParts, planSchedule, workaroundSettings } from './search-plan.ts';
 import { weighBy } from './weights.ts';
 
 export interface SearchSpace {
@@ -16,6 +16,8 @@ export interface SearchSpace {
   /** The fixed parts of random sequences. Every sequence is run once with each. */
   readonly given: readonly FixedScheduleParts[];
   readonly shard: Shard | null;
+  /** Whether the target has source patches. */
+  readonly isPatched?: boolean;
 }
 
 /** Spaces out the seeds, so that campaigns with different seeds or shards share no schedule. */
@@ -56,7 +58,7 @@ export class ScheduleSource {
         text: 'a random sequence of faults',
         [Symbol.dispose]: () => undefined,
       };
-    const schedule = planSchedule(random, free, this.#history, casesMost);
+    const schedule = this.#withWorkarounds(planSchedule(random, free, this.#history, casesMost));
     const ids = caseIdsOf(schedule.actions);
     for (const id of ids) this.#taken.add(id);
     return {
@@ -76,6 +78,11 @@ export class ScheduleSource {
     );
     const hasClockJump = sequence.actions.some((action) => action.kind === 'fault' && action.fault === 'clock-jump');
     const without = [...avoidedParts(random, this.#history), ...(hasClockJump ? dependOnClocks : [])];
-    return given.map((own) => Object.assign({}, sequence, own, { workload: { without } }));
+    return given.map((own) => Object.assign({}, this.#withWorkarounds(sequence), own, { workload: { without } }));
+  }
+
+  #withWorkarounds(schedule: Schedule): Schedule {
+    const added = workaroundSettings(this.#history, this.#space.isPatched ?? false);
+    return { ...schedule, settings: { ...schedule.settings, ...added } };
   }
 }

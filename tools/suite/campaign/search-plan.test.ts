@@ -6,7 +6,8 @@ import { parseOneTarget } from '../../lab/targets/targets.ts';
 import { caseIdsOf } from './action.ts';
 import { enumerateCases } from './enumerations.ts';
 import type { CaseResult } from './progress.ts';
-import { ScheduleSource } from './schedule-source.ts';
+import type { JournalEntry } from './journal.ts';
+import { ScheduleSource, type SearchSpace } from './schedule-source.ts';
 import { avoidedParts, planSchedule } from './search-plan.ts';
 
 const apache = parseOneTarget('apache:5.5.1');
@@ -71,6 +72,22 @@ test('typed topics are mostly left out once their known issue has shown', () => 
   assert.equal(avoiding('lone-master-acknowledges'), 0);
   const count = avoiding('topics-with-attributes-vanish-from-slaves');
   assert.ok(count > 70 && count < 100, String(count));
+});
+
+test("a workaround is set once its issue has shown, on a patched build from the start, and never over the user's settings", () => {
+  const retrying = (space: Partial<SearchSpace>, ...knownIssues: string[]) => {
+    const schedule = planSchedule(seededRandom(1), cases, [], 1);
+    const history = [{ schedule, knownIssues } as Partial<JournalEntry> as JournalEntry];
+    const source = new ScheduleSource({ cases, given: [{}], shard: null, ...space }, history, 1, false);
+    return source.take().schedules[0]!.settings['timerEnableRetryUntilSuccess'];
+  };
+  const dropped = 'timer-messages-dropped-after-three-tries';
+  for (const space of [{}, { cases: [] }]) {
+    assert.equal(retrying(space, 'lone-master-acknowledges'), undefined);
+    assert.equal(retrying(space, dropped), 'true');
+    assert.equal(retrying({ ...space, isPatched: true }), 'true');
+  }
+  assert.equal(retrying({ cases: [], given: [{ settings: {} }], isPatched: true }, dropped), undefined);
 });
 
 test('two workers never get the same case', () => {

@@ -78,3 +78,17 @@ export function avoidedParts(random: Random, history: History): WorkloadPart[] {
   if (seen.size === 0 || random.int(avoidance) === 0) return [];
   return [...new Set(knownIssues().flatMap(({ id, usage }) => (seen.has(id) ? (usage?.id ?? []) : [])))];
 }
+
+/**
+ * The broker settings that prevent the known issues which the campaign has seen. A patched build has all such settings from the
+ * start, because its issues were left unpatched in favour of them.
+ */
+export function workaroundSettings(history: History, isPatched: boolean): Schedule['settings'] {
+  const seen = new Set(history.flatMap((entry) => entry.knownIssues ?? []));
+  const prevented = knownIssues().filter(
+    ({ id, role, avoid }) => role === 'broker' && avoid?.proof !== undefined && (isPatched || seen.has(id)),
+  );
+  return Object.fromEntries(
+    prevented.flatMap(({ avoid }) => Object.entries(avoid?.settings ?? {}).map(([key, value]) => [key, String(value)])),
+  );
+}

@@ -47,6 +47,8 @@ const settings = {
   mappedFileSizeConsumeQueue: '60000',
   // The checks compare the queues of the slaves with the master's.
   slaveReadEnable: 'true',
+  // The advice for every measured release includes this setting.
+  timerEnableRetryUntilSuccess: 'true',
   ...unbatchedTransactions,
 };
 
