@@ -43,6 +43,23 @@ Feature: Timers that get out of step with the commit log
         | false | default  |
         | true  | retrying |
 
+    @id:stopped-while-retrying-timers @slow
+    Scenario: with timerEnableRetryUntilSuccess, a master that is stopped on a full disk delivers the refused timer messages afterwards
+      Given brokers with the settings
+        | allAckInSyncStateSet            | true  |
+        | timerEnableRetryUntilSuccess    | true  |
+        | controllerHeartBeatTimeoutMills | 60000 |
+      And the second replica starts later
+      And a group under one controller, with traffic
+      And timer messages, some of them due every second
+      When the master has a full disk
+      And sends are refused with code 14 and "disk"
+      And the scenario waits for 4 s
+      And the master is terminated
+      And the first replica comes back
+      And the first replica is the master
+      Then every timer message is delivered once, not before its time
+
   @CTL-PND-02
   Rule: The timer of a truncated message does not block other timers
 

@@ -31,7 +31,7 @@ analysis:
     - A timer message becomes due. The fenced store refuses it three times, and the timer drops it.
   fixLimits: >-
     **It covers only a fenced store.** With all rules, 5.5.1 lost 25 timer messages in one run with a disk that was full for 8 s. Use the
-    setting below instead. By the source, later timer messages then wait behind the refused one.
+    setting below instead.
 references: [https://github.com/apache/rocketmq/issues/8979, https://github.com/apache/rocketmq/pull/8980]
 introducedBy: 8980
 proof:
@@ -60,3 +60,6 @@ note: >-
   Only controller mode was tested, but the timer has the same code in the other modes.
   By the source, 5.5.1 ignores timerEnableRetryUntilSuccess if timerRocksDBEnable is set, and 5.3.1 already drops a due message while the
   page cache is busy.
+  The setting has side effects, measured with a full disk on the patched 5.5.1. All due timer messages wait until the store accepts writes.
+  Meanwhile each of the timer's three threads logs its message twice a second. A master that is replaced steps down at once, but keeps
+  retrying those three as a slave, and delivers them a second time when it is elected again. A clean stop completes, and loses none.
