@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { until } from '../../base/waiting/until.ts';
-import { everyProcessStat, pidsWithVariable, processStat } from './process-stat.ts';
+import { everyProcessStat, pidsWithVariable, processStat, serverCpuSeconds } from './process-stat.ts';
 import { everyPsStat, psPidsWithVariable, psStat } from './ps.ts';
 
 const sources = [['ps', psStat, everyPsStat, psPidsWithVariable] as const];
@@ -35,3 +35,15 @@ for (const [source, one, every, marked] of sources) {
     assert.equal(one(child.pid!), null);
   });
 }
+
+test("a server's CPU time includes the program that its start script runs", async () => {
+  const script = spawn('sh', ['-c', `"${process.execPath}" -e 'for (;;);'; true`], { detached: true, stdio: 'ignore' });
+  await once(script, 'spawn');
+  try {
+    const seconds = () => serverCpuSeconds(script.pid!);
+    await until('the program has used CPU time', seconds, (used) => used >= 0.1, { deadlineMs: 30_000 });
+    assert.ok(processStat(script.pid!)!.cpuSeconds < 0.1);
+  } finally {
+    process.kill(-script.pid!, 'SIGKILL');
+  }
+});

@@ -30,6 +30,13 @@ export function everyProcessStat(): ProcessStat[] {
   return hasProc ? pids().flatMap((pid) => processStat(pid) ?? []) : everyPsStat();
 }
 
+/** The CPU time of a running server. A start script leads a process group, and leaves the work to a JVM in it. */
+export function serverCpuSeconds(pid: number): number {
+  const own = processStat(pid)!;
+  const processes = own.group === pid ? everyProcessStat().filter(({ group }) => group === pid) : [own];
+  return processes.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
+}
+
 export function pidsWithVariable(name: string, value: string): number[] {
   if (!hasProc) return psPidsWithVariable(name, value);
   return pids().filter((pid) => {

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { lastLines } from '../../lab/machine/processes.ts';
 import { processRegistry } from '../../lab/machine/process-registry.ts';
-import { processStat } from '../../lab/machine/process-stat.ts';
+import { serverCpuSeconds } from '../../lab/machine/process-stat.ts';
 import { ProcessExit } from '../../base/errors.ts';
 import { hostsText } from '../../lab/settings/hosts-text.ts';
 import { assertParts, installApache } from '../../lab/targets/apache-installation.ts';
@@ -75,9 +75,9 @@ export async function startClientLoad(classPath: readonly string[], options: Cli
     async run(order) {
       child.stdin.write(`${order}\n`);
       await next('begin');
-      const before = cpuSecondsOf(pids);
+      const before = pids.map(serverCpuSeconds);
       const [messages, ms] = (await next('end')).map(Number) as [number, number];
-      const after = cpuSecondsOf(pids);
+      const after = pids.map(serverCpuSeconds);
       const micros = after.map((seconds, i) => ((seconds - before[i]!) * 1e6) / messages);
       const clientMicros = micros.pop()!;
       return { messagesPerSecond: (1000 * messages) / ms, serverMicros: micros, clientMicros };
@@ -87,8 +87,4 @@ export async function startClientLoad(classPath: readonly string[], options: Cli
       await child;
     },
   };
-}
-
-function cpuSecondsOf(pids: readonly number[]): number[] {
-  return pids.map((pid) => processStat(pid)!.cpuSeconds);
 }

@@ -80,7 +80,9 @@ async function measure(contenders: readonly Contender[], rounds: number): Promis
   for (let round = 1 - warmUps; round <= rounds; round++) {
     for (const [what, order] of Object.entries(work)) {
       const runs = (measured[what] ??= contenders.map(() => []));
-      for (const [i, { client }] of contenders.entries()) {
+      // A server still flushes and compiles after its turn, so the order alternates.
+      const turns = [...contenders.entries()];
+      for (const [i, { client }] of round % 2 === 0 ? turns.toReversed() : turns) {
         const run = await client.run(order(round));
         if (round > 0) runs[i]!.push(run);
       }

@@ -5,23 +5,30 @@ import type { Targets } from '../../lab/targets/targets.ts';
 /** Overrides the lab's JVM options, which are tuned for processes that live for seconds. */
 const serverOptions = ['-XX:TieredStopAtLevel=4', '-Xmx1g'];
 
-/** Adds full JIT compilation and a larger heap to `java` arguments. If an option is repeated, the last one applies. */
-export function withServerJvmOptions(args: readonly string[]): string[] {
-  const at = args.indexOf('-cp');
+/** Adds full JIT compilation and a larger heap to JVM options. If an option is repeated, the last one applies. */
+function tuned(options: readonly string[]): string[] {
   const limitsCompiler = (option: string) =>
     option.startsWith(compilerDirectivesOption) || lateCompilation.includes(option);
-  const options = args.slice(0, at).filter((option) => !limitsCompiler(option));
-  return [...options, ...serverOptions, ...args.slice(at)];
+  return [...options.filter((option) => !limitsCompiler(option)), ...serverOptions];
+}
+
+/** The same for the arguments of `java`, whose options end at the class path. */
+export function withServerJvmOptions(args: readonly string[]): string[] {
+  const at = args.indexOf('-cp');
+  return [...tuned(args.slice(0, at)), ...args.slice(at)];
 }
 
 export function tunedForThroughput(targets: Targets): Targets {
   const best = (target: Target): Target => {
-    if (!target.name.startsWith('apache:')) return target;
+    if (!/^(apache|dist):/.test(target.name)) return target;
     return {
       ...target,
       launch(spec) {
         const launch = target.launch(spec);
-        return { ...launch, args: withServerJvmOptions(launch.args) };
+        const forScripts = launch.env['JAVA_OPT_EXT'];
+        return forScripts === undefined
+          ? { ...launch, args: withServerJvmOptions(launch.args) }
+          : { ...launch, env: { ...launch.env, JAVA_OPT_EXT: tuned(forScripts.split(' ')).join(' ') } };
       },
     };
   };

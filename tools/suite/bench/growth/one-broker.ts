@@ -3,7 +3,7 @@ import path from 'node:path';
 import { Cluster } from '../../../lab/cluster/cluster.ts';
 import { addressOf } from '../../../lab/cluster/plan-servers.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { processStat } from '../../../lab/machine/process-stat.ts';
+import { serverCpuSeconds } from '../../../lab/machine/process-stat.ts';
 import type { LabProcess } from '../../../lab/machine/processes.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
@@ -41,7 +41,7 @@ export async function prepareBroker(targets: Targets): Promise<OneBroker> {
   });
   resources.use(cluster);
   const { process, config } = cluster.prepared(name);
-  const cpuMs = () => 1000 * processStat(process.pid!)!.cpuSeconds;
+  const cpuMs = () => 1000 * serverCpuSeconds(process.pid!);
   const owned = resources.move();
   return {
     cluster,
