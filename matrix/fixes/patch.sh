@@ -88,6 +88,10 @@ print_diff() (
   done
 )
 
+series_digest() {
+  cat selected/*.edit | sha256 | cut -c 1-8
+}
+
 print_series() {
   set -- selected/*.edit
   total=$#
@@ -142,7 +146,7 @@ build_jars() {
   fetch_sources
   compile "$1" classes
   mkdir -p patched classes/META-INF/switchlab/fixes classes/META-INF/switchlab/series
-  : > "classes/META-INF/switchlab/series/$(cat selected/*.edit | sha256 | cut -c 1-8)"
+  : > "classes/META-INF/switchlab/series/$(series_digest)"
   print_notice > classes/META-INF/switchlab/PATCHES
   for issue in $(sed -n 's/^Fixes: //p' selected/*.edit); do : > "classes/META-INF/switchlab/fixes/$issue"; done
   for module in $modules; do
@@ -202,7 +206,8 @@ case ${1:-} in
     if [ "$mode" = --jars ]; then cp patched/*.jar "$to"; else copy_distribution "$from" "$to"; fi
     unfinished=
     print_notice
-    printf '\nWritten to %s\n' "$to"
+    printf '\nBuild %s is written to %s\n' "$(series_digest)" "$to"
+    echo 'Set allAckInSyncStateSet=true and timerEnableRetryUntilSuccess=true on every broker. No configuration file was changed.'
     ;;
   '' | -*) fail "$(usage)" ;;
   *)

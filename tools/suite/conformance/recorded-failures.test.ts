@@ -81,7 +81,7 @@ test('the summary names each fault that was left out, and why', () => {
   const { result } = readRecording('healthy-failovers');
   assert.match(
     runRemarks({ scenarios: [result, result] }),
-    /Left out of the final audit in 2 scenarios: the disconnection of a master, because a known issue/,
+    /Left out of the final audit:(\n- .*)*\n- in 2 scenarios, the disconnection of a master, because a known issue/,
   );
   assert.match(runRemarks({ scenarios: [], skipsEndings: true }), /^Left out .* because of --no-endings\.$/);
 });

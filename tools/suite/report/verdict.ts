@@ -101,7 +101,7 @@ export function runRemarks({
     .filter((text) => text !== '')
     .join(' ')
     .replaceAll(/ ?\n\s*/g, '\n')
-    .trimEnd();
+    .trim();
 }
 
 function counter(scenarios: readonly ScenarioResult[]): (verdict: string) => number {

@@ -14,6 +14,7 @@ import {
   recordedFailovers,
 } from '../../../model/known-issues/failovers.ts';
 import { runFolderOf } from '../../conformance/finish.ts';
+import type { Screen } from '../../conformance/screen.ts';
 import { readEvidence } from '../../report/evidence.ts';
 import { originOf } from '../../report/origin.ts';
 import { writeReports } from '../../report/outputs/write.ts';
@@ -58,9 +59,22 @@ export async function measureFailovers(
     const lacking = [...cells.values()].reduce((sum, count) => sum + count, 0);
     if (lacking === 0 || stop.aborted || Date.now() >= endMs || fruitless === fruitlessMost) return { line, lacking };
     const events = planEvents(cells, Math.min(eventsMost, Math.ceil((endMs - Date.now()) / usualEventMs)));
-    screen.say(`${counted(lacking, 'event')} to go. Starting a cluster.`);
+    screen.say(
+      `${counted(lacking, 'event')} to go. Starting a cluster for ${events.length}, which take about a minute each.`,
+    );
+    // The runner's estimate is for a usual scenario.
+    const quiet: Screen = {
+      ...screen,
+      say: () => undefined,
+      status: (_, running) => screen.status('measuring', running),
+    };
     const text = failoverScenario(wanted, events, profile === 'documented' ? 30 : 1);
-    const { report, runFolder } = await runScenarios(() => [text], { ...options, parallel: 1, skipsEndings: true });
+    const { report, runFolder } = await runScenarios(() => [text], {
+      ...options,
+      screen: quiet,
+      parallel: 1,
+      skipsEndings: true,
+    });
     const [scenario] = report.scenarios;
     if (scenario === undefined) return { line, lacking };
     writeReports(report, [], runFolder);

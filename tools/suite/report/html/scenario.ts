@@ -47,7 +47,7 @@ function renderLedger(ledger: LedgerSummary | null): string {
   if (ledger === null) return '';
   const { attempts, acknowledged, stored, refused, unknown, delivered } = ledger;
   const half = stored === 0 ? '' : `, ${stored} stored but not flushed or replicated in time`;
-  return `<p><b>Ordinary traffic:</b> ${counted(attempts, 'send')}: ${acknowledged} acknowledged${half}, ${refused} refused, ${unknown} timed out; consumers received ${delivered.toLocaleString('en')}.</p>`;
+  return `<p><b>Ordinary traffic:</b> ${counted(attempts, 'send')}: ${acknowledged} acknowledged${half}, ${refused} refused, ${unknown} without a response; consumers received ${delivered.toLocaleString('en')}.</p>`;
 }
 
 function renderObservations({ observations, startedMs }: ScenarioResult): string {

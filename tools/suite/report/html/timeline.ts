@@ -11,7 +11,7 @@ const sendWords: Readonly<Record<SendCategory, string>> = {
   acknowledged: 'acknowledged',
   warned: 'stored only',
   refused: 'refused',
-  unknown: 'timed out',
+  unknown: 'no response',
 };
 
 /** The legend of the timelines, which the page shows once. */

@@ -12,9 +12,9 @@ test('a report names each known issue of the audit and each skipped check once',
   const known = [auditNotes.knownIssue, 'keys-forgotten-after-kill'] as const;
   assert.equal(
     runRemarks({ scenarios: [passed(skipped, known), passed(skipped, known), passed(skipped)] }),
-    'The final audit found known issues, which do not fail any scenario: keys-forgotten-after-kill (2 scenarios). ' +
-      'Not checked, because the target does not declare the capability: ' +
-      'that timer and delayed messages are delivered only once across a crash or a failover (no-redelivery).',
+    'The final audit found known issues, which do not fail any scenario: keys-forgotten-after-kill (2 scenarios).\n' +
+      'Not checked, because this server does not promise it:\n- ' +
+      'that timer and delayed messages are delivered only once across a crash or a failover (no-redelivery)',
   );
   assert.equal(runRemarks({ scenarios: [passed(['online', 'true'])] }), '');
 });

@@ -30,29 +30,29 @@ export function auditRemarks(
     ...(issues.length === 0
       ? []
       : [
-          `The final audit found known issues, which do not fail any scenario:${scenarios.length === 1 ? titlesOf(valuesOf(auditNotes.knownIssue)) : ` ${issues.join(', ')}.`}`,
+          `\nThe final audit found known issues, which do not fail any scenario:${scenarios.length === 1 ? titlesOf(valuesOf(auditNotes.knownIssue)) : ` ${issues.join(', ')}.`}`,
         ]),
-    ...(skipped.length === 0
-      ? []
-      : [`Not checked, because the target does not declare the capability: ${skipped.join('; ')}.`]),
+    ...(skipped.length === 0 ? [] : [`\nNot checked, because this server does not promise it:${listOf(skipped)}`]),
   ];
 }
 
-/** One sentence for each fault that endings left out, with its reason. */
+/** The faults that endings left out, with their reasons. */
 function leftOutFaults(scenarios: readonly Pick<ScenarioResult, 'observations'>[]): string[] {
   const texts = scenarios.flatMap(({ observations }) => {
     const faults = observations.filter(isLeftOutFault).map(({ value }) => String(value));
     const endings = observations.filter(({ what }) => what === auditNotes.skippedEnding).map(({ text }) => text);
     return Array.from(new Set(faults.concat(endings)));
   });
-  return Array.from(
-    Map.groupBy(texts.sort(), String),
-    ([text, { length }]) => `Left out of the final audit in ${counted(length, 'scenario')}: ${text}.`,
+  const items = Array.from(Map.groupBy(texts.sort(), String), ([text, { length }]) =>
+    scenarios.length === 1 ? text : `in ${counted(length, 'scenario')}, ${text}`,
   );
+  return items.length === 0 ? [] : [`\nLeft out of the final audit:${listOf(items)}`];
 }
+
+const listOf = (items: readonly string[]) => `\n- ${items.join('\n- ')}\n`;
 
 /** A run of one scenario has room for the titles, which mean more to a new user than ids. */
 function titlesOf(ids: readonly unknown[]): string {
   const titles = Array.from(new Set(ids), (id) => knownIssues().find((issue) => issue.id === id)?.title ?? String(id));
-  return `\n- ${titles.join('\n- ')}\n`;
+  return listOf(titles);
 }

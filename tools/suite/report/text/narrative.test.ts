@@ -38,4 +38,27 @@ test('waiting sends are an outage, and stopped producers are none', () => {
   assert.deepEqual(told([ok(1_000), ok(1_100, 3_500)]), ['3.5 s  writes resume after 2.5 s']);
   assert.deepEqual(told([ok(1_000), ok(3_500), ok(20_000)]), []);
   assert.deepEqual(told([ok(1_000), failed(2_500), ok(20_000)]), ['2.5 s  writes still fail after 1.5 s']);
+  assert.deepEqual(told([ok(1_000), failed(1_010)]), []);
+});
+
+test('the servers are named with the release on which they began, and each setting once', () => {
+  const timeline = [
+    ['namesrv-0', '4.9.7'],
+    ['a-0', '5.3.3'],
+    ['a-1', '5.3.3'],
+    ['a-0', '5.5.1'],
+  ].map(
+    ([process, release]): Timed => ({
+      atMs: 0,
+      kind: 'process',
+      what: 'started',
+      process: process!,
+      release: release!,
+    }),
+  );
+  const asked = ['a-0', 'a-1'].map((of) => ({ of, key: 'allAckInSyncStateSet', value: true, default: false }));
+  assert.deepEqual(narrativeOf({ ...scenario, asked }, { attempts: [], timeline }), [
+    'Servers: namesrv-0 on 4.9.7; a-0, a-1 on 5.3.3.',
+    'Settings: allAckInSyncStateSet=true.',
+  ]);
 });

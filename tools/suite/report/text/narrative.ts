@@ -28,14 +28,15 @@ export function isNarrated({ scenarios, table }: Pick<RunReport, 'scenarios' | '
   return table === undefined && scenarios.length <= scenariosMost;
 }
 
-/** The faults, new masters and write outages of the steps, with their time in the scenario; then the ending and the messages. */
+/** The cluster; the faults, new masters and write outages of the steps, with their time in the scenario; then the ending and the messages. */
 export function narrativeOf(
   {
     steps,
     startedMs,
     observations,
     messages,
-  }: Pick<ScenarioResult, 'steps' | 'startedMs' | 'observations' | 'messages'>,
+    asked = [],
+  }: Pick<ScenarioResult, 'steps' | 'startedMs' | 'observations' | 'messages'> & Partial<Pick<ScenarioResult, 'asked'>>,
   { timeline, attempts }: Pick<ScenarioEvidence, 'timeline' | 'attempts'>,
 ): string[] {
   const endMs = steps.findLast(({ kind }) => kind !== 'Hook')?.endedMs ?? startedMs;
@@ -43,12 +44,26 @@ export function narrativeOf(
     .filter(({ atMs }) => atMs <= endMs)
     .sort((a, b) => a.atMs - b.atMs);
   const ended = observations.filter(({ what }) => what === auditNotes.ending);
+  const settings = new Set(asked.map(({ key, value }) => `${key}=${value}`));
   return [
+    ...serversText(timeline),
+    ...(settings.size === 0 ? [] : [`Settings: ${[...settings].join(', ')}.`]),
     ...events.slice(0, eventsMost).map(({ atMs, text }) => `${secondsText(atMs - startedMs).padStart(7)}  ${text}`),
     ...(events.length > eventsMost ? [`… and ${events.length - eventsMost} more, in the timeline of report.html`] : []),
     ...ended.map(({ value }) => `Then, for the final audit, ${endings[value as Ending]}.`),
     ...(messages === undefined ? [] : [`Messages: ${accountText(messages)}.`]),
   ];
+}
+
+/** The release on which each server first ran, because many scenarios mix two releases. */
+function serversText(timeline: readonly Timed[]): string[] {
+  const starts = timeline.flatMap((event) => (event.kind === 'process' && event.release !== undefined ? event : []));
+  const first = Array.from(Map.groupBy(starts, ({ process }) => process).values(), (own) => own[0]!);
+  const parts = Array.from(
+    Map.groupBy(first, ({ release }) => release),
+    ([release, own]) => `${own.map(({ process }) => process).join(', ')} on ${release}`,
+  );
+  return parts.length === 0 ? [] : [`Servers: ${parts.join('; ')}.`];
 }
 
 function serverEvents(timeline: readonly Timed[]): NarratedEvent[] {
@@ -76,7 +91,7 @@ function writeOutages(attempts: readonly SendAttempt[]): NarratedEvent[] {
   let acknowledgedMs: number | null = null;
   let failedMs: number | null = null;
   const endUnresolved = () => {
-    if (acknowledgedMs !== null && failedMs !== null)
+    if (acknowledgedMs !== null && failedMs !== null && failedMs - acknowledgedMs >= outageLeastMs)
       outages.push({ atMs: failedMs, text: `writes still fail after ${secondsText(failedMs - acknowledgedMs)}` });
     [acknowledgedMs, failedMs] = [null, null];
   };
