@@ -22,6 +22,29 @@ Feature: Stores after a crash of the machine
       And it comes back with an unwritten file in a consume queue
       Then every replica is in the SyncStateSet
 
+  @CTL-BRK-14
+  Rule: A consume queue whose new file was not flushed gets every later message
+
+    @id:power-loss-after-new-queue-file @gate
+    Scenario: a slave that loses power after the first message of a queue delivers that queue's messages as master
+      Given brokers that wait for every in-sync replica
+      And 2 replicas under an embedded controller, with traffic
+      And every replica has the topic of the producers
+      And producers stop
+      # Recovery truncates the queues only if they have reached the end of the flushed log.
+      And the scenario waits for 3 s
+      And the second replica has a stalled disk
+      And the master is sent 1 direct message
+      # The slave creates the file once it learns that the message is confirmed.
+      And the scenario waits for 2 s
+      When the second replica loses power
+      And the second replica comes back as a slave
+      And the master is sent 3 direct messages
+      And the slave has caught up
+      And the master is killed
+      Then the second replica is the master
+      And the master delivers the direct messages
+
   @CTL-REG-42
   Rule: A broker reads version counters beyond 32 bits
 

@@ -333,6 +333,8 @@
   "不要给事务消息设置延迟级别。"
 "Messages that a former master has truncated reappear after a crash, and can displace acknowledged ones.":
   "原 Master 已截断的消息会在崩溃后重新出现，并可能顶替已确认的消息。"
+"After a power loss, a consume queue that had just begun a file can omit one later message, although the replica counts as in sync.":
+  "掉电后，刚开始写新文件的 ConsumeQueue 可能漏掉之后的一条消息，而该副本仍被视为已同步。"
 "Consume queue entries of truncated messages reappear after a restart, and hide acknowledged messages of the next master.":
   "已截断消息的 ConsumeQueue 条目会在重启后重新出现，遮住下一任 Master 已确认的消息。"
 "A replaced master that truncates its log leaves out of its queues the messages that it keeps but had not confirmed. If it becomes master again, they are not delivered.":

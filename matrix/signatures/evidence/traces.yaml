@@ -13,6 +13,9 @@
     - { mark: dledger-off, unless: [dledger-off] }
     - { mark: store-opened-empty, withinSeconds: 600, unless: [dledger-on] }
 
+- issue: empty-queue-file-hides-message
+  text: 'Look for "Build consume queue repeatedly" with "Diff: -20" after a power loss. That line names the queue, but has other causes too.'
+
 - issue: half-written-message-survives-crash
   text: Recovery logs the same lines as after any other crash. Look for a message without properties that was stored just before one.
 

@@ -52,6 +52,7 @@ public class StoreProbe {
       results.add(thread.submit(check(args[0], mode, "truncation", StoreProbe::truncation)));
       results.add(thread.submit(check(args[0], mode, "recovery", StoreProbe::recovery)));
       results.add(thread.submit(check(args[0], mode, "tornLog", StoreProbe::tornLog)));
+      results.add(thread.submit(check(args[0], mode, "emptyQueueFile", StoreProbe::emptyQueueFile)));
       results.add(thread.submit(check(args[0], mode, "slowQueues", StoreProbe::slowQueues)));
       results.add(thread.submit(check(args[0], mode, "timers", StoreProbe::timers)));
       results.add(thread.submit(check(args[0], mode, "oversized", StoreProbe::oversized)));
@@ -122,6 +123,23 @@ public class StoreProbe {
     store.shutdown();
     open(Set.of(1L));
     return "returnedBytes=" + (store.getMaxPhyOffset() - end);
+  }
+
+  /** Crashes with a queue file of zeros, and writes 2 messages to that queue. */
+  String emptyQueueFile() throws Exception {
+    open(Set.of(1L));
+    put("Other", 2);
+    await(() -> entries("Other") == 2);
+    store.setConfirmOffset(store.getMaxPhyOffset());
+    store.shutdown();
+    File queue = new File(root, "consumequeue/Quiet/0");
+    queue.mkdirs();
+    try (var file = new RandomAccessFile(new File(queue, "0".repeat(20)), "rw")) {
+      file.setLength(store.getMessageStoreConfig().getMappedFileSizeConsumeQueue());
+    }
+    new File(root, "abort").createNewFile();
+    open(Set.of(1L));
+    return "entries=" + entries("Quiet") + " next=" + put("Quiet", 2).getAppendMessageResult().getLogicsOffset();
   }
 
   /** Becomes master while 4 of 5 messages wait for their queue entries, and appends a sixth. */
