@@ -77,7 +77,7 @@ shows:
         from: 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*) \[(?:\d+\]|(?![\d, ]*\b{successor}\b))'
         to: 'SyncStateSet changed from|Begin to change to master|$'
     failure:
-      - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, timer-delivered] }
       - { kind: timeout, id: [acknowledged-delivered] }
   # The master logs this when its request for a smaller set has failed.
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+, .*newSyncStateSet:\[\d+\]'
