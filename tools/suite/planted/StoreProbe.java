@@ -125,21 +125,27 @@ public class StoreProbe {
     return "returnedBytes=" + (store.getMaxPhyOffset() - end);
   }
 
-  /** Crashes with a queue file of zeros, and writes 2 messages to that queue. */
+  /** Crashes with the files of two queues zeroed. One has no message yet, and the log has only the last 2 of the other's 5. */
   String emptyQueueFile() throws Exception {
     open(Set.of(1L));
-    put("Other", 2);
-    await(() -> entries("Other") == 2);
+    put("Late", 3);
+    for (int i = 0; i < 2; i++) put("Other", FILE_SIZE * 2 / 3, Map.of());
+    put("Late", 2);
+    await(() -> entries("Late") == 5);
     store.setConfirmOffset(store.getMaxPhyOffset());
     store.shutdown();
-    File queue = new File(root, "consumequeue/Quiet/0");
-    queue.mkdirs();
-    try (var file = new RandomAccessFile(new File(queue, "0".repeat(20)), "rw")) {
-      file.setLength(store.getMessageStoreConfig().getMappedFileSizeConsumeQueue());
+    new File(root, "commitlog/" + "0".repeat(20)).delete();
+    for (String topic : List.of("Quiet", "Late")) {
+      File queue = new File(root, "consumequeue/" + topic + "/0");
+      queue.mkdirs();
+      try (var file = new RandomAccessFile(new File(queue, "0".repeat(20)), "rw")) {
+        file.setLength(0);
+        file.setLength(store.getMessageStoreConfig().getMappedFileSizeConsumeQueue());
+      }
     }
     new File(root, "abort").createNewFile();
     open(Set.of(1L));
-    return "entries=" + entries("Quiet") + " next=" + put("Quiet", 2).getAppendMessageResult().getLogicsOffset();
+    return "entries=" + entries("Quiet") + " late=" + entries("Late");
   }
 
   /** Becomes master while 4 of 5 messages wait for their queue entries, and appends a sixth. */
