@@ -13,7 +13,7 @@ avoid: null
 cause: >-
   A queue file whose first entry was never flushed has only zeros. If recovery does not write that entry again, the truncation that follows
   takes the zeros for an entry. The queue is then one entry too long, and drops a later one with "Build consume queue repeatedly". The
-  logs are equal, so the gap shows only when the replica serves consumers.
+  logs are equal, so the gap shows only when the replica serves consumers. A pull that reaches the entry of zeros gets no response.
 analysis:
   history:
     - A replica stores the first message of a queue file, and loses power before it has flushed the message or the file.

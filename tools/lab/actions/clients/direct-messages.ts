@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
 import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
@@ -231,11 +232,17 @@ export class DirectMessages implements MessageSource {
   async #readableKeys(server: PlannedServer): Promise<Set<string>> {
     const { operator } = this.#trial;
     const queue = { consumerGroup: TOOLS_CONSUMER, topic: singleQueueTopic, queueId: 0 };
-    const end = await operator.maxOffset(addressOf(server), queue.topic, queue.queueId);
+    const readEnd = () => operator.maxOffset(addressOf(server), queue.topic, queue.queueId);
+    const end = await readEnd();
     const keys = new Set<string>();
     for (let queueOffset = 0; queueOffset < end; queueOffset++) {
       const request = { ...queue, queueOffset, maxMsgNums: 1, suspendTimeoutMillis: 0 };
-      const { messages } = await operator.pull(addressOf(server), request);
+      const { messages } = await operator.pull(addressOf(server), request).catch(async (thrown: unknown) => {
+        if (!(thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT')) throw thrown;
+        // Apache's broker never answers a pull of an empty entry. One that is down fails this request too.
+        await readEnd();
+        return { messages: [] };
+      });
       for (const message of messages) keys.add(keyOf(message));
     }
     return keys;

@@ -34,6 +34,11 @@ test('a failover is told in order, without the faults of the final audit', () =>
   );
 });
 
+test('a server with two faults comes back once', () => {
+  const mended = (atMs: number, fault: string) => ({ atMs, kind: 'fault', server: 'a-0', fault, what: 'mended' });
+  assert.deepEqual(told([], [mended(1_000, 'stalled-disk'), mended(5_000, 'power-loss')]), ['5.0 s  a-0 comes back']);
+});
+
 test('waiting sends are an outage, and stopped producers are none', () => {
   assert.deepEqual(told([ok(1_000), ok(1_100, 3_500)]), ['3.5 s  writes resume after 2.5 s']);
   assert.deepEqual(told([ok(1_000), ok(3_500), ok(20_000)]), []);

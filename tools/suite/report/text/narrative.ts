@@ -76,6 +76,10 @@ function serverEvents(timeline: readonly Timed[]): NarratedEvent[] {
   );
   const injected = timeline
     .filter((event) => event.kind === 'fault')
+    // A server with several faults comes back once, with the last.
+    .filter(
+      ({ what, server }, i, all) => what !== 'mended' || all[i + 1]?.what !== what || all[i + 1]!.server !== server,
+    )
     .map(({ atMs, server, fault, what }) => ({
       atMs,
       text: `${server} ${what === 'mended' ? 'comes back' : faults[fault as FaultName].what}`,
