@@ -8,7 +8,7 @@ import { reusedBrokerIds } from './broker-ids.ts';
 import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from './elected-sets.ts';
 import { DiscardedLogDetector } from './kept-logs.ts';
 import { type MetadataChange, allowedValues } from './changes/operator-changes.ts';
-import { routeGaps } from './route-gaps.ts';
+import { routeGaps, routeGapViolations } from './route-gaps.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { wrongRoutes } from './listed-routes.ts';
@@ -44,6 +44,13 @@ test('a running broker missing from a route is a gap, but a killed broker is not
   assert.equal(routeGaps([both, cut, healed, listed(50_000, first)], 5_000).length, 1);
   const replaced: Timed = { kind: 'claim' as const, atMs: 49_000, broker: second, group, masterEpoch: 2 };
   assert.deepEqual(routeGaps([both, replaced, listed(50_000, second)], 5_000), []);
+});
+
+test('a gap that follows a stall of the lab is no violation, but an earlier stall excuses nothing', () => {
+  const history = [listed(1_000, first, second), listed(50_000, first), listed(60_000, first, second)];
+  const violationsWithStallAt = (atMs: number) =>
+    routeGapViolations(history, 70_000, (fromMs, toMs) => (fromMs <= atMs && atMs <= toMs ? 3_000 : 0)).length;
+  assert.deepEqual([49_000, 30_000, 55_000].map(violationsWithStallAt), [0, 1, 1]);
 });
 
 test('a broker id held by two brokers is a violation, unless the controllers lost their data', () => {

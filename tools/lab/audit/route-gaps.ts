@@ -1,3 +1,4 @@
+import { starvation } from '../../base/waiting/starvation.ts';
 import { type Violation, occurrencesOf } from '../check/ledger.ts';
 import { faultOf } from '../cluster/master-switches.ts';
 import type { RouteEvent, Timed } from '../run/timeline.ts';
@@ -14,6 +15,8 @@ export interface RouteGap {
 const changingMs = 5_000;
 /** Shorter gaps are ignored. The observer polls only four times a second. */
 const noticedMs = 1_000;
+/** Brokers reach NameServers through the lab's relay. If that stalls, their requests time out, and they close the connection that lists them. */
+const relayStallMs = 2_000;
 
 /**
  * Finds periods in which a NameServer dropped a broker from its routes, with no active fault and no recent fault, start
@@ -58,9 +61,15 @@ export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[]
   return [...gaps, ...open.values()];
 }
 
-export function routeGapViolations(history: readonly Timed[], nowMs: number): Violation[] {
+/** @param labDelayMs the longest time for which the lab itself stood still in a period */
+export function routeGapViolations(
+  history: readonly Timed[],
+  nowMs: number,
+  labDelayMs = (fromMs: number, toMs: number) => starvation.since(fromMs, toMs)?.delayMs ?? 0,
+): Violation[] {
   const long = routeGaps(history, changingMs).filter(
-    ({ fromMs, untilMs }) => Math.min(untilMs, nowMs) - fromMs > noticedMs,
+    ({ fromMs, untilMs }) =>
+      Math.min(untilMs, nowMs) - fromMs > noticedMs && labDelayMs(fromMs - changingMs, fromMs) < relayStallMs,
   );
   const seconds = ({ fromMs, untilMs }: RouteGap) => Math.round((Math.min(untilMs, nowMs) - fromMs) / 100) / 10;
   const rows = long.map((gap) => ({ namesrv: gap.namesrv, broker: gap.broker, seconds: seconds(gap) }));
