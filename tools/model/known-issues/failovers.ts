@@ -101,13 +101,15 @@ export interface MeasuredChoice {
   readonly runs: number;
   /** Whether that includes a run of every failure. */
   readonly isComplete: boolean;
+  /** Whether it also includes every event on a long-lived cluster. */
+  readonly isLongLived: boolean;
   /** The numbers of runs that lost messages, and in which writes did not resume. */
   readonly losing: number;
   readonly stalling: number;
 }
 
 /**
- * The stock releases, the least harmful first. A choice that is not complete comes after all that are, because it may hide a loss.
+ * The stock releases, the least harmful first. A choice that has had a lighter test comes after the others, because that may hide a loss.
  * Events with typed topics are left out where they trigger a known issue: the advice warns of that apart.
  */
 export function measuredChoices(all = recordedFailovers()): MeasuredChoice[] {
@@ -138,11 +140,13 @@ function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
       layout: own[0]!.layout,
       runs: own.length,
       isComplete: Object.keys(measuredFailures).every((name) => own.some(({ failure }) => failure === name)),
+      isLongLived: eventNames.every((name) => own.some(({ failure, longLived }) => longLived && failure === name)),
       losing: own.filter((one) => hasLost(one) || hasLostTopics(one)).length,
       stalling: own.filter(({ stopped }) => stopped === 'unending').length,
     }))
     .sort(
       (a, b) =>
+        Number(b.isLongLived) - Number(a.isLongLived) ||
         Number(b.isComplete) - Number(a.isComplete) ||
         a.losing / a.runs - b.losing / b.runs ||
         a.stalling / a.runs - b.stalling / b.runs,

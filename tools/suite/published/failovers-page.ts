@@ -73,7 +73,8 @@ ${longLivedTable(events).join('\n')}
 
 "Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. "Stop" is the longest time without an
 acknowledgement, and "one copy" the time for which the SyncStateSet had one member, the fault included; its "∞" means that the cluster was given up
-first. Both have the median and the maximum.
+first. Both have the median and the maximum. The workload has open transactions, so a former master of a stock release
+${causeLink('transaction-check-blocks-demotion', 'takes a minute to become a slave')}.
 
 ${provenanceOf(events)}${unexplained === 0 ? '' : ` **Events with an unexplained failure: ${unexplained}.**`}`;
 }
@@ -95,7 +96,8 @@ function newClustersSection(all: readonly Failover[]): string {
   );
   return `## On new clusters
 
-Each of these runs had a new, lightly loaded cluster. They count for the advice until long-lived clusters have filled their line. A cell has the
+Each of these runs had a new, lightly loaded cluster. They count for the advice until long-lived clusters have filled their line, and a line
+that has only such runs ranks last. A cell has the
 acknowledged messages that each run lost, and below them the seconds for which its writes stopped.
 
 ${markdownTable(['Build, layout', ...Object.values(measuredFailures)], rows).join('\n')}

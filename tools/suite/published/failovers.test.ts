@@ -81,6 +81,11 @@ test('runs on new clusters count for the advice until long-lived ones have fille
   assert.deepEqual([summary(9), summary(10)], [[[68, 1]], [[70, 0]]]);
 });
 
+test('a line that only new clusters have tested does not outrank one that lost a message on long-lived ones', () => {
+  const all = [...measured('1'), ...events('2', 1), ...events('2', 1, { lost: 1 }).slice(0, 1)];
+  assert.match(measuredAnswer(all), /least harmful is 2 .* lost messages in 1 of 8 /);
+});
+
 test('typed topics do not rank a release that is known to drop them, and the page names the choice without that bug', () => {
   const typed = events('5.3.3', 1, { lost: 5, longLived: { ...longLived, hasTypedTopics: true } });
   const all = [...typed, ...events('5.3.3', 1), ...measured('5.5.1', { lost: 1 })];
