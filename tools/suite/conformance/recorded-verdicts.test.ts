@@ -28,6 +28,7 @@ const lostIn: Readonly<Record<string, number>> = {
   'acting-master-drops-timers': 8,
   'checkpoint-ahead-of-queues': 1173,
   'dledger-store-opens-empty': 0,
+  'empty-queue-file-hides-message': 1,
   'half-written-message-survives-crash': 0,
   'idle-failover-mixes-epochs': 0,
   'learner-becomes-master': 0,
