@@ -42,7 +42,7 @@ import { buildIssuesOf } from './expected-failures.ts';
 import { patchedIssues, seriesOf } from '../../lab/targets/build-issues.ts';
 import { expectedPace } from './expected-pace.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
-import { planScenarios, selectScenarios } from './select-scenarios.ts';
+import { lineNumbers, planScenarios, selectScenarios } from './select-scenarios.ts';
 import { renderUnmatchedStep } from './wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
@@ -288,7 +288,7 @@ function resumingText(kept: number, outdated: number): string {
 export function inputsOf(request: ConformanceRequest): string[] {
   const features = request.isGenerated ? [] : request.features;
   return [
-    ...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
+    ...features.map((one) => path.resolve(projectRoot, one.replace(lineNumbers, ''))),
     ...targetListsOf(request).flatMap(pathsOfTargets),
     ...(request.baseline === undefined ? [] : [request.baseline]),
     ...(request.knownFailing === undefined ? [] : [request.knownFailing.file]),

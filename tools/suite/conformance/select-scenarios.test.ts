@@ -13,6 +13,16 @@ test("an invalid tag expression is rejected with the parser's message", async ()
   await assert.rejects(selectScenarios(['features/compatibility/table.feature'], '@a and'), isRefused);
 });
 
+test('a single scenario does not narrow its file or folder, if that is named too', async () => {
+  await using folder = await temporaryFolder();
+  const [one, other] = ['one', 'other'].map((name) => path.join(folder.path, `${name}.feature`)) as [string, string];
+  for (const file of [one, other]) writeFileSync(file, 'Feature: x\nScenario: a\nScenario: b\n');
+  const count = async (...paths: string[]) => (await selectScenarios(paths, null)).length;
+  assert.equal(await count(`${one}:2`, one), 2);
+  assert.equal(await count(folder.path, `${one}:2`), 4);
+  assert.equal(await count(`${one}:2`, other), 3);
+});
+
 test('a feature file in UTF-16 is rejected with a message about its encoding', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'wide.feature');

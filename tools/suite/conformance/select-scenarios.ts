@@ -10,6 +10,9 @@ import { readDurations, scenariosOfShard, timeEach } from '../report/scenarios/s
 import type { Shard } from '../report/types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
+/** The end of a path that selects single scenarios of a file. */
+export const lineNumbers = /(?::\d+)+$/;
+
 type Planned<Scenario> = Scenario & { readonly seconds: number };
 
 /**
@@ -18,13 +21,23 @@ type Planned<Scenario> = Scenario & { readonly seconds: number };
  */
 export async function selectScenarios(features: readonly string[], tags: string | null): Promise<DefinedScenario[]> {
   const environment = { cwd: projectRoot };
-  const provided = { paths: [...features], ...(tags === null ? {} : { tags }) };
+  const provided = { paths: await withoutCoveredLines(features), ...(tags === null ? {} : { tags }) };
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, environment);
   const { plan, errors } = await loadSources(runConfiguration.sources, environment).catch(refuse);
   const [error] = errors;
   if (error) throw new SetupError(whyUnreadable(error.uri) ?? `${error.uri}:${error.location.line}: ${error.message}`);
   const defined = new Map([...new Set(plan.map(({ uri }) => uri))].map((uri) => [uri, scenariosOfFile(uri)]));
   return plan.map(({ uri, location }) => defined.get(uri)!.find(({ line }) => line === location.line)!);
+}
+
+/** Given a line of a file, Cucumber drops that file's other scenarios, even if the whole file or its folder is named too. */
+async function withoutCoveredLines(features: readonly string[]): Promise<string[]> {
+  const whole = features.filter((one) => !lineNumbers.test(one));
+  if (whole.length === 0 || whole.length === features.length) return [...features];
+  const covered = new Set((await selectScenarios(whole, null)).map(({ uri }) => path.resolve(projectRoot, uri)));
+  return features.filter(
+    (one) => whole.includes(one) || !covered.has(path.resolve(projectRoot, one.replace(lineNumbers, ''))),
+  );
 }
 
 /** Cucumber reads every feature as UTF-8, and quotes the bytes of any other file in its error. */

@@ -6,10 +6,8 @@ import { counted } from '../../../base/text/units.ts';
 import { messagesFile, readScenarioResults } from '../../report/messages.ts';
 import { pathsOf } from '../../report/scenarios/scenario-ids.ts';
 import { identityOf, missingFrom, type NamedScenario } from '../../report/scenarios/scenario-names.ts';
-import { selectScenarios } from '../select-scenarios.ts';
+import { lineNumbers, selectScenarios } from '../select-scenarios.ts';
 import { readJournal } from './journal.ts';
-
-const lineNumbers = /(?::\d+)+$/;
 
 interface EarlierSelection {
   /** The paths that select the run's scenarios in today's files. */
