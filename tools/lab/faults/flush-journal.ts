@@ -20,7 +20,7 @@ export function journalRules(release: string, folder: string, points: readonly F
     .filter(({ name }) => flushPoints.includes(name))
     .flatMap((point) => locationsIn(release, point).map((location) => location.class));
   const rule = (className: string, method: string, at: string, condition: string, line: string, first = '') =>
-    `RULE journal ${className} ${method}${first && ' copy'}\nCLASS ${className}\nMETHOD ${method}\nAT ${at}\nIF ${condition}
+    `RULE journal ${className} ${method}${first && ' with action'}\nCLASS ${className}\nMETHOD ${method}\nAT ${at}\nIF ${condition}
 DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("flushed", ${line})\nENDRULE\n`;
   const hasChanged = (position: string) =>
     `!("" + ${position}).equals(link("flushed", $0.getFileName(), "" + ${position}))`;
@@ -38,6 +38,8 @@ DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("
       'ENTRY',
       '!(new java.io.File($1)).exists()',
       '"0 " + $1 + "\\ncreated " + $1',
+      // The last position of a deleted file with that name must not suppress the same position of the new one.
+      'unlink("flushed", $1); ',
     ),
     rule(className, 'flush', 'EXIT', hasChanged('$!'), '"" + $! + " " + $0.getFileName()'),
     rule(className, 'setFlushedPosition', 'ENTRY', hasChanged('$1'), '"" + $1 + " " + $0.getFileName()'),
