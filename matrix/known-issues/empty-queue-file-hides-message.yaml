@@ -21,7 +21,8 @@ analysis:
     - The position of a later entry is taken, so the replica drops it. Once the replica is elected, consumers do not get that message.
   patchLimits: >-
     It does not repair a queue that already has such an entry, and leaves batch consume queues as they are. By the source, a queue starts
-    again at offset 0 if the empty file was its only one, because all earlier messages had expired. A file that has lost only some of its
+    again at offset 0 if the empty file was its only one, because all earlier messages had expired. If that broker becomes master, the other replicas
+    then drop the queue's new entries. A file that has lost only some of its
     pages can still be wrong, as without the patch.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
 searched: 2026-12-30
@@ -31,11 +32,12 @@ shows:
   - scenarios: [power-loss-after-new-queue-file]
     steps: [delivers the direct messages]
     loses:
-      acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: '$' }
+      # The first message takes the position of the second.
+      key: direct-1
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
   # Recovery logs the length of each queue, which is 0 for such a file.
-  - log: 'recover current consume queue over \S+/(WorkloadQuiet)/(\d+)/0+ 0\n[^]*Build consume queue repeatedly.* Topic: \1 QID: \2 Diff: -20'
+  - log: 'recover current consume queue over \S+/(WorkloadQuiet)/(\d+)/0+ 0\n[^]*Build consume queue repeatedly.* Topic: \1 QID: \2 Diff: -20\b'
     failure:
       - { kind: violation, check: [replica-queues], id: [gap], fields: { topics: WorkloadQuiet, after: '.*power-loss.*' } }
 note: >-

@@ -74,11 +74,16 @@ shows:
   - loses:
       sent: { from: Begin to change to master, to: 'Begin to change to slave|$' }
       acknowledged:
-        from: 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*) \[(?:\d+\]|(?![\d, ]*\b{successor}\b))'
+        from: &shrunk 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*) \[(?:\d+\]|(?![\d, ]*\b{successor}\b))'
         to: 'SyncStateSet changed from|Begin to change to master|$'
     failure:
-      - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, timer-delivered] }
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
       - { kind: timeout, id: [acknowledged-delivered] }
+  # A timer message can be lost long after it was stored, so the master must have been replaced before the controllers agreed.
+  - loses:
+      acknowledged: { from: *shrunk, to: Begin to change to slave, unless: SyncStateSet changed from }
+    failure:
+      - { kind: violation, check: [timer-delivered] }
   # The master logs this when its request for a smaller set has failed.
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+, .*newSyncStateSet:\[\d+\]'
     failure:

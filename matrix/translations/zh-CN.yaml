@@ -143,6 +143,12 @@
   "采用 {0} 时，{1} {2}。"
 "{0} See {1}.":
   "{0}见 {1}。"
+"Every stock choice that was measured on long-lived clusters lost messages. The least harmful is {0}: it {1}.":
+  "在长期运行的集群上实测过的官方版本都丢过消息。危害最小的是 {0}：它{1}。"
+"{0} (runs with an unexplained failure: {1})":
+  "{0}（原因不明的失败：{1} 次）"
+"allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and {0}":
+  "allAckInSyncStateSet = true、timerEnableRetryUntilSuccess = true 和{0}"
 "allAckInSyncStateSet = true and {0}":
   "allAckInSyncStateSet = true 和{0}"
 "lost no message in {0} measured failovers":

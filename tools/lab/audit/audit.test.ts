@@ -46,11 +46,12 @@ test('a running broker missing from a route is a gap, but a killed broker is not
   assert.deepEqual(routeGaps([both, replaced, listed(50_000, second)], 5_000), []);
 });
 
-test('a gap that follows a stall of the lab is no violation, but an earlier stall excuses nothing', () => {
+test('a stall of the lab excuses only a gap that follows it, until the next registration', () => {
   const history = [listed(1_000, first, second), listed(50_000, first), listed(60_000, first, second)];
   const violationsWithStallAt = (atMs: number) =>
     routeGapViolations(history, 70_000, (fromMs, toMs) => (fromMs <= atMs && atMs <= toMs ? 3_000 : 0)).length;
   assert.deepEqual([49_000, 30_000, 55_000].map(violationsWithStallAt), [0, 1, 1]);
+  assert.equal(routeGapViolations(history.slice(0, 2), 90_000, () => 3_000).length, 1);
 });
 
 test('a broker id held by two brokers is a violation, unless the controllers lost their data', () => {

@@ -17,6 +17,8 @@ const changingMs = 5_000;
 const noticedMs = 1_000;
 /** Brokers reach NameServers through the lab's relay. If that stalls, their requests time out, and they close the connection that lists them. */
 const relayStallMs = 2_000;
+/** A broker is then listed again with its next registration, which is due every 30 s by default. */
+const registrationMs = 35_000;
 
 /**
  * Finds periods in which a NameServer dropped a broker from its routes, with no active fault and no recent fault, start
@@ -67,10 +69,10 @@ export function routeGapViolations(
   nowMs: number,
   labDelayMs = (fromMs: number, toMs: number) => starvation.since(fromMs, toMs)?.delayMs ?? 0,
 ): Violation[] {
-  const long = routeGaps(history, changingMs).filter(
-    ({ fromMs, untilMs }) =>
-      Math.min(untilMs, nowMs) - fromMs > noticedMs && labDelayMs(fromMs - changingMs, fromMs) < relayStallMs,
-  );
+  const long = routeGaps(history, changingMs).filter(({ fromMs, untilMs }) => {
+    const isOfLab = labDelayMs(fromMs - changingMs, fromMs) >= relayStallMs;
+    return Math.min(untilMs, nowMs) - fromMs > (isOfLab ? registrationMs : noticedMs);
+  });
   const seconds = ({ fromMs, untilMs }: RouteGap) => Math.round((Math.min(untilMs, nowMs) - fromMs) / 100) / 10;
   const rows = long.map((gap) => ({ namesrv: gap.namesrv, broker: gap.broker, seconds: seconds(gap) }));
   return occurrencesOf('routes', rows, 'a NameServer omitted a running broker, so clients could not find it');

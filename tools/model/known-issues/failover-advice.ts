@@ -23,7 +23,9 @@ export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): st
   const answer =
     best.losing === 0
       ? t`The best measured choice is ${choice}: it ${outcomeText(best)}.`
-      : t`Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
+      : best.isLongLived
+        ? t`Every stock choice that was measured on long-lived clusters lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`
+        : t`Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
   return [answer, ...(best.release === warnedOf ? [] : warningsOf(best.release)), ...patchedOutcome(all)].join(' ');
 }
 
@@ -62,12 +64,16 @@ export function adviceAfterDledger(release: string | undefined): string {
 
 const warningsOf = (release: string) => usageIssuesOf(release).map((issue) => usageWarning(release, issue));
 
-const settingsText = ({ layout }: MeasuredChoice) => t`allAckInSyncStateSet = true and ${translated(layouts[layout])}`;
+const settingsText = ({ layout, isLongLived }: MeasuredChoice) =>
+  isLongLived
+    ? t`allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and ${translated(layouts[layout])}`
+    : t`allAckInSyncStateSet = true and ${translated(layouts[layout])}`;
 
-function outcomeText({ runs, losing, stalling }: MeasuredChoice): string {
+function outcomeText({ runs, losing, stalling, unexplained }: MeasuredChoice): string {
   const loss =
     losing === 0
       ? t`lost no message in ${runs} measured failovers`
       : t`lost messages in ${losing} of ${runs} measured failovers`;
-  return stalling === 0 ? loss : t`${loss}, and writes did not resume in ${stalling}`;
+  const harm = stalling === 0 ? loss : t`${loss}, and writes did not resume in ${stalling}`;
+  return unexplained === 0 ? harm : t`${harm} (runs with an unexplained failure: ${unexplained})`;
 }

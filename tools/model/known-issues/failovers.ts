@@ -106,6 +106,8 @@ export interface MeasuredChoice {
   /** The numbers of runs that lost messages, and in which writes did not resume. */
   readonly losing: number;
   readonly stalling: number;
+  /** The number of runs with a failure that no known issue explains, also if their messages were not checked. */
+  readonly unexplained: number;
 }
 
 /**
@@ -133,9 +135,10 @@ export function dropsTypedTopics(release: string): boolean {
 
 function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
   return [...Map.groupBy(all, ({ release, layout }) => `${release} ${layout}`).values()]
-    .map((line) => decisive(line).filter((one) => one.lost !== 'unknown' || hasLostTopics(one)))
-    .filter(({ length }) => length > 0)
-    .map((own) => ({
+    .map(decisive)
+    .map((line) => ({ line, own: line.filter((one) => one.lost !== 'unknown' || hasLostTopics(one)) }))
+    .filter(({ own }) => own.length > 0)
+    .map(({ line, own }) => ({
       release: own[0]!.release,
       layout: own[0]!.layout,
       runs: own.length,
@@ -143,6 +146,7 @@ function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
       isLongLived: eventNames.every((name) => own.some(({ failure, longLived }) => longLived && failure === name)),
       losing: own.filter((one) => hasLost(one) || hasLostTopics(one)).length,
       stalling: own.filter(({ stopped }) => stopped === 'unending').length,
+      unexplained: line.filter((one) => one.unexplained).length,
     }))
     .sort(
       (a, b) =>

@@ -25,8 +25,11 @@ export type Signature = z.output<typeof signature>;
 /** A regular expression for a line in the log of the acknowledging broker. `{successor}` is the broker id of the next master. */
 const logLine = text;
 
-/** Each period from a line that matches `from` to the next that matches `to`. In `to`, `$` is the end of the log. */
-const logPeriod = z.strictObject({ from: logLine, to: logLine });
+/**
+ * Each period from a line that matches `from` to the next that matches `to`, if no line in it matches `unless`. In `to`, `$` is the end
+ * of the log.
+ */
+const logPeriod = z.strictObject({ from: logLine, to: logLine, unless: logLine.optional() });
 
 /** Which messages an issue can lose. A lost message is credited to the issue only if it meets every condition. */
 export const lossMechanism = z

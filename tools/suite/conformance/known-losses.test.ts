@@ -75,6 +75,17 @@ test('a lone master explains only what it acknowledged between dropping its slav
   );
 });
 
+test('a lone master explains a lost timer message only if it was replaced before the controllers agreed', () => {
+  const causeWith = (text: string) =>
+    causesOf(
+      lone.assessed(failing({ ...loneLoss, check: 'timer-delivered' }), (log) =>
+        log.replace('changed into [1].', text),
+      ),
+    );
+  assert.deepEqual(causeWith('changed into [1].'), ['lone-master-acknowledges']);
+  assert.equal(causeWith('changed into [1]. SyncStateSet changed from [1, 2] to [1]'), 'fail');
+});
+
 test('a master that keeps acknowledging after it was replaced is not a known issue', () => {
   const result = replaced.around('Begin to change to slave', [-20, 1], [500, 501], [900, 901]);
   assert.equal(exitCode(result), 1);

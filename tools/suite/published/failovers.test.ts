@@ -83,7 +83,12 @@ test('runs on new clusters count for the advice until long-lived ones have fille
 
 test('a line that only new clusters have tested does not outrank one that lost a message on long-lived ones', () => {
   const all = [...measured('1'), ...events('2', 1), ...events('2', 1, { lost: 1 }).slice(0, 1)];
-  assert.match(measuredAnswer(all), /least harmful is 2 .* lost messages in 1 of 8 /);
+  assert.match(measuredAnswer(all), /long-lived clusters lost .* is 2 with .*timerEnableRetry.* in 1 of 8 /);
+});
+
+test('the advice counts an unexplained failure, although its messages were not checked', () => {
+  const all = [...events('1', 1), events('1', 1, { lost: 'unknown', unexplained: true })[0]!];
+  assert.match(measuredAnswer(all), /lost no message in 7 .*unexplained failure: 1\)/);
 });
 
 test('typed topics do not rank a release that is known to drop them, and the page names the choice without that bug', () => {

@@ -61,9 +61,11 @@ function hasTiming(
   const isIn = (period: LogPeriod | undefined): ((ms: number) => boolean) => {
     if (period === undefined) return () => true;
     const ends = timesOf(period.to);
+    const breaks = period.unless === undefined ? [] : timesOf(period.unless);
     const spans = timesOf(period.from).flatMap(({ earliestMs }) => {
       const end = ends.find(({ latestMs }) => latestMs >= earliestMs);
-      return end === undefined ? [] : [{ earliestMs, latestMs: end.latestMs + lagMs }];
+      const isBroken = (one: LineTime) => one.latestMs >= earliestMs && one.earliestMs < end!.earliestMs;
+      return end === undefined || breaks.some(isBroken) ? [] : [{ earliestMs, latestMs: end.latestMs + lagMs }];
     });
     return (ms) => spans.some(({ earliestMs, latestMs }) => earliestMs <= ms && ms <= latestMs);
   };

@@ -187,7 +187,9 @@ export class DirectMessages implements MessageSource {
     const expected = Array.from(kinds, ([kind, sent]) => ({ kind, sent, group }));
     let found: Set<string> | null = null;
     const poll = async () => {
-      found = (await Promise.all(servers.map((one) => this.#readableKeys(one)))).reduce((all, keys) => all.union(keys));
+      found = (await Promise.all(servers.map((one) => this.#readableKeys(one, true)))).reduce((all, keys) =>
+        all.union(keys),
+      );
       return expected.flatMap((one) => judgePresence({ ...one, found }).violations).length;
     };
     const deadline = this.#trial.within('switch');
@@ -228,8 +230,11 @@ export class DirectMessages implements MessageSource {
     return keyOf(await this.#trial.operator.messageAt(addressOf(server), offset));
   }
 
-  /** Pulls each offset separately, so that a damaged queue entry does not hide the messages after it. */
-  async #readableKeys(server: PlannedServer): Promise<Set<string>> {
+  /**
+   * Pulls each offset separately, so that a damaged queue entry does not hide the messages after it.
+   * @param skipsUnanswered only for a caller that polls until the messages are there
+   */
+  async #readableKeys(server: PlannedServer, skipsUnanswered = false): Promise<Set<string>> {
     const { operator } = this.#trial;
     const queue = { consumerGroup: TOOLS_CONSUMER, topic: singleQueueTopic, queueId: 0 };
     const readEnd = () => operator.maxOffset(addressOf(server), queue.topic, queue.queueId);
@@ -238,7 +243,7 @@ export class DirectMessages implements MessageSource {
     for (let queueOffset = 0; queueOffset < end; queueOffset++) {
       const request = { ...queue, queueOffset, maxMsgNums: 1, suspendTimeoutMillis: 0 };
       const { messages } = await operator.pull(addressOf(server), request).catch(async (thrown: unknown) => {
-        if (!(thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT')) throw thrown;
+        if (!(skipsUnanswered && thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT')) throw thrown;
         // Apache's broker never answers a pull of an empty entry. One that is down fails this request too.
         await readEnd();
         return { messages: [] };

@@ -115,7 +115,8 @@ function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to:
       ? null
       : `it does not change the release. Use ${from.name} or ${to.name} for both --from and --to.`;
   if (from.rocketmq === null || to.rocketmq === null || lt(from.rocketmq, to.rocketmq)) return null;
-  if (from.rocketmq === to.rocketmq && from.series !== to.series) return null;
+  const patchesOf = ({ series, patches = [] }: Target) => series ?? patches.join();
+  if (from.rocketmq === to.rocketmq && patchesOf(from) !== patchesOf(to)) return null;
   const which =
     from.name === to.name ? `--from and --to are both ${to.name}` : `${to.name} is not newer than ${from.name}`;
   return `it upgrades to a newer release, but ${which}.`;
