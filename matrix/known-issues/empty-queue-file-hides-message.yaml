@@ -32,8 +32,8 @@ shows:
   - scenarios: [power-loss-after-new-queue-file]
     steps: [delivers the direct messages]
     loses:
-      # The first message takes the position of the second.
-      key: direct-1
+      # The queue drops a message that was sent after the slave's return, never the one that began the file.
+      sent: { from: 'Receive slave handshake(?![^]*Receive slave handshake)', to: '$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
   # Recovery logs the length of each queue, which is 0 for such a file.

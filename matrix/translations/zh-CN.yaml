@@ -133,18 +133,18 @@
   "{0}（{1}）。"
 "The best measured choice is {0}: it {1}.":
   "实测最好的选择是 {0}：它{1}。"
-"Every fully measured choice lost messages. The least harmful is {0}: it {1}.":
-  "所有完整实测过的选择都丢过消息。危害最小的是 {0}：它{1}。"
-"{0} with Switchlab's patches {1} is no Apache release. With {2}, it {3}.":
-  "打了 Switchlab 补丁 {1} 的 {0} 不是 Apache 发布的版本。使用 {2}时，它{3}。"
+"The least harmful stock choice is {0}: it {1}.":
+  "官方版本中危害最小的选择是 {0}：它{1}。"
+"{0} with Switchlab's patches {1} (no Apache release)":
+  "打了 Switchlab 补丁 {1} 的 {0}（不是 Apache 官方版本）"
 "Failovers of {0} were not measured with these settings.":
   "没有用这些配置实测过 {0} 的主备切换。"
 "With {0}, {1} {2}.":
   "采用 {0} 时，{1} {2}。"
 "{0} See {1}.":
   "{0}见 {1}。"
-"Every stock choice that was measured on long-lived clusters lost messages. The least harmful is {0}: it {1}.":
-  "在长期运行的集群上实测过的官方版本都丢过消息。危害最小的是 {0}：它{1}。"
+"{0} {1}.":
+  "{0}{1}。"
 "{0} (runs with an unexplained failure: {1})":
   "{0}（原因不明的失败：{1} 次）"
 "allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and {0}":

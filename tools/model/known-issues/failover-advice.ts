@@ -23,19 +23,19 @@ export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): st
   const answer =
     best.losing === 0
       ? t`The best measured choice is ${choice}: it ${outcomeText(best)}.`
-      : best.isLongLived
-        ? t`Every stock choice that was measured on long-lived clusters lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`
-        : t`Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
-  return [answer, ...(best.release === warnedOf ? [] : warningsOf(best.release)), ...patchedOutcome(all)].join(' ');
+      : t`The least harmful stock choice is ${choice}: it ${outcomeText(best)}.`;
+  return [answer, ...(best.release === warnedOf ? [] : warningsOf(best.release)), ...patchedOutcome(all, best)].join(
+    ' ',
+  );
 }
 
-function patchedOutcome(all: ReturnType<typeof recordedFailovers>): string[] {
+function patchedOutcome(all: ReturnType<typeof recordedFailovers>, stock: MeasuredChoice): string[] {
   const [best] = patchedChoices(all);
   if (!best?.isComplete) return [];
   const { release, series } = patchedBuild();
-  return [
-    t`${release} with Switchlab's patches ${series} is no Apache release. With ${settingsText(best)}, it ${outcomeText(best)}.`,
-  ];
+  const name = t`${release} with Switchlab's patches ${series} (no Apache release)`;
+  const [settings, outcome] = [settingsText(best), outcomeText(best)];
+  return [settings === settingsText(stock) ? t`${name} ${outcome}.` : t`With ${settings}, ${name} ${outcome}.`];
 }
 
 /** @param layout null if the settings resemble no measured layout */

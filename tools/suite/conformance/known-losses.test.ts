@@ -76,14 +76,14 @@ test('a lone master explains only what it acknowledged between dropping its slav
 });
 
 test('a lone master explains a lost timer message only if it was replaced before the controllers agreed', () => {
-  const causeWith = (text: string) =>
-    causesOf(
-      lone.assessed(failing({ ...loneLoss, check: 'timer-delivered' }), (log) =>
-        log.replace('changed into [1].', text),
-      ),
-    );
-  assert.deepEqual(causeWith('changed into [1].'), ['lone-master-acknowledges']);
-  assert.equal(causeWith('changed into [1]. SyncStateSet changed from [1, 2] to [1]'), 'fail');
+  const causeAfter = (...lines: string[]) => {
+    const later = lines.map((line, i) => `07:07:3${i}.000 INFO RocketmqBroker ${line}\n`).join('');
+    const edit = (log: string) => log.replace('changed into [1].\n', `$&${later}`);
+    return causesOf(lone.assessed(failing({ ...loneLoss, check: 'timer-delivered' }), edit));
+  };
+  assert.deepEqual(causeAfter('Begin to change to slave'), ['lone-master-acknowledges']);
+  assert.equal(causeAfter('SyncStateSet changed from [1, 2] to [1]', 'Begin to change to slave'), 'fail');
+  assert.equal(causeAfter(), 'fail');
 });
 
 test('a master that keeps acknowledging after it was replaced is not a known issue', () => {

@@ -50,15 +50,12 @@ test('a release with fixes is no choice, and one with an unchecked failure ranks
   );
 });
 
-test('the advice says so if every release lost messages, or if the settings were not measured', () => {
+test('the advice says so if the best release lost messages, or if the settings were not measured', () => {
   const all = [...measured('1', { lost: 9 }, { lost: 1 }), ...measured('2', { lost: 1, stopped: 'unending' })];
-  assert.match(
-    measuredAnswer(all),
-    /^Every fully measured choice lost.* is 2 with .* in 1 of 5 .*did not resume in 1\.$/,
-  );
+  assert.match(measuredAnswer(all), /^The least harmful stock choice is 2 with .* in 1 of 5 .*did not resume in 1\.$/);
   assert.match(
     measuredText('1', 'pair', all),
-    /^With allAck.* two replicas, 1 lost messages in 2 of 5 .* least harmful is 2 /,
+    /^With allAck.* two replicas, 1 lost messages in 2 of 5 .* least harmful stock choice is 2 /,
   );
   assert.match(measuredText('2', 'three', all), /^Failovers of 2 were not measured/);
 });
@@ -83,7 +80,7 @@ test('runs on new clusters count for the advice until long-lived ones have fille
 
 test('a line that only new clusters have tested does not outrank one that lost a message on long-lived ones', () => {
   const all = [...measured('1'), ...events('2', 1), ...events('2', 1, { lost: 1 }).slice(0, 1)];
-  assert.match(measuredAnswer(all), /long-lived clusters lost .* is 2 with .*timerEnableRetry.* in 1 of 8 /);
+  assert.match(measuredAnswer(all), /least harmful stock choice is 2 with .*timerEnableRetry.* in 1 of 8 /);
 });
 
 test('the advice counts an unexplained failure, although its messages were not checked', () => {
@@ -102,7 +99,7 @@ test('the advice names the best stock choice beside the current patches, and ign
   const stock = measured('5.5.0', { lost: 1 });
   assert.match(
     measuredAnswer([...stock, ...events('5.5.1', 1, patched)]),
-    /least harmful is 5\.5\.0 .* patches \w{8} .* lost no message in 7 /,
+    /least harmful stock choice is 5\.5\.0 .* patches \w{8} .* lost no message in 7 /,
   );
   const superseded = [...stock, ...events('5.5.1', 1, { ...patched, series: 'other' })];
   assert.equal(failoversPage(superseded), failoversPage(stock));

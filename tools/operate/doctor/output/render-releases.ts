@@ -68,11 +68,11 @@ export function renderReleases(
     ...table(shown, from),
     '',
     ...text(
-      legend(shown, from),
+      legend(shown, from) + (listsAll ? '' : ' Add --all to list every release and issue.'),
       ...(shown.some((one) => one.isOlder === true && compareHarm(one, best) < 0)
         ? ['An older release is recommended only for its score in "always" or "1 fault".']
         : []),
-      ...(listsAll ? issueLists(best, present) : ['Add --all to list every release and issue.']),
+      ...(listsAll ? issueLists(best, present) : []),
     ),
   ].join('\n');
 }

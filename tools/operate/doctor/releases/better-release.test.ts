@@ -22,7 +22,7 @@ function recommendations(cluster: Deployment): string[] {
   const [headline] = renderReleases(laterReleases(cluster, '5.4.0'), '5.4.0', 1000).split('\n');
   const texts = [headline!, upgradeVerdict(cluster, '5.5.1').text];
   for (const text of texts)
-    assert.match(text, /5\.5\.1 lost messages in .* (best measured choice|least harmful) is 5\.3\.3 /);
+    assert.match(text, /5\.5\.1 lost messages in .* (best measured|least harmful stock) choice is 5\.3\.3 /);
   const all = texts.flatMap(sentencesOf).filter((sentence) => !sentence.includes('measured failovers'));
   assert.equal(all.length, 2);
   return all;
