@@ -28,3 +28,18 @@ Feature: POP consumers in a failover
       When the master is killed
       Then another replica becomes master and accepts writes
       And every message is consumed once, and is redelivered only if it was not acknowledged
+
+    @id:pop-due-before-store-opens @gate
+    Scenario: an unacknowledged message that is due before a restarted master accepts writes is redelivered afterwards
+      Given brokers with the settings
+        | controllerHeartBeatTimeoutMills | 60000 |
+        | reviveQueueNum                  | 1     |
+      And the second replica starts later
+      And a group under one controller
+      # A broker saves consumer offsets only from 10 s after its start. Without the offset, it gives out both messages again.
+      And the scenario waits for 10 s
+      And a POP consumer that leaves its second message unacknowledged
+      And the scenario waits for 2 s
+      When the master is killed
+      And the old master starts and is held before it opens its store for writes for 8000 ms
+      Then every message is consumed once, and is redelivered only if it was not acknowledged

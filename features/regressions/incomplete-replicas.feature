@@ -142,3 +142,28 @@ Feature: Replicas that return with an incomplete store
       And the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+  @CTL-BRK-14
+  Rule: A replica continues the offsets of a queue whose messages had expired before it joined
+
+    @id:expired-queue-on-new-replica @gate @slow
+    Scenario: a queue whose messages expired before a replica joined keeps its new messages through two failovers
+      Given brokers with the settings
+        | mappedFileSizeCommitLog | 1048576 |
+        | fileReservedTime        | 0       |
+        | cleanResourceInterval   | 1000    |
+      And 2 replicas under an embedded controller, with traffic
+      And a queue whose messages the slave has copied
+      And the master writes 1536 KiB
+      And producers stop
+      And the master deletes old messages
+      And the second replica restarts without its messages
+      And the slave has caught up
+      And every replica is in the SyncStateSet
+      When an operator elects the second replica
+      And the second replica is the master
+      And every replica is in the SyncStateSet
+      And the master is sent 3 direct messages
+      And an operator elects the first replica
+      Then the first replica is the master
+      And the master delivers the direct messages

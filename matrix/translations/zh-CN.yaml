@@ -341,6 +341,10 @@
   "原 Master 已截断的消息会在崩溃后重新出现，并可能顶替已确认的消息。"
 "After a power loss, a consume queue that had just begun a file can omit one later message, although the replica counts as in sync.":
   "掉电后，刚开始写新文件的 ConsumeQueue 可能漏掉之后的一条消息，而该副本仍被视为已同步。"
+"A replica that joined after all messages of a queue had expired starts that queue at offset 0 as master, and the other replicas drop the new messages.":
+  "如果副本加入时某个队列的消息已全部过期，它成为 Master 后会从位点 0 重新开始该队列，其他副本会丢弃这些新消息。"
+"An unacknowledged POP message is never redelivered if it becomes due while the master's store refuses writes, as just after a restart.":
+  "未确认的 POP 消息如果在 Master 的存储拒绝写入时（例如刚重启后）到期，将永远不会被重新投递。"
 "Consume queue entries of truncated messages reappear after a restart, and hide acknowledged messages of the next master.":
   "已截断消息的 ConsumeQueue 条目会在重启后重新出现，遮住下一任 Master 已确认的消息。"
 "A replaced master that truncates its log leaves out of its queues the messages that it keeps but had not confirmed. If it becomes master again, they are not delivered.":

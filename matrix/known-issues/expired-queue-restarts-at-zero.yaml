@@ -1,0 +1,30 @@
+title: A replica that joined after all messages of a queue had expired starts that queue at offset 0 as master, and the other replicas drop the new messages.
+harm: lost
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.0.0 <=5.5.1'
+seen: [5.5.1]
+fixed: null
+source:
+  - org.apache.rocketmq.store.queue.ConsumeQueueStore#recoverOffsetTable (takes the next offsets from the local queues only; read in 5.5.1)
+  - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (drops an entry whose position is taken)
+avoid: null
+cause: >-
+  A replica builds its queues from the commit log that it copies, so it has no queue for messages that expired earlier. The same holds after
+  its queues were rebuilt. As master, it gives the queue's next messages the offsets 0, 1, 2. The other replicas still have the old end of
+  the queue, and log "Build consume queue repeatedly" instead of adding them. After the next failover, consumers do not get these messages.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/queue/ConsumeQueueStore.java]
+searched: 2026-12-30
+proof:
+  scenario: expired-queue-on-new-replica
+shows:
+  - scenarios: [expired-queue-on-new-replica]
+    steps: [delivers the direct messages]
+    loses:
+      sent: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: 'Begin to change to slave' }
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss] }
+note: >-
+  It needs a queue without a message for fileReservedTime, 72 hours by default. Without the expiry, the same scenario lost nothing. A fix
+  must let a slave learn the ends of the master's queues, which replication does not carry.

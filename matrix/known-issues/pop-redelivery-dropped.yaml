@@ -1,0 +1,24 @@
+title: An unacknowledged POP message is never redelivered if it becomes due while the master's store refuses writes, as just after a restart.
+harm: lost
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.1.4 <=5.5.1'
+seen: [5.5.1]
+fixed: null
+source:
+  - org.apache.rocketmq.broker.processor.PopReviveService#rePutCK (ignores the result of its write in 5.1.4, 5.3.3 and 5.5.1; earlier releases were not read)
+avoid: null
+cause: >-
+  To redeliver a message, the broker writes it to a retry topic. If that fails, it logs "revive error" and writes a new checkpoint to try
+  again later. It does not notice that the store refuses this write too, and moves on. A restarted broker can be elected while its store is
+  still fenced. By the source, a full disk has the same effect.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/PopReviveService.java]
+searched: 2026-12-30
+proof:
+  scenario: pop-due-before-store-opens
+shows:
+  - loses:
+      namedBy: 'revive error, msg is:.*'
+    failure:
+      - { kind: violation, check: [pop-delivered] }
