@@ -87,6 +87,10 @@ resync-replica:
       text: >-
         The replica joins the SyncStateSet before it has built its queues, and as master it would refuse writes until it has. Keep the
         master running until the replica's dispatchBehindBytes is 0 in two runs of that command, 10 s apart.
+    - modes: [controller]
+      text: >-
+        Before the replica can become master, send one message to every queue whose messages have all expired. It would otherwise start
+        that queue at offset 0, and the other replicas would drop the new messages.
     - modes: [fixed-roles, controller]
       text: >-
         If the replica's commitLogMaxOffset stays below the master's commitLogMinOffset, the whole copy has expired on the master, and

@@ -9,7 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.store.queue.ConsumeQueueStore#recoverOffsetTable (takes the next offsets from the local queues only; read in 5.5.1)
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (drops an entry whose position is taken)
-avoid: null
+avoid:
+  text: After you add, refill or rebuild a replica, send one message to every queue whose messages have all expired, before that replica can become master.
 cause: >-
   A replica builds its queues from the commit log that it copies, so it has no queue for messages that expired earlier. The same holds after
   its queues were rebuilt. As master, it gives the queue's next messages the offsets 0, 1, 2. The other replicas still have the old end of
@@ -26,5 +27,6 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
 note: >-
-  It needs a queue without a message for fileReservedTime, 72 hours by default. Without the expiry, the same scenario lost nothing. A fix
+  It needs a queue without a message for fileReservedTime, 72 hours by default. The same scenario lost nothing without the expiry, or with one message before the
+  election (one run each). A fix
   must let a slave learn the ends of the master's queues, which replication does not carry.

@@ -82,6 +82,9 @@ stages:
         requirement: CTL-DSN-20
         hand:
           - >-
+            Before {name} becomes master, send one message to every queue whose messages have all expired. Otherwise that queue starts
+            again at offset 0, and loses messages.
+          - >-
             {name} joins the SyncStateSet before it has built its queues, and as master it would refuse writes until it has.
             Do not restart the master or elect {name} before this step is done:
           - { read: [mqadmin, brokerStatus, -b, '{master.address}'] }

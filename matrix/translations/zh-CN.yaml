@@ -31,6 +31,8 @@
   "复制权限规则："
 "Both brokers must list the same rules:":
   "两个 Broker 列出的权限规则必须相同："
+"Before {name} becomes master, send one message to every queue whose messages have all expired. Otherwise that queue starts again at offset 0, and loses messages.":
+  "在 {name} 成为 Master 之前，向每个消息已全部过期的队列发送一条消息，否则该队列会从位点 0 重新开始并丢失消息。"
 "{name} joins the SyncStateSet before it has built its queues, and as master it would refuse writes until it has. Do not restart the master or elect {name} before this step is done:":
   "{name} 在建好消费队列之前就会加入 SyncStateSet；此时若成为 Master，它会拒绝写入，直到队列建好。本步骤完成前，不要重启 Master，也不要选举 {name}："
 "Do not begin yet: {0}":
@@ -267,6 +269,8 @@
   "开启 popConsumerKVServiceEnable 后，POP 消费者未确认的消息在主备切换后不会被重新投递。"
 "A replica that has lost its commit log copies it again, but leaves the older messages out of its queues.":
   "丢失了 CommitLog 的副本会重新复制它，但较早的消息不会进入队列。"
+"After you add, refill or rebuild a replica, send one message to every queue whose messages have all expired, before that replica can become master.":
+  "新增、重新填充或重建副本后，在它可能成为 Master 之前，向每个消息已全部过期的队列发送一条消息。"
 "Do not start a replica whose store lacks only the commit log.":
   "不要启动存储目录中仅缺少 CommitLog 的副本。"
 "While an operator elects another master, the old one can acknowledge a message that the new one lacks, or damage its own log.":
