@@ -22,8 +22,8 @@ const search = z.strictObject({
     z.strictObject({ after: z.array(z.string()), issues: z.array(z.string()), unexplained: z.string().optional() }),
   ),
   /**
-   * The lengths of the runs of consecutive checked faults without a loss, in order. A run ends where messages were missing, even
-   * if their loss was not certain.
+   * The lengths of the runs of consecutive checked faults without a loss, in order. A run also ends where a check failed or
+   * messages were missing, even if no loss was proven.
    */
   cleanRuns: z.array(z.int()).min(1),
 });
@@ -41,7 +41,7 @@ export interface SearchTotals {
   readonly kinds: readonly (readonly [kind: string, count: number])[];
   readonly unchecked: number;
   readonly losses: Search['losses'];
-  /** The number of checks that found messages missing, but could not prove their loss. */
+  /** The number of checks that ended a run without proving a loss. */
   readonly suspected: number;
   readonly longestRun: number;
   readonly lastRun: number;

@@ -44,13 +44,14 @@ test('a loss ends the run of clean faults, and belongs to the faults before its 
   assert.equal(searchOf({ loss: 'yes', cause: { text: 'new', isKnown: false } }).losses[0]!.unexplained, 'new');
 });
 
-test('an inconclusive check is not clean, and ends the run if messages were missing', () => {
+test('an inconclusive check is not clean, and ends the run if it failed or messages were missing', () => {
   const summary = (loss: JournalEntry['loss']) => {
     const { cleanRuns, unchecked, losses } = searchOf({ loss }, {});
     return [cleanRuns, unchecked, losses];
   };
   assert.deepEqual(summary('unknown'), [[4], 2, []]);
   assert.deepEqual(summary('suspected'), [[1, 3], 2, []]);
+  assert.deepEqual(searchOf({ loss: 'unknown', verdict: 'fail' }, {}).cleanRuns, [1, 3]);
   const missing = failedStepWith([{ check: 'no-acknowledged-loss', dependsOnTiming: true }]);
   assert.equal(scheduleLoss(scenarioWith('x', missing)), 'suspected');
   assert.equal(scheduleLoss({ ...scenarioWith('x'), verdict: 'inconclusive' }), 'unknown');

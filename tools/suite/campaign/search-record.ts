@@ -14,12 +14,14 @@ export function searchFigures(
   const losses: Search['losses'] = [];
   const cleanRuns = [0];
   let unchecked = 0;
-  for (const { injected, loss, knownIssues = [], cause } of entries.filter(isOrdinary)) {
+  for (const { injected, loss, verdict, knownIssues = [], cause } of entries.filter(isOrdinary)) {
     const last = loss === 'no' ? [] : (injected.at(-1) ?? []);
     const clean = (loss === 'no' ? injected : injected.slice(0, -1)).flat();
     for (const kind of [...clean, ...(loss === 'yes' ? last : [])]) faults[kind] = (faults[kind] ?? 0) + 1;
     cleanRuns.push(cleanRuns.pop()! + clean.length);
-    if (loss === 'yes' || loss === 'suspected') cleanRuns.push(0);
+    // A check that fails before it reads the messages, as on unequal replicas, may have found the start of a loss.
+    const isDoubted = loss === 'suspected' || (loss === 'unknown' && (verdict === 'fail' || verdict === 'deviates'));
+    if (loss === 'yes' || isDoubted) cleanRuns.push(0);
     if (loss !== 'yes') unchecked += last.length;
     else
       losses.push({

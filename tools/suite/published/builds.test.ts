@@ -181,6 +181,9 @@ test('the claim counts neither an unknown nor a suspected loss, nor lost topics,
   const events = [12, 'unknown'].map((lostTopics) => Object.assign({ longLived: { ...longLived, lostTopics } }, event));
   const runs = [runOf(patched, { verdict: 'deviates', loss: 'unknown' })];
   const text = englishClaim(claimOf(searches, events as unknown as Failover[], publishedBuilds(hashes, runs)));
-  assert.match(text, /In 1 check, messages were missing.* in 1 of 1 measured failovers\..*could not be checked: 2\./);
+  assert.match(
+    text,
+    /In 1 check, something else failed or messages were missing.* in 1 of 1 measured failovers\..*could not be checked: 2\./,
+  );
   assert.doesNotMatch(text, /of 1 scenarios/);
 });

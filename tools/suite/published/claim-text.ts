@@ -23,12 +23,12 @@ export function englishClaim(claim: Claim, link: Link = String): string {
   const patched = [
     search === null
       ? `No [search](${link(searchesLink)}) of ${name} is recorded, so nothing is claimed for that build.`
-      : `In a [search](${link(searchesLink)}) with \`timerEnableRetryUntilSuccess=true\`, ${name} ${search.lastRun === 0 ? 'ended with missing messages' : `lost no protected message in its last ${counted(search.lastRun, 'checked fault')}`}.`,
+      : `In a [search](${link(searchesLink)}) with \`timerEnableRetryUntilSuccess=true\`, ${name} ${search.lastRun === 0 ? 'ended with a failed check' : `lost no protected message in its last ${counted(search.lastRun, 'checked fault')}`}.`,
     search !== null &&
       `In all ${search.checked} (${counted(search.kinds.length, 'kind')}, most often ${commonKinds(search).join(', ')}), it had ${counted(search.losses.length, 'loss', 'losses')}; ${search.unchecked} more were inconclusive.`,
     search !== null &&
       search.suspected > 0 &&
-      `In ${counted(search.suspected, 'check')}, messages were missing but not certainly lost.`,
+      `In ${counted(search.suspected, 'check')}, something else failed or messages were missing, but no loss was proven.`,
     failovers.of > 0 && `It lost messages or topics in ${failovers.losing} of ${failovers.of} measured failovers.`,
     scenarios.of > 0 && `It lost messages in ${scenarios.losing} of ${scenarios.of} scenarios.`,
     unknown > 0 && `Further failovers and scenarios whose messages could not be checked: ${unknown}.`,
@@ -54,10 +54,12 @@ export function chineseClaim(claim: Claim): string {
   const patched = [
     search === null
       ? `${name} 还没有[故障搜索](${searchesLink})记录，因此对它不作任何结论。`
-      : `在设置了 \`timerEnableRetryUntilSuccess=true\` 的[故障搜索](${searchesLink})中，${name} ${search.lastRun === 0 ? '最后一次检查时有消息缺失' : `在最近连续 ${search.lastRun} 次经过检查的故障中没有丢失受保护的消息`}。`,
+      : `在设置了 \`timerEnableRetryUntilSuccess=true\` 的[故障搜索](${searchesLink})中，${name} ${search.lastRun === 0 ? '最后一次检查未通过' : `在最近连续 ${search.lastRun} 次经过检查的故障中没有丢失受保护的消息`}。`,
     search !== null &&
       `全部 ${search.checked} 次故障（${search.kinds.length} 种，最多的是 ${commonKinds(search).join('、')}）中有 ${search.losses.length} 次丢了消息，另有 ${search.unchecked} 次无法判定。`,
-    search !== null && search.suspected > 0 && `有 ${search.suspected} 次检查发现消息缺失，但不能确定已丢失。`,
+    search !== null &&
+      search.suspected > 0 &&
+      `有 ${search.suspected} 次检查发现其他故障或消息缺失，但不能确定丢了消息。`,
     failovers.of > 0 && `它在 ${failovers.of} 次实测的主备切换中有 ${failovers.losing} 次丢了消息或 Topic。`,
     scenarios.of > 0 && `它在 ${scenarios.of} 个测试场景中有 ${scenarios.losing} 个丢了消息。`,
     unknown > 0 && `另有 ${unknown} 次主备切换或测试场景的消息无法核对。`,

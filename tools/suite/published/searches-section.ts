@@ -29,7 +29,7 @@ export function searchesSection(searches: readonly Search[]): string {
     ];
   });
   return `A [search](../campaigns.md) injects one fault after another, and checks the messages that the settings protect. Faults that share a check count
-as one loss. An inconclusive check adds nothing to a run of faults without a loss, and ends the run if messages were missing. A search avoids the
+as one loss. An inconclusive check adds nothing to a run of faults without a loss, and ends the run if it failed or messages were missing. A search avoids the
 triggers of bugs that it has seen, so these are not failure rates.
 
 ${markdownTable(['Build', 'Minutes', 'Checked faults', 'Losses', 'Inconclusive', 'Longest run without a loss', 'Last run'], figures).join('\n')}
