@@ -137,7 +137,7 @@
   "实测最好的选择是 {0}：它{1}。"
 "The least harmful stock choice is {0}: it {1}.":
   "官方版本中危害最小的选择是 {0}：它{1}。"
-"{0} with Switchlab's patches {1} (no Apache release)":
+"{0} with Switchlab's patches {1} (not an Apache release)":
   "打了 Switchlab 补丁 {1} 的 {0}（不是 Apache 官方版本）"
 "Failovers of {0} were not measured with these settings.":
   "没有用这些配置实测过 {0} 的主备切换。"

@@ -63,15 +63,15 @@ export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[]
   return [...gaps, ...open.values()];
 }
 
-/** @param labDelayMs the longest time for which the lab itself stood still in a period */
+/** @param labDelayMs the longest time for which the lab itself was stalled in a period */
 export function routeGapViolations(
   history: readonly Timed[],
   nowMs: number,
   labDelayMs = (fromMs: number, toMs: number) => starvation.since(fromMs, toMs)?.delayMs ?? 0,
 ): Violation[] {
   const long = routeGaps(history, changingMs).filter(({ fromMs, untilMs }) => {
-    const isOfLab = labDelayMs(fromMs - changingMs, fromMs) >= relayStallMs;
-    return Math.min(untilMs, nowMs) - fromMs > (isOfLab ? registrationMs : noticedMs);
+    const followsLabStall = labDelayMs(fromMs - changingMs, fromMs) >= relayStallMs;
+    return Math.min(untilMs, nowMs) - fromMs > (followsLabStall ? registrationMs : noticedMs);
   });
   const seconds = ({ fromMs, untilMs }: RouteGap) => Math.round((Math.min(untilMs, nowMs) - fromMs) / 100) / 10;
   const rows = long.map((gap) => ({ namesrv: gap.namesrv, broker: gap.broker, seconds: seconds(gap) }));

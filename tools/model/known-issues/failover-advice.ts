@@ -33,7 +33,7 @@ function patchedOutcome(all: ReturnType<typeof recordedFailovers>, stock: Measur
   const [best] = patchedChoices(all);
   if (!best?.isComplete) return [];
   const { release, series } = patchedBuild();
-  const name = t`${release} with Switchlab's patches ${series} (no Apache release)`;
+  const name = t`${release} with Switchlab's patches ${series} (not an Apache release)`;
   const [settings, outcome] = [settingsText(best), outcomeText(best)];
   return [settings === settingsText(stock) ? t`${name} ${outcome}.` : t`With ${settings}, ${name} ${outcome}.`];
 }

@@ -112,7 +112,7 @@ export interface MeasuredChoice {
 
 /**
  * The stock releases, the least harmful first. A choice that has had a lighter test comes after the others, because that may hide a loss.
- * Events with typed topics are left out where they trigger a known issue: the advice warns of that apart.
+ * Events with typed topics are left out where they trigger a known issue: the advice has a separate warning for that.
  */
 export function measuredChoices(all = recordedFailovers()): MeasuredChoice[] {
   return choicesOf(
