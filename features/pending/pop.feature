@@ -43,3 +43,21 @@ Feature: POP consumers in a failover
       When the master is killed
       And the old master starts and is held before it opens its store for writes for 8000 ms
       Then every message is consumed once, and is redelivered only if it was not acknowledged
+
+    @id:pop-taken-while-replication-stalls @gate
+    Scenario: an unacknowledged message that was taken while replication stalled is redelivered by the next master
+      Given brokers with the settings
+        | allAckInSyncStateSet     | true  |
+        | haMaxTimeSlaveNotCatchup | 60000 |
+        | haHousekeepingInterval   | 60000 |
+        | reviveQueueNum           | 1     |
+      And a group under one controller
+      And a POP consumer that takes its second message after 3 s, and leaves it unacknowledged
+      When from now on the master is held before it sends log bytes to a slave
+      And that failpoint is reached
+      And the log of the master is longer than that of its slave
+      # The master commits the offset when its wait for the slave has timed out, and a slave copies offsets every 12 s.
+      And the SyncStateSet stays the same for 20000 ms
+      And the master is killed
+      Then the second replica is the master
+      And every message is consumed once, and is redelivered only if it was not acknowledged

@@ -24,6 +24,25 @@ Feature: Timers that get out of step with the commit log
       Then the second replica is the master
       And the master delivers the direct messages
 
+    @id:delayed-due-while-replication-stalls @gate
+    Scenario: delayed messages that become due while replication stalls are delivered by the next master
+      Given brokers with the settings
+        | allAckInSyncStateSet     | true  |
+        | haMaxTimeSlaveNotCatchup | 60000 |
+        | haHousekeepingInterval   | 60000 |
+        | messageDelayLevel        | 3s    |
+      And a group under one controller
+      And the master is sent 5 direct delayed messages
+      When from now on the master is held before it sends log bytes to a slave
+      And that timer expires
+      And that failpoint is reached
+      And the log of the master is longer than that of its slave
+      # A slave copies the progress of the delay levels every 12 s.
+      And the SyncStateSet stays the same for 16000 ms
+      And the master is killed
+      Then the second replica is the master
+      And the master delivers the direct messages
+
     @id:timers-due-on-full-disk @slow
     Scenario Outline: timer messages that become due on a full disk are delivered later, with timerEnableRetryUntilSuccess=<retry>
       Given brokers with the settings

@@ -7,14 +7,15 @@ affected: '>=5.0.0 <=5.5.1'
 seen: [5.5.1]
 fixed: null
 source:
-  - org.apache.rocketmq.store.queue.ConsumeQueueStore#recoverOffsetTable (takes the next offsets from the local queues only; read in 5.5.1)
+  - org.apache.rocketmq.store.queue.ConsumeQueueStore#recoverOffsetTable (takes the next offsets from the local store only; read in 5.5.1)
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (drops an entry whose position is taken)
 avoid:
-  text: After you add, refill or rebuild a replica, send one message to every queue whose messages have all expired, before that replica can become master.
+  text: After you add, refill or rebuild a replica, send one message to every queue whose messages have all expired, and let the replica copy it before it can become master. Consumers get that message. Clients cannot send to system queues.
 cause: >-
   A replica builds its queues from the commit log that it copies, so it has no queue for messages that expired earlier. The same holds after
   its queues were rebuilt. As master, it gives the queue's next messages the offsets 0, 1, 2. The other replicas still have the old end of
-  the queue, and log "Build consume queue repeatedly" instead of adding them. After the next failover, consumers do not get these messages.
+  the queue. They append the first, and log "Build consume queue repeatedly" instead of adding the others, up to that end. After the next
+  failover, consumers do not get these messages. By the source, a consumer at the old end can skip them even without a failover.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/queue/ConsumeQueueStore.java]
 searched: 2026-12-30
 proof:
@@ -26,7 +27,10 @@ shows:
       sent: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: 'Begin to change to slave' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
+  - log: 'delete file\[REF:0\] \S+/commitlog/'
+    failure:
+      - { kind: violation, check: [replica-queues], id: [restarted] }
 note: >-
-  It needs a queue without a message for fileReservedTime, 72 hours by default. The same scenario lost nothing without the expiry, or with one message before the
-  election (one run each). A fix
-  must let a slave learn the ends of the master's queues, which replication does not carry.
+  It needs a queue without a message in the log that the replica copies: by default, none for 72 hours. By the source, syncFromLastFile and
+  forced cleaning of a full disk have the same effect. The scenario lost nothing without the expiry, or with one message before the election
+  (one run each). A fix needs a new step, in which a slave asks for the ends of the master's queues before it can be elected.

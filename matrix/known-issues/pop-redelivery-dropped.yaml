@@ -13,6 +13,15 @@ cause: >-
   To redeliver a message, the broker writes it to a retry topic. If that fails, it logs "revive error" and writes a new checkpoint to try
   again later. It does not notice that the store refuses this write too, and moves on. A restarted broker can be elected while its store is
   still fenced. By the source, a full disk has the same effect.
+analysis:
+  history:
+    - A consumer takes a message with POP, and does not acknowledge it. The master restarts, and is elected again.
+    - The message becomes due before the store accepts writes. The store refuses the redelivery, and then the new checkpoint.
+    - The broker commits the revive offset all the same, and never reads the old checkpoint again.
+  patchLimits: >-
+    By the source, a redelivery can still be lost if reading the message throws or is asynchronous, as with tiered storage, if the master
+    fails before a slave has all new checkpoints, or on a slave that acts as master. While the store refuses a checkpoint, the other
+    redeliveries of its revive queue wait, which is up to two hours if a low `timerMaxDelaySec` is the reason.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/PopReviveService.java]
 searched: 2026-12-30
 proof:
@@ -22,3 +31,4 @@ shows:
       namedBy: 'revive error, msg is:.*'
     failure:
       - { kind: violation, check: [pop-delivered] }
+note: The other modes have the same code. With popConsumerKVServiceEnable, another service redelivers messages.

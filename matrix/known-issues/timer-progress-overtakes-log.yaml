@@ -1,38 +1,38 @@
-title: Timer messages that become due while replication stalls are lost if the master then fails.
+title: Timer and delayed messages that become due while replication stalls are lost if the master then fails.
 harm: lost
 role: broker
 hits:
   modes: [controller]
-  settings:
-    timerWheelEnable: true
 affected: '>=5.0.0 <=5.5.1'
 seen: [5.3.3, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.timer.TimerMessageStore#convertMessage (a due message waits for no slave, from 5.0.0 to 5.5.1)
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTimerCheckPoint
+  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncDelayOffset
 avoid: null
 cause: >-
   The master writes a due message to its topic without waiting for slaves, and advances the timer. Slaves copy that progress every 3 s, over
   another connection than the log. A slave that has the progress but not the message skips the timer when it becomes master. A stall of
-  6 s is enough, which by default does not remove the slave from the SyncStateSet.
+  6 s is enough, which by default does not remove the slave from the SyncStateSet. Slaves copy the progress of delay levels in the same
+  way, every 12 s.
 analysis:
   history:
     - Replication from master A to slave B stalls.
     - Timer messages become due. A writes them to their topics, and B copies the progress of the timer.
     - A fails. B is elected, and continues after those messages.
   patchLimits: >-
-    It needs `allAckInSyncStateSet=true` and `enableSlaveActingMaster=false`, and covers neither delay levels nor `timerRocksDBEnable`. While
+    It needs `allAckInSyncStateSet=true` and `enableSlaveActingMaster=false`, and does not cover `timerRocksDBEnable`. While
     a member of the SyncStateSet lags by more than 2.5 s, no slave gets newer progress, not even a healthy one among three replicas. A
     failover then repeats more deliveries than without the patch. By the source, a former master keeps its own progress until it has copied
-    its successor's, at least 3 s later. If it is elected again before that, it skips the truncated deliveries that its successor had not yet
+    its successor's, 3 to 12 s later. If it is elected again before that, it skips the truncated deliveries that its successor had not yet
     repeated and replicated.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
 searched: 2026-12-30
 proof:
   scenario: timers-due-while-replication-stalls
 shows:
-  - scenarios: [timers-due-while-replication-stalls]
+  - scenarios: [timers-due-while-replication-stalls, delayed-due-while-replication-stalls]
     steps: [delivers the direct messages]
     loses:
       acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: '$' }
@@ -43,4 +43,3 @@ shows:
       key: 'workload-(timer|delayed)-\d+'
     failure:
       - { kind: violation, check: [timer-delivered], id: [delivery-truncated] }
-note: By the source, delay levels have the same design. That was not tested.

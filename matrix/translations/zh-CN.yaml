@@ -269,8 +269,8 @@
   "开启 popConsumerKVServiceEnable 后，POP 消费者未确认的消息在主备切换后不会被重新投递。"
 "A replica that has lost its commit log copies it again, but leaves the older messages out of its queues.":
   "丢失了 CommitLog 的副本会重新复制它，但较早的消息不会进入队列。"
-"After you add, refill or rebuild a replica, send one message to every queue whose messages have all expired, before that replica can become master.":
-  "新增、重新填充或重建副本后，在它可能成为 Master 之前，向每个消息已全部过期的队列发送一条消息。"
+"After you add, refill or rebuild a replica, send one message to every queue whose messages have all expired, and let the replica copy it before it can become master. Consumers get that message. Clients cannot send to system queues.":
+  "新增、重新填充或重建副本后，向每个消息已全部过期的队列发送一条消息，并让该副本在可能成为 Master 之前复制到它。消费者会收到这条消息。客户端无法向系统队列发送消息。"
 "Do not start a replica whose store lacks only the commit log.":
   "不要启动存储目录中仅缺少 CommitLog 的副本。"
 "While an operator elects another master, the old one can acknowledge a message that the new one lacks, or damage its own log.":
@@ -327,8 +327,8 @@
   "在每个 Broker 上设置 timerEnableRetryUntilSuccess=true。"
 "Timer messages that became due more than 7 days before the broker starts are never delivered.":
   "在 Broker 启动前已到期超过 7 天的定时消息永远不会被投递。"
-"Timer messages that become due while replication stalls are lost if the master then fails.":
-  "复制停滞期间到期的定时消息，会在 Master 随后故障时丢失。"
+"Timer and delayed messages that become due while replication stalls are lost if the master then fails.":
+  "复制停滞期间到期的定时消息和延迟消息，会在 Master 随后故障时丢失。"
 "An open transaction is discarded when no producer of its group is connected for 15 checks.":
   "如果连续 15 次回查时都没有该组的生产者在线，未决事务会被丢弃。"
 "Keep a producer of each group connected, or raise transactionCheckMax.":
@@ -349,6 +349,14 @@
   "如果副本加入时某个队列的消息已全部过期，它成为 Master 后会从位点 0 重新开始该队列，其他副本会丢弃这些新消息。"
 "An unacknowledged POP message is never redelivered if it becomes due while the master's store refuses writes, as just after a restart.":
   "未确认的 POP 消息如果在 Master 的存储拒绝写入时（例如刚重启后）到期，将永远不会被重新投递。"
+"An empty slave cannot copy the log for a minute or more if its master was restarted while it expired log files.":
+  "如果 Master 在清理过期日志文件期间重启过，空的 Slave 会有一分钟或更长时间无法复制日志。"
+"A POP message that is taken while replication stalls is never redelivered if the master then fails.":
+  "在复制停滞期间被 POP 取走的消息，如果 Master 随后故障，将永远不会被重新投递。"
+"Set allAckInSyncStateSet=true on every broker.":
+  "在每个 Broker 上设置 allAckInSyncStateSet=true。"
+"With allAckInSyncStateSet=false, consumers can skip messages that were acknowledged after a failover.":
+  "当 allAckInSyncStateSet=false 时，消费者可能跳过故障切换之后才确认的消息。"
 "Consume queue entries of truncated messages reappear after a restart, and hide acknowledged messages of the next master.":
   "已截断消息的 ConsumeQueue 条目会在重启后重新出现，遮住下一任 Master 已确认的消息。"
 "A replaced master that truncates its log leaves out of its queues the messages that it keeps but had not confirmed. If it becomes master again, they are not delivered.":

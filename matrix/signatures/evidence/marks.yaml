@@ -88,6 +88,10 @@
     - { text: 'Put message failed, enableSlaveActingMaster', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.1' }
     - { text: 'putMessageToRemoteBroker failed', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.1' }
 
+- id: redelivery-failed
+  fragments:
+    - { text: 'revive error, msg is: ', class: [PopReviveService], releases: '>=5.3.3 <=5.5.1' }
+
 - id: timer-gave-up
   fragments:
     - { text: 'Message processing failed after ', class: [TimerMessageStore], releases: '>=5.3.3 <=5.5.1' }

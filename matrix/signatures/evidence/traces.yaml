@@ -45,6 +45,16 @@
     The broker does not log the failed append. A later "Offset not matched" has other causes too. Check whether maxMessageSize allows
     messages as large as mappedFileSizeCommitLog.
 
+- issue: pop-offset-overtakes-log
+  text: Look for "Update slave consumer offset from master" while replication stalled, shortly before that slave was elected. No line names the messages.
+
+- issue: pop-redelivery-dropped
+  text: >-
+    A broker could not write the redelivery of a POP message, which the line in pop.log names. The message is lost if the store also
+    refused the next write, which is not logged. Check whether its consumer group got it later.
+  steps:
+    - { mark: redelivery-failed }
+
 - issue: promoted-slave-reuses-queue-offsets
   text: A running slave was made master with updateBrokerConfig. Consumers can miss the messages that it stored before its next restart.
   steps:

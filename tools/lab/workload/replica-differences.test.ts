@@ -53,6 +53,12 @@ test('expired queues may end at different offsets, until the master reuses one',
   assert.deepEqual([idOf(), idOf(60)], [undefined, 'restarted']);
 });
 
+test('a replica that has reused the offsets of an expired queue is named, but not without an expiry', () => {
+  const master = [{ ...queue(60)[0]!, minOffset: 5, maxOffset: 6 }];
+  const idOf = (expiredBelow: number) => queueDifferences(master, queue(60), master, expiredBelow)[0]?.id;
+  assert.deepEqual([idOf(50), idOf(0)], ['restarted', 'extra']);
+});
+
 test('a longer log is a difference, and one kind of difference does not hide another', () => {
   assert.equal(logDifference(log('ab'), log('abcd'), 3, 0)?.id, 'extra');
   const master = [...queue(10), { ...queue(20)[0]!, name: 'U/0' }];

@@ -6,7 +6,7 @@ export interface ReplicaDifference {
   readonly check: 'replica-log' | 'replica-queues' | 'replica-topics';
   /**
    * `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: either has what the other
-   * cannot get. `restarted`: the master reuses the offsets of expired messages.
+   * cannot get. `restarted`: either reuses the offsets of expired messages.
    */
   readonly id: 'behind' | 'gap' | 'differs' | 'extra' | 'restarted';
   /** Completes "the replica is in sync, but". */
@@ -71,6 +71,9 @@ export function queueDifferences(
     // A replica that rebuilds a queue cannot know where it ended if all its messages have expired.
     const hasExpired =
       servedEnd(own) >= own.maxOffset && own.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
+    // A broker appends an entry with offset 0 at any position, without the check that makes it drop other misplaced entries.
+    if (expiredBelow > 0 && wanted.minOffset > 0 && kept[0]?.queueOffset === 0 && own.maxOffset < maxOffset)
+      return [{ check: 'replica-queues', id: 'restarted', text: `has started ${name} again at offset 0` }];
     const hasMasterExtra = Math.max(servedEnd(wanted), own.maxOffset) < maxOffset;
     if (at === undefined)
       return (own.maxOffset > masterEnd && !hasExpired) || hasMasterExtra

@@ -65,6 +65,7 @@ test('a wait is recognized by its id and fields, and does not explain an earlier
   assert.deepEqual(issuesFor(await timeout('group-online', { lacks: 'controller' })), [online]);
   const outOfSync = await timeout('group-online', { lacks: 'sync-state-set' });
   assert.deepEqual(issuesFor(outOfSync), [
+    'epochs-expire-before-their-log',
     'resumed-epoch-loses-its-start',
     online,
     'slave-reports-log-it-lacks',

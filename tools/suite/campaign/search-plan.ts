@@ -81,14 +81,16 @@ export function avoidedParts(random: Random, history: History): WorkloadPart[] {
 
 /**
  * The broker settings that prevent the known issues which the campaign has seen. A patched build has all such settings from the
- * start, because its issues were left unpatched in favour of them.
+ * start, because its issues were left unpatched in favour of them, and several of its patches need `allAckInSyncStateSet`.
  */
 export function workaroundSettings(history: History, isPatched: boolean): Schedule['settings'] {
   const seen = new Set(history.flatMap((entry) => entry.knownIssues ?? []));
   const prevented = knownIssues().filter(
     ({ id, role, avoid }) => role === 'broker' && avoid?.proof !== undefined && (isPatched || seen.has(id)),
   );
-  return Object.fromEntries(
-    prevented.flatMap(({ avoid }) => Object.entries(avoid?.settings ?? {}).map(([key, value]) => [key, String(value)])),
-  );
+  const settings = prevented.flatMap(({ avoid }) => Object.entries(avoid?.settings ?? {}));
+  return {
+    ...Object.fromEntries(settings.map(([key, value]) => [key, String(value)])),
+    ...(isPatched && { allAckInSyncStateSet: 'true' }),
+  };
 }

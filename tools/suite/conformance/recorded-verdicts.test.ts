@@ -34,6 +34,8 @@ const lostIn: Readonly<Record<string, number>> = {
   'learner-becomes-master': 0,
   'lone-master-acknowledges': 2293,
   'oversized-message-acknowledged': 1,
+  'pop-offset-overtakes-log': 1,
+  'pop-redelivery-dropped': 1,
   'promoted-slave-reuses-queue-offsets': 0,
   'recopied-log-not-queued': 640,
   'replaced-master-skips-its-slaves': 2,

@@ -67,6 +67,7 @@ const twoFailoversMs = 8_000;
 
 /** A message is redelivered up to 7 s after its invisible time ends. */
 const popWaits = { waitMs: 20_000, quietMs: 2_000 };
+const popPauseSeconds = 3;
 
 const numberOf = (steps: readonly { readonly what: string }[]) => (kind: string) =>
   steps.filter(({ what }) => what === kind).length;
@@ -191,6 +192,17 @@ const kinds: readonly Kind[] = [
     topic: 'SwitchlabForgotten',
     since5: 'POP consumers',
     ...single(startForgetfulPopConsumer, 'a message that was never acknowledged was redelivered'),
+    waits: () => ({ ...popWaits, quietMs: 500 }),
+  },
+  {
+    begins: `a POP consumer that takes its second message after ${popPauseSeconds} s, and leaves it unacknowledged`,
+    ends: 'every message is consumed once, and is redelivered only if it was not acknowledged',
+    topic: 'SwitchlabForgottenLater',
+    since5: 'POP consumers',
+    ...single(
+      (options, trial) => startForgetfulPopConsumer(options, trial, popPauseSeconds * 1000),
+      'a message that was never acknowledged was redelivered',
+    ),
     waits: () => ({ ...popWaits, quietMs: 500 }),
   },
 ];

@@ -54,8 +54,13 @@ const invisibleTime = 2_000;
 /**
  * A POP consumer pops and acknowledges one message. Once the slaves have copied that progress, it pops a second one,
  * and acknowledges it only when it is redelivered.
+ * @param pauseMs if not 0, the second message is popped this long after it is sent, and this function does not wait for that
  */
-export async function startForgetfulPopConsumer(options: PendingOptions, trial: Trial): Promise<PendingTraffic> {
+export async function startForgetfulPopConsumer(
+  options: PendingOptions,
+  trial: Trial,
+  pauseMs = 0,
+): Promise<PendingTraffic> {
   const { client, topic, run } = options;
   await using resources = new AsyncDisposableStack();
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
@@ -63,8 +68,11 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
   const consumerGroup = `CG_${topic}`;
   const forgotten = `${run}-1`;
   const steps: PopStep[] = [];
+  let pausedUntilMs = 0;
+  let taken = Promise.resolve();
 
   async function take(): Promise<void> {
+    if (Date.now() < pausedUntilMs) return;
     const route = await operator.topicRoute(topic);
     const address = brokerAddress(route, trial.group, 0);
     if (address === null) return;
@@ -90,7 +98,7 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
   const has = (what: PopStep['what'], key: string) => () =>
     steps.some((step) => step.what === what && step.key === key);
   // Ignore errors, since there may be no master.
-  const taking = atFixedRate(10, () => take().catch(() => undefined));
+  const taking = atFixedRate(10, () => (taken = take().catch(() => undefined)));
   resources.defer(() => taking.stop());
   await sent(`${run}-0`);
   await until(
@@ -103,8 +111,12 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
   await awaitOffsetsOnSlaves(trial, "the master's progress with POP messages", (offsets) =>
     Object.keys(offsets).some(isDone),
   );
+  pausedUntilMs = Infinity;
+  await taken;
   await sent(forgotten);
-  await until('a POP consumer receives another message', has('given', forgotten), Boolean, trial.within('switch'));
+  pausedUntilMs = Date.now() + pauseMs;
+  if (pauseMs === 0)
+    await until('a POP consumer receives another message', has('given', forgotten), Boolean, trial.within('switch'));
   const ending = resources.move();
   return {
     history: { kind: 'pop', steps },

@@ -1,0 +1,24 @@
+title: With allAckInSyncStateSet=false, consumers can skip messages that were acknowledged after a failover.
+harm: lost
+role: broker
+hits:
+  modes: [controller]
+  settings:
+    allAckInSyncStateSet: false
+affected: '>=5.5.1 <=5.5.1'
+seen: [5.5.1]
+fixed: null
+source:
+  - org.apache.rocketmq.store.CommitLog#getConfirmOffset (confirms the whole log without allAckInSyncStateSet; only 5.5.1 was read)
+avoid:
+  text: Set allAckInSyncStateSet=true on every broker.
+  settings:
+    allAckInSyncStateSet: true
+cause: >-
+  The master delivers messages that no slave has, and consumers commit their offsets. A failover truncates those messages, but not the
+  offsets. On a master that has such an offset, as its own or as a copy, new messages get the positions that consumers have already passed.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
+searched: 2026-12-31
+note: >-
+  The search saw it once, with a POP consumer on a patched build. The cause is read from that run's records and from unpatched code, and was
+  not proven by removing it. With allAckInSyncStateSet=true, lone-master-gives-out-unconfirmed remains.
