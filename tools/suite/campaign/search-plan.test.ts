@@ -95,3 +95,11 @@ test('two workers never get the same case', () => {
   const taken = [source.take(), source.take()].flatMap(({ schedules }) => caseIdsOf(schedules[0]!.actions));
   assert.deepEqual(taken.toSorted(), ids.slice(-30).toSorted());
 });
+
+test('every schedule of a patched build waits for all replicas, and some of a release do not', () => {
+  const settingsOf = (isPatched: boolean) => {
+    const source = new ScheduleSource({ cases, given: [{}], shard: null, isPatched }, [], 1, false);
+    return new Set(Array.from({ length: 30 }, () => source.take().schedules[0]!.settings['allAckInSyncStateSet']));
+  };
+  assert.deepEqual([settingsOf(true), settingsOf(false)], [new Set(['true']), new Set(['true', 'false'])]);
+});

@@ -13,11 +13,11 @@ import type { Schedule } from './schedule.ts';
 export type UserConfigParts = Required<Pick<Schedule, 'group' | 'settings' | 'controllers'>>;
 
 /**
- * The keys that affect data loss or downtime in a failover: replication, flushing, failure detection and broker speed.
+ * The keys that affect data loss or downtime in a failover: replication, flushing, timer retries, failure detection and speed.
  * Other keys, such as names, addresses and folders, are specific to the user's machines.
  */
 const deciding =
-  /^(allAck|(min|enableAuto)?inSync|flush|syncFlush|slave|haSend|haMax|haHouse|haTransfer|checkSyncStateSet|controllerHeartBeat|brokerHeartbeat|sync(Broker|Controller)Metadata|transientStorePool|mappedFileSize|sendMessageThreadPool|waitTimeMillsInSendQueue)/i;
+  /^(allAck|(min|enableAuto)?inSync|flush|syncFlush|slave|haSend|haMax|haHouse|haTransfer|checkSyncStateSet|controllerHeartBeat|brokerHeartbeat|sync(Broker|Controller)Metadata|transientStorePool|timerEnableRetry|mappedFileSize|sendMessageThreadPool|waitTimeMillsInSendQueue)/i;
 const unclean = 'enableElectUncleanMaster';
 
 /** Reads the shape and settings of the first controller-mode group in the user's files. Throws `SetupError`. */

@@ -12,16 +12,21 @@ import { fault } from './action.fixture.ts';
 const sample = path.join(projectRoot, 'configs/samples/production');
 const lossy = mkdtempSync(path.join(tmpdir(), 'lossy-'));
 after(() => rmSync(lossy, { recursive: true }));
+const added = 'haMaxTimeSlaveNotCatchup = 9000\ntimerEnableRetryUntilSuccess = true';
 for (const file of readdirSync(sample)) {
   const text = readFileSync(path.join(sample, file), 'utf8');
-  writeFileSync(path.join(lossy, file), text.replace(/^allAckInSyncStateSet.*$/m, 'haMaxTimeSlaveNotCatchup = 9000'));
+  writeFileSync(path.join(lossy, file), text.replace(/^allAckInSyncStateSet.*$/m, added));
 }
 
 test("a variant takes the group's shape and its failover-related settings from the files", () => {
   const [own, other] = variantsOf([sample, lossy]).map(({ given }) => given);
   const settings = { allAckInSyncStateSet: 'true', flushDiskType: 'SYNC_FLUSH' };
   assert.deepEqual(own, { group: 'a group under three controllers', settings, controllers: {} });
-  assert.deepEqual(other?.settings, { haMaxTimeSlaveNotCatchup: '9000', flushDiskType: 'SYNC_FLUSH' });
+  assert.deepEqual(other?.settings, {
+    haMaxTimeSlaveNotCatchup: '9000',
+    timerEnableRetryUntilSuccess: 'true',
+    flushDiskType: 'SYNC_FLUSH',
+  });
   assert.throws(() => variantsOf([sample, sample]), SetupError);
   assert.throws(() => variantsOf([path.join(projectRoot, 'configs/samples/production-4.9')]), /controller mode/);
 });
