@@ -353,6 +353,8 @@
   "如果 Master 在清理过期日志文件期间重启过，空的 Slave 会有一分钟或更长时间无法复制日志。"
 "A POP message that is taken while replication stalls is never redelivered if the master then fails.":
   "在复制停滞期间被 POP 取走的消息，如果 Master 随后故障，将永远不会被重新投递。"
+"A replica whose commit log alone is restored from a snapshot can keep messages that a failover had removed, and still counts as in sync.":
+  "如果只从快照恢复副本的 CommitLog，它可能保留故障切换已删除的消息，却仍被视为已同步。"
 "Set allAckInSyncStateSet=true on every broker.":
   "在每个 Broker 上设置 allAckInSyncStateSet=true。"
 "With allAckInSyncStateSet=false, consumers can skip messages that were acknowledged after a failover.":

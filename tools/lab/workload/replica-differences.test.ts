@@ -57,6 +57,11 @@ test('a replica that has reused the offsets of an expired queue is named, but no
   const master = [{ ...queue(60)[0]!, minOffset: 5, maxOffset: 6 }];
   const idOf = (expiredBelow: number) => queueDifferences(master, queue(60), master, expiredBelow)[0]?.id;
   assert.deepEqual([idOf(50), idOf(0)], ['restarted', 'extra']);
+  // Replicas expire their files separately, so the master may still have the earlier messages.
+  const messages = [...queue(10, 20)[0]!.messages, ...queue(60)[0]!.messages];
+  const whole = [{ ...queue(10, 20, 60)[0]!, messages }];
+  assert.equal(queueDifferences(whole, queue(60), whole, 50)[0]?.id, 'restarted');
+  assert.equal(queueDifferences(queue(60, 70), queue(60), queue(60, 70), 50)[0]?.id, 'behind');
 });
 
 test('a longer log is a difference, and one kind of difference does not hide another', () => {

@@ -72,7 +72,8 @@ export function queueDifferences(
     const hasExpired =
       servedEnd(own) >= own.maxOffset && own.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
     // A broker appends an entry with offset 0 at any position, without the check that makes it drop other misplaced entries.
-    if (expiredBelow > 0 && wanted.minOffset > 0 && kept[0]?.queueOffset === 0 && own.maxOffset < maxOffset)
+    const isZeroMisplaced = kept[0]?.queueOffset === 0 && (wanted.minOffset > 0 || messages[0] !== kept[0]);
+    if (expiredBelow > 0 && isZeroMisplaced && own.maxOffset < maxOffset)
       return [{ check: 'replica-queues', id: 'restarted', text: `has started ${name} again at offset 0` }];
     const hasMasterExtra = Math.max(servedEnd(wanted), own.maxOffset) < maxOffset;
     if (at === undefined)
