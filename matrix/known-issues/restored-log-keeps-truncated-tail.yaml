@@ -15,7 +15,7 @@ cause: >-
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAClient.java]
 searched: 2026-12-31
 shows:
-  - log: 'truncate dirty files to (\d+)\n[^]*last shutdown abnormally[^]*local epoch entries is .*startOffset=\1,'
+  - log: 'truncate dirty files to (\d+)\n(?![^]*truncate dirty files to)[^]*last shutdown abnormally[^]*local epoch entries is .*startOffset=\1,'
     failure:
       - { kind: violation, check: [replica-log], id: [differs], fields: { after: '(?!.*epoch file).*log older.*' } }
 note: >-
