@@ -3,11 +3,11 @@ harm: late
 role: broker
 hits:
   modes: [controller]
-affected: '>=5.5.1 <=5.5.1'
+affected: '>=5.0.0 <=5.5.1'
 seen: [5.5.1]
 fixed: null
 source:
-  - org.apache.rocketmq.store.DefaultMessageStore.CleanCommitLogService#deleteExpiredFiles (drops the epochs of a file that it could not delete; only 5.5.1 was read)
+  - org.apache.rocketmq.store.DefaultMessageStore.CleanCommitLogService#deleteExpiredFiles (drops the epochs of a file that it could not delete, from 5.0.0 to 5.3.3 and in 5.5.1)
   - org.apache.rocketmq.store.DefaultMessageStore#isOffsetAligned (never releases the file that it reads)
 avoid: null
 cause: >-

@@ -5,11 +5,11 @@ hits:
   modes: [controller]
   settings:
     allAckInSyncStateSet: false
-affected: '>=5.5.1 <=5.5.1'
+affected: '>=5.2.0 <=5.5.1'
 seen: [5.5.1]
 fixed: null
 source:
-  - org.apache.rocketmq.store.CommitLog#getConfirmOffset (confirms the whole log without allAckInSyncStateSet; only 5.5.1 was read)
+  - org.apache.rocketmq.store.CommitLog#getConfirmOffset (confirms the whole log without allAckInSyncStateSet, from 5.2.0 to 5.3.3 and in 5.5.1)
 avoid:
   text: Set allAckInSyncStateSet=true on every broker.
   settings:

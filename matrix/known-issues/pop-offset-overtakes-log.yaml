@@ -3,11 +3,11 @@ harm: lost
 role: broker
 hits:
   modes: [controller]
-affected: '>=5.3.3 <=5.5.1'
+affected: '>=5.0.0 <=5.5.1'
 seen: [5.5.1]
 fixed: null
 source:
-  - org.apache.rocketmq.broker.processor.PopBufferMergeService#putCkToStore (counts FLUSH_SLAVE_TIMEOUT as stored; releases before 5.3.3 were not read)
+  - org.apache.rocketmq.broker.processor.PopBufferMergeService#putCkToStore (counts FLUSH_SLAVE_TIMEOUT as stored, from 5.0.0 to 5.3.3 and in 5.5.1)
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset
 avoid: null
 cause: >-

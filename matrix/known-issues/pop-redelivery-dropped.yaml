@@ -3,11 +3,11 @@ harm: lost
 role: broker
 hits:
   modes: [controller]
-affected: '>=5.1.4 <=5.5.1'
+affected: '>=5.1.0 <=5.5.1'
 seen: [5.5.1]
 fixed: null
 source:
-  - org.apache.rocketmq.broker.processor.PopReviveService#rePutCK (ignores the result of its write in 5.1.4, 5.3.3 and 5.5.1; earlier releases were not read)
+  - org.apache.rocketmq.broker.processor.PopReviveService#rePutCK (ignores the result of its write from 5.1.0 to 5.3.3 and in 5.5.1; 5.0.0 has no such method)
 avoid: null
 cause: >-
   To redeliver a message, the broker writes it to a retry topic. If that fails, it logs "revive error" and writes a new checkpoint to try

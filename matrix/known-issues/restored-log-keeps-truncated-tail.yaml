@@ -3,11 +3,11 @@ harm: damaged
 role: broker
 hits:
   modes: [controller]
-affected: '>=5.5.1 <=5.5.1'
+affected: '>=5.0.0 <=5.5.1'
 seen: [5.5.1]
 fixed: null
 source:
-  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate (compares epochs and lengths, not bytes; only 5.5.1 was read)
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate (compares epochs and lengths, not bytes, from 5.0.0 to 5.3.3 and in 5.5.1)
 avoid: null
 cause: >-
   A snapshot of a master has messages that no slave got. The broker truncates them after a failover, and records the next epoch at that
