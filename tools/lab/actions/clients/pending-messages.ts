@@ -186,26 +186,27 @@ const kinds: readonly Kind[] = [
     ...single(sendSingleTimerMessage, 'the timer message was delivered'),
     waits: () => ({ waitMs: singleTimerSeconds * 1000, quietMs: 2_000 }),
   },
-  {
-    begins: 'a POP consumer that leaves its second message unacknowledged',
+  forgetfulPop('a POP consumer that leaves its second message unacknowledged', 'SwitchlabForgotten', 0),
+  forgetfulPop(
+    `a POP consumer that takes its second message after ${popPauseSeconds} s, and leaves it unacknowledged`,
+    'SwitchlabForgottenLater',
+    popPauseSeconds * 1000,
+  ),
+];
+
+function forgetfulPop(begins: string, topic: string, pauseMs: number): Kind {
+  return {
+    begins,
     ends: 'every message is consumed once, and is redelivered only if it was not acknowledged',
-    topic: 'SwitchlabForgotten',
-    since5: 'POP consumers',
-    ...single(startForgetfulPopConsumer, 'a message that was never acknowledged was redelivered'),
-    waits: () => ({ ...popWaits, quietMs: 500 }),
-  },
-  {
-    begins: `a POP consumer that takes its second message after ${popPauseSeconds} s, and leaves it unacknowledged`,
-    ends: 'every message is consumed once, and is redelivered only if it was not acknowledged',
-    topic: 'SwitchlabForgottenLater',
+    topic,
     since5: 'POP consumers',
     ...single(
-      (options, trial) => startForgetfulPopConsumer(options, trial, popPauseSeconds * 1000),
+      (options, trial) => startForgetfulPopConsumer(options, trial, pauseMs),
       'a message that was never acknowledged was redelivered',
     ),
     waits: () => ({ ...popWaits, quietMs: 500 }),
-  },
-];
+  };
+}
 
 function single(
   start: (options: PendingOptions, trial: Trial) => Promise<PendingTraffic>,
