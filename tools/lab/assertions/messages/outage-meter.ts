@@ -16,6 +16,7 @@ import { keysOf } from '../../verdict/presence.ts';
 import { awaitTopicOnReplicas } from '../replication/replica-logs.ts';
 import { awaitTraffic } from '../roles/group.ts';
 import { masterTerms } from '../../cluster/master-terms.ts';
+import { clientsName } from '../../cluster/plan-links.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { acknowledgesEarly, allowedLossWindows } from './loss-windows.ts';
 import { storedKeys } from './master-read.ts';
@@ -64,11 +65,15 @@ export class OutageMeter {
     const lastMs = lastFaultMs(trial);
     const faultMs = this.#seriesMs ?? lastMs;
     this.#seriesMs = null;
-    const deadline = new LoadAwareDeadline(lastMs + recoveredAfterMs(trial) - Date.now());
+    const endMs = lastMs + recoveredAfterMs(trial);
+    const deadline = new LoadAwareDeadline(endMs - Date.now());
     const sites = survivingSites(trial);
     const look = () =>
       sites.map((site) => Object.assign({ site }, writeRecord(sendsFrom(trial, site), faultMs, Date.now())));
-    const isOver = () => Date.now() > lastMs + noticedAfterMs(trial) && look().every(({ isWriting }) => isWriting);
+    // Load does not extend the wait for clients that no amount of time would help.
+    const isDecided = ({ site, isWriting }: Outage['clients'][number]) =>
+      isWriting || (Date.now() > endMs && isCutOffFromNewMaster(trial, site, faultMs));
+    const isOver = () => Date.now() > lastMs + noticedAfterMs(trial) && look().every(isDecided);
     while (!isOver() && deadline.leftMs() > 0) {
       trial.cluster.assertNoUnexpectedExit();
       await delay(pollMs);
@@ -132,6 +137,14 @@ export class OutageMeter {
     this.#outage = outage;
     writeOutage(this.#trial.options.evidenceFolder, outage);
   }
+}
+
+function isCutOffFromNewMaster({ cluster, group }: Trial, site: string | null, faultMs: number): boolean {
+  const term = masterTerms(cluster.observer.history, group).at(-1);
+  if (site === null || term === undefined || term.seenMs <= faultMs) return false;
+  return cluster.network.allLinks.some(
+    ({ from, to, fault }) => from === clientsName(site) && to === term.broker && fault === 'blackholed',
+  );
 }
 
 function failoverSince(trial: Trial, faultMs: number): Pick<Outage, 'failedOver' | 'acknowledgesEarly'> {
