@@ -82,6 +82,12 @@ export const hasLost = ({ lost }: Failover): boolean => lost !== 0 && lost !== '
 export const hasLostTopics = ({ longLived }: Failover): boolean =>
   longLived !== undefined && longLived.lostTopics !== 0 && longLived.lostTopics !== 'unknown';
 
+/** Whether a failover lost messages or topics. */
+export function lossIn(one: Failover): 'yes' | 'no' | 'unknown' {
+  if (hasLost(one) || hasLostTopics(one)) return 'yes';
+  return one.lost === 'unknown' || one.longLived?.lostTopics === 'unknown' ? 'unknown' : 'no';
+}
+
 /** Whether an event fills its cell: its messages were checked, or lost topics or a known issue prevented that. */
 export const isCounted = (one: Failover): boolean =>
   one.lost !== 'unknown' || hasLostTopics(one) || one.issues !== undefined;
@@ -97,9 +103,9 @@ export function lackingEvents(line: readonly Failover[], wanted: number): Map<Ev
 export interface MeasuredChoice {
   readonly release: string;
   readonly layout: Layout;
-  /** The number of runs whose messages were checked. */
+  /** The number of runs whose messages and topics were checked. */
   readonly runs: number;
-  /** The number of runs whose messages could not be checked. */
+  /** The number of runs for which that was not possible. */
   readonly unchecked: number;
   /** Whether the checked runs include every failure. */
   readonly isComplete: boolean;
@@ -139,7 +145,7 @@ export function dropsTypedTopics(release: string): boolean {
 function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
   return [...Map.groupBy(all, ({ release, layout }) => `${release} ${layout}`).values()]
     .map(decisive)
-    .map((line) => ({ line, own: line.filter((one) => one.lost !== 'unknown' || hasLostTopics(one)) }))
+    .map((line) => ({ line, own: line.filter((one) => lossIn(one) !== 'unknown') }))
     .filter(({ own }) => own.length > 0)
     .map(({ line, own }) => ({
       release: own[0]!.release,
@@ -148,7 +154,7 @@ function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
       unchecked: line.length - own.length,
       isComplete: Object.keys(measuredFailures).every((name) => own.some(({ failure }) => failure === name)),
       isLongLived: hasEveryEvent(line),
-      losing: own.filter((one) => hasLost(one) || hasLostTopics(one)).length,
+      losing: own.filter((one) => lossIn(one) === 'yes').length,
       stalling: line.filter(({ stopped }) => stopped === 'unending').length,
       unexplained: line.filter((one) => one.unexplained).length,
     }))

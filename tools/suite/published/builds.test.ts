@@ -201,6 +201,15 @@ test('the claim counts neither an unknown nor a suspected loss, nor lost topics,
   assert.doesNotMatch(text, /of 1 scenarios/);
 });
 
+test('a failover that kept its messages is unchecked if its topics could not be read', () => {
+  const event = { release: '5.5.1', layout: 'pair', failure: 'master killed', lost: 0 };
+  const events = [{}, patched].flatMap((build) =>
+    [0, 'unknown'].map((lostTopics) => Object.assign({ longLived: { lostTopics } }, event, build)),
+  );
+  const { failovers, bestStock } = claimOf([], events as unknown as Failover[], []);
+  assert.deepEqual([failovers.of, failovers.unknown, bestStock!.runs, bestStock!.unchecked], [1, 1, 1, 1]);
+});
+
 test('the claim does not count a scenario that ran only the old release', () => {
   const runs = [runOf(patched, { ...lost, releases: ['4.9.7'] })];
   assert.equal(claimOf([], [], publishedBuilds(hashes, runs)).scenarios.of, 0);

@@ -3,8 +3,7 @@ import { type Build, byBuild, isSameBuild, isStock, patchedBuild } from '../../m
 import {
   dropsTypedTopics,
   type Failover,
-  hasLost,
-  hasLostTopics,
+  lossIn,
   type MeasuredChoice,
   measuredChoices,
 } from '../../model/known-issues/failovers.ts';
@@ -52,9 +51,7 @@ export function claimOf(
     build,
     search: search.checked + search.losses.length + search.suspected === 0 ? null : search,
     failovers: {
-      ...shareOf(
-        events.map((one) => (hasLost(one) || hasLostTopics(one) ? 'yes' : one.lost === 'unknown' ? 'unknown' : 'no')),
-      ),
+      ...shareOf(events.map(lossIn)),
       stalling: events.filter(({ stopped }) => stopped === 'unending').length,
       unexplained: events.filter(({ unexplained }) => unexplained).length,
     },
