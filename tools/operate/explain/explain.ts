@@ -32,6 +32,7 @@ export interface Incident
   readonly otherFindings: readonly Finding[];
   /** Warnings about the settings that belong to none of the causes. */
   readonly otherWarnings: readonly Finding[];
+  readonly isVersionGiven: boolean;
   readonly missingLogs: readonly string[];
   /** Set if no signature was checked on the release or on a client of the input. */
   readonly unchecked: Unchecked | null;
@@ -69,6 +70,7 @@ export async function explain(paths: readonly string[], version: string | null =
     traces: findTraces(evidence, timeline, state.scope.release),
     otherFindings: unused.filter(({ severity }) => severity === 'error'),
     otherWarnings: unused.filter(({ severity }) => severity === 'warning'),
+    isVersionGiven: version !== null,
     missingLogs: missingLogs(causes, timeline, evidence),
     unchecked: uncheckedInput(state.scope.release, evidence.hasOtherClient),
     errors: byCount(unexplained.ERROR),

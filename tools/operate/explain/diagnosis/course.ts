@@ -2,7 +2,7 @@
 import type { Episode } from '../input/episodes.ts';
 import type { LogEvidence, MarkLine } from '../input/evidence.ts';
 import type { Occurrences, QuotedLine } from '../input/quote.ts';
-import { reasonKind } from '../input/reasons.ts';
+import { isLocalException, reasonKind } from '../input/reasons.ts';
 import { Disturbances, settlingMs } from '../timeline/disturbances.ts';
 import type { LogLineSignature } from './signatures.ts';
 
@@ -104,7 +104,7 @@ export class Courses {
     if (atMs === null || lastMs === null || signature.impact === 'notice') return 'open';
     const isEnded = this.#endOf(signature, episode) !== undefined;
     // A line near a failover is harmless only if healthy clusters log it too, because some such lines are the only sign of lost messages.
-    if (signature.transient !== 'seen' || episode.attempts > settlingAttempts) return isEnded ? 'ended' : 'open';
+    if (!occursWhenHealthy(signature, episode)) return isEnded ? 'ended' : 'open';
     const isNear = this.#disturbances.covers(atMs, lastMs);
     if (isEnded) return isNear || lastMs - atMs <= settlingMs ? 'side effect' : 'ended';
     if (!isNear) return 'open';
@@ -130,6 +130,12 @@ export class Courses {
       .filter(({ values: { address } }) => address === undefined || (values.address ?? address).includes(address))
       .find((mark) => mark.process === process && mark.atMs !== null && mark.atMs >= lastMs);
   }
+}
+
+/** A vague line is logged for any exception, so a healthy cluster's example does not vouch for the others. */
+function occursWhenHealthy({ transient, vague }: LogLineSignature, { attempts, reasons }: Episode): boolean {
+  if (transient !== 'seen' || attempts > settlingAttempts) return false;
+  return vague !== true || !reasons.values().some(({ text }) => isLocalException(text));
 }
 
 function reasonsBeyond(quoted: readonly QuotedLine[], episodes: readonly Episode[]): QuotedLine[] {

@@ -14,6 +14,12 @@ export function namesException(line: string): boolean {
   return (line.includes('Exception') || line.includes('Error')) && exceptionLine.test(line);
 }
 
+const lostConnection =
+  /\b(?:Remoting(?:Connect|Timeout|SendRequest)|\w*Connect(?:Timeout)?|\w*ClosedChannel|AsynchronousClose|NoRouteToHost|(?:Socket)?Timeout|Interrupted)Exception\b|Connection reset|Broken pipe/;
+
+/** Whether a line has an exception that is neither a server's response nor the result of a server that starts or stops. */
+export const isLocalException = (line: string) => !responseText.test(line) && !lostConnection.test(line);
+
 /** Normalizes a line, so that lines that differ only in addresses, offsets and times are equal. Response codes are preserved. */
 export function reasonKind(line: string): string {
   return line

@@ -62,13 +62,14 @@ export function incidentText(incident: Incident): string {
 }
 
 /** Some mistakes produce no log line, so warnings are shown too if nothing else gives an answer. */
-function settingsSection({ causes, groups, otherFindings, otherWarnings }: Incident): string {
+function settingsSection({ causes, groups, otherFindings, otherWarnings, isVersionGiven }: Incident): string {
   const hasAnswer = causes.some(({ certainty }) => certainty === 'likely') || groups.some(hasOutage);
   const warnings = hasAnswer ? [] : otherWarnings.slice(0, frequentMax);
   const lines = [...otherFindings, ...warnings].map((one) =>
     wrap(oneLine(`${one.severity}, ${findingText(one)}. ${one.about.remedy}`), width, '    '),
   );
-  return section('The doctor found in the settings (give your release as --version)', lines);
+  const hint = isVersionGiven ? '' : ' (give your release as --version)';
+  return section(`The doctor found in the settings${hint}`, lines);
 }
 
 function traceText({ issue, text, atMs, places }: FoundTrace): string {

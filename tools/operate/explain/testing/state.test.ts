@@ -98,3 +98,9 @@ test('the output of getBrokerConfig is judged, and confirms a cause', async () =
   const incident = await explainFiles({ 'config.txt': settings, 'store.log': 'parse message delay level failed' });
   assert.match(incidentText(incident), /^Likely cause: messageDelayLevel[^]*config {2}line 2 of config\.txt: /);
 });
+
+test('findings in the settings ask for the release only if it was not given', async () => {
+  const files = { 'broker.log': logOf('10:00:00 INFO tick'), 'broker.conf': 'brokerName=a\nbrokerRole=MASTER\n' };
+  assert.match(incidentText(await explainFiles(files)), /found in the settings \(give your release/);
+  assert.match(incidentText(await explainFiles(files, '5.3.3')), /found in the settings(?! \()/);
+});
