@@ -72,3 +72,9 @@ test('a longer log is a difference, and one kind of difference does not hide ano
     ['replica-queues T', 'replica-topics U'],
   );
 });
+
+test('an entry without a message is attributed to the broker that has it', () => {
+  const [whole, damaged] = [queue(10), queue(10, null)];
+  assert.equal(queueDifferences(damaged, whole, damaged, 0)[0]!.isOfMaster, true);
+  assert.equal(queueDifferences(whole, damaged, whole, 0)[0]!.isOfMaster, undefined);
+});

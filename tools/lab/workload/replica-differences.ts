@@ -13,6 +13,8 @@ export interface ReplicaDifference {
   readonly text: string;
   /** The topics of all queues that differ. */
   readonly topics?: string;
+  /** Set if the damage is the master's, whose log must then show the cause. */
+  readonly isOfMaster?: true;
 }
 
 export interface StoredLog {
@@ -76,10 +78,10 @@ export function queueDifferences(
     if (expiredBelow > 0 && isZeroMisplaced && own.maxOffset < maxOffset)
       return [{ check: 'replica-queues', id: 'restarted', text: `has started ${name} again at offset 0` }];
     const hasMasterExtra = Math.max(servedEnd(wanted), own.maxOffset) < maxOffset;
+    if (at === undefined && hasMasterExtra)
+      return [{ check: 'replica-queues', id: 'extra', text: ends, isOfMaster: true }];
     if (at === undefined)
-      return (own.maxOffset > masterEnd && !hasExpired) || hasMasterExtra
-        ? [{ check: 'replica-queues', id: 'extra', text: ends }]
-        : [];
+      return own.maxOffset > masterEnd && !hasExpired ? [{ check: 'replica-queues', id: 'extra', text: ends }] : [];
     if (at >= own.maxOffset) return [{ check: 'replica-queues', id: 'behind', text: ends }];
     if (kept[0]!.queueOffset === 0 && hasExpired && expiredBelow > 0)
       return [{ check: 'replica-queues', id: 'restarted', text: `ignores that ${name} has started again at offset 0` }];
@@ -90,7 +92,7 @@ export function queueDifferences(
   const found = before.flatMap((queue) =>
     differencesOf(queue).map((difference) => ({ difference, topic: queue.name.split('/')[0] })),
   );
-  const kinds = Map.groupBy(found, ({ difference: { check, id } }) => `${check} ${id}`);
+  const kinds = Map.groupBy(found, ({ difference: { check, id, isOfMaster } }) => `${check} ${id} ${isOfMaster}`);
   return Array.from(kinds.values(), (same) => ({
     ...same[0]!.difference,
     topics: [...new Set(same.map(({ topic }) => topic))].join(),

@@ -46,10 +46,10 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
     if (comparison.differences === null) await second;
   }
   const violations = comparison.differences!.map(
-    ({ replica, check, id, text, topics = '' }): Violation => ({
+    ({ replica, damaged, check, id, text, topics = '' }): Violation => ({
       check,
       id,
-      fields: { after, process: replica, topics },
+      fields: { after, process: damaged, topics },
       text: `${replica} is in sync, but ${text}`,
       rows: [],
       dependsOnTiming: id === 'behind' || undefined,
@@ -61,7 +61,7 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
 
 class ReplicaComparison {
   /** Null if the last comparison could not be made. */
-  differences: readonly (ReplicaDifference & { readonly replica: string })[] | null = null;
+  differences: readonly (ReplicaDifference & { readonly replica: string; readonly damaged: string })[] | null = null;
   readonly #trial: Trial;
   /** What the master had at first. Under traffic, a slave would never catch up with a new read. */
   #wanted: { readonly masterEpoch: number; readonly log: StoredLog; readonly queues: readonly ServedQueue[] } | null =
@@ -120,7 +120,8 @@ class ReplicaComparison {
         difference === null
           ? queueDifferences(queues, await this.#queuesOf(slave), await this.#queuesOf(master), expiredBelow)
           : [difference];
-      for (const one of found) differences.push({ ...one, replica: slave.name });
+      for (const one of found)
+        differences.push({ ...one, replica: slave.name, damaged: (one.isOfMaster ? master : slave).name });
       // The master's own file may have been read before its last bytes were written.
       if (difference?.id === 'differs') this.#wanted = null;
     }
