@@ -157,6 +157,8 @@
   "在 {0} 次实测的主备切换中没有丢消息"
 "lost messages in {0} of {1} measured failovers":
   "在 {1} 次实测的主备切换中有 {0} 次丢了消息"
+"{0}, and its in-sync replicas differed after another {1}":
+  "{0}，另有 {1} 次切换后同步副本之间不一致"
 "{0} ({1} more could not be checked)":
   "{0}（另有 {1} 次无法核对）"
 "{0}, and writes did not resume in {1}":

@@ -21,7 +21,7 @@ export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): st
   if (best === undefined) return 'No release has been measured.';
   const choice = best.release + t` with ${settingsText(best)}`;
   const answer =
-    best.losing === 0
+    best.losing + best.diverging === 0
       ? t`The best measured choice is ${choice}: it ${outcomeText(best)}.`
       : t`The least harmful stock choice is ${choice}: it ${outcomeText(best)}.`;
   return [answer, ...(best.release === warnedOf ? [] : warningsOf(best.release)), ...patchedOutcome(all, best)].join(
@@ -51,7 +51,7 @@ export function measuredText(release: string, layout: Layout | null, all = recor
   const choices = measuredChoices(all);
   const own = choices.find((one) => one.release === release && one.layout === layout);
   const [result, answer] = [measuredOutcome(release, layout, all), measuredAnswer(all, release)];
-  const isHarmless = own?.losing === 0 && own.stalling === 0 && own.isComplete;
+  const isHarmless = own?.losing === 0 && own.diverging === 0 && own.stalling === 0 && own.isComplete;
   const sentences = isHarmless ? [result] : own === choices[0] ? [answer] : [result, answer];
   return t`${sentences.join(' ')} See ${failoversPagePath}.`;
 }
@@ -69,12 +69,13 @@ const settingsText = ({ layout, isLongLived }: MeasuredChoice) =>
     ? t`allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and ${translated(layouts[layout])}`
     : t`allAckInSyncStateSet = true and ${translated(layouts[layout])}`;
 
-export function outcomeText({ runs, unchecked, losing, stalling, unexplained }: MeasuredChoice): string {
+export function outcomeText({ runs, diverging, unchecked, losing, stalling, unexplained }: MeasuredChoice): string {
   const loss =
     losing === 0
       ? t`lost no message in ${runs} measured failovers`
       : t`lost messages in ${losing} of ${runs} measured failovers`;
-  const all = unchecked === 0 ? loss : t`${loss} (${unchecked} more could not be checked)`;
+  const damage = diverging === 0 ? loss : t`${loss}, and its in-sync replicas differed after another ${diverging}`;
+  const all = unchecked === 0 ? damage : t`${damage} (${unchecked} more could not be checked)`;
   const harm = stalling === 0 ? all : t`${all}, and writes did not resume in ${stalling}`;
   return unexplained === 0 ? harm : t`${harm} (runs with an unexplained failure: ${unexplained})`;
 }

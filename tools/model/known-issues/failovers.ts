@@ -58,6 +58,8 @@ const failover = z.strictObject({
       lostTopics: z.union([z.int(), z.literal('unknown')]),
       /** How long the SyncStateSet had one member, in ms. `unending`: it still had one when the cluster was given up. */
       oneCopy: duration,
+      /** The logs or queues of replicas in the SyncStateSet differed afterwards, so the next failover could lose messages. */
+      diverged: z.literal(true).optional(),
     })
     .optional(),
   /** The known issues that explain failed checks. */
@@ -88,9 +90,14 @@ export function lossIn(one: Failover): 'yes' | 'no' | 'unknown' {
   return one.lost === 'unknown' || one.longLived?.lostTopics === 'unknown' ? 'unknown' : 'no';
 }
 
-/** Whether an event fills its cell: its messages were checked, or lost topics or a known issue prevented that. */
+export const hasDiverged = ({ longLived }: Failover): boolean => longLived?.diverged === true;
+
+/** Whether differing replicas ended the checks before a loss was proven or ruled out. */
+export const endedByDivergence = (one: Failover): boolean => hasDiverged(one) && lossIn(one) === 'unknown';
+
+/** Whether an event fills its cell: its messages were checked, or other damage or a known issue prevented that. */
 export const isCounted = (one: Failover): boolean =>
-  one.lost !== 'unknown' || hasLostTopics(one) || one.issues !== undefined;
+  one.lost !== 'unknown' || hasLostTopics(one) || hasDiverged(one) || one.issues !== undefined;
 
 /** How many more events on long-lived clusters each cell of one line of the table needs. */
 export function lackingEvents(line: readonly Failover[], wanted: number): Map<EventName, number> {
@@ -105,7 +112,9 @@ export interface MeasuredChoice {
   readonly layout: Layout;
   /** The number of runs whose messages and topics were checked. */
   readonly runs: number;
-  /** The number of runs for which that was not possible. */
+  /** The number of further runs, which ended before that check because in-sync replicas differed. */
+  readonly diverging: number;
+  /** The number of runs that could not be checked for another reason. */
   readonly unchecked: number;
   /** Whether the checked runs include every failure. */
   readonly isComplete: boolean;
@@ -145,13 +154,18 @@ export function dropsTypedTopics(release: string): boolean {
 function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
   return [...Map.groupBy(all, ({ release, layout }) => `${release} ${layout}`).values()]
     .map(decisive)
-    .map((line) => ({ line, own: line.filter((one) => lossIn(one) !== 'unknown') }))
+    .map((line) => ({
+      line,
+      own: line.filter((one) => lossIn(one) !== 'unknown'),
+      diverging: line.filter(endedByDivergence).length,
+    }))
     .filter(({ own }) => own.length > 0)
-    .map(({ line, own }) => ({
+    .map(({ line, own, diverging }) => ({
       release: own[0]!.release,
       layout: own[0]!.layout,
       runs: own.length,
-      unchecked: line.length - own.length,
+      diverging,
+      unchecked: line.length - own.length - diverging,
       isComplete: Object.keys(measuredFailures).every((name) => own.some(({ failure }) => failure === name)),
       isLongLived: hasEveryEvent(line),
       losing: own.filter((one) => lossIn(one) === 'yes').length,
@@ -162,12 +176,20 @@ function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
       (a, b) =>
         Number(b.isLongLived) - Number(a.isLongLived) ||
         Number(b.isComplete) - Number(a.isComplete) ||
-        a.losing / a.runs - b.losing / b.runs ||
-        a.stalling / (a.runs + a.unchecked) - b.stalling / (b.runs + b.unchecked),
+        damageRate(a) - damageRate(b) ||
+        stallRate(a) - stallRate(b),
     );
 }
 
-const hasEveryEvent = (line: readonly Failover[]) => [...lackingEvents(line, 1).values()].every((count) => count === 0);
+const damageRate = ({ losing, diverging, runs }: MeasuredChoice) => (losing + diverging) / (runs + diverging);
+const stallRate = ({ stalling, runs, diverging, unchecked }: MeasuredChoice) =>
+  stalling / (runs + diverging + unchecked);
+
+/** An event with an unknown stop does not count, because it could hide that writes do not resume. */
+function hasEveryEvent(line: readonly Failover[]): boolean {
+  const timed = line.filter(({ stopped }) => stopped !== 'unknown');
+  return [...lackingEvents(timed, 1).values()].every((count) => count === 0);
+}
 
 /** Runs on new clusters had other settings and a lighter load, so they count only until long-lived clusters have had every event. */
 function decisive(line: readonly Failover[]): readonly Failover[] {

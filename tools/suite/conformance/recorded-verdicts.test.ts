@@ -1,5 +1,5 @@
 // Judges the runs in `golden/verdicts` again, from their evidence to the exit code.
-import { statSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -67,6 +67,17 @@ test('vanished topics are credited to their issue, and the loss of their message
   const name = 'topics-with-attributes-vanish-from-slaves';
   const { result } = replayed(name);
   assert.deepEqual([result.verdict, result.knownIssue, lossOf(result).answer], ['deviates', name, 'unknown']);
+});
+
+test('a gap in a queue after a power loss is credited only to the recovery that logged it', () => {
+  const { result, recording, runFolder, place } = replayed('table-power-loss');
+  assert.deepEqual([result.verdict, result.knownIssues], ['deviates', ['checkpoint-ahead-of-queues']]);
+  const log = recording.files['broker-a-0.log']!;
+  const fromFirstFile = log.replace(/(?<=recover from this mapped file \S+\/)\d{20}/, '0'.repeat(20));
+  for (const other of [fromFirstFile, log + fromFirstFile]) {
+    writeFileSync(path.join(place, 'broker-a-0.log'), other);
+    assert.equal(replay(recording, runFolder).verdict, 'fail');
+  }
 });
 
 test('the timer messages that count as lost are those that the broker logged as dropped', () => {

@@ -18,11 +18,13 @@ const commonKinds = ({ kinds }: SearchTotals) => kinds.slice(0, kindsNamed).map(
 const settingsOf = (search: SearchTotals | null, and: string) =>
   (search?.settings ?? []).map((setting) => `\`${setting}\``).join(and);
 
-const englishHarm = ({ stalling, unexplained }: OtherHarm) => [
+const englishHarm = ({ diverging, stalling, unexplained }: OtherHarm) => [
+  diverging > 0 && `In-sync replicas differed after another ${diverging}.`,
   stalling > 0 && `Writes did not resume in ${stalling}.`,
   unexplained > 0 && `A failure is unexplained in ${unexplained}.`,
 ];
-const chineseHarm = ({ stalling, unexplained }: OtherHarm) => [
+const chineseHarm = ({ diverging, stalling, unexplained }: OtherHarm) => [
+  diverging > 0 && `另有 ${diverging} 次切换后同步副本之间不一致。`,
   stalling > 0 && `有 ${stalling} 次写入没有恢复。`,
   unexplained > 0 && `有 ${unexplained} 次出现原因不明的故障。`,
 ];

@@ -2,6 +2,7 @@
 import { type Build, byBuild, isSameBuild, isStock, patchedBuild } from '../../model/known-issues/builds.ts';
 import {
   dropsTypedTopics,
+  endedByDivergence,
   type Failover,
   lossIn,
   type MeasuredChoice,
@@ -19,7 +20,7 @@ interface Share {
   readonly unknown: number;
 }
 
-export type OtherHarm = Pick<MeasuredChoice, 'stalling' | 'unexplained'>;
+export type OtherHarm = Pick<MeasuredChoice, 'diverging' | 'stalling' | 'unexplained'>;
 
 export interface Claim {
   readonly build: Build;
@@ -51,7 +52,8 @@ export function claimOf(
     build,
     search: search.checked + search.losses.length + search.suspected === 0 ? null : search,
     failovers: {
-      ...shareOf(events.map(lossIn)),
+      ...shareOf(events.filter((one) => !endedByDivergence(one)).map(lossIn)),
+      diverging: events.filter(endedByDivergence).length,
       stalling: events.filter(({ stopped }) => stopped === 'unending').length,
       unexplained: events.filter(({ unexplained }) => unexplained).length,
     },

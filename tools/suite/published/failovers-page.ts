@@ -72,7 +72,11 @@ former master.
 
 ${longLivedTable(events).join('\n')}
 
-"Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. "Stop" is the longest time without an
+"Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. If in-sync replicas differ, the next failover
+can lose messages, so the advice ranks that like a loss; the workload's messages are then not counted. Small log files make some causes of it,
+such as ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')}, far likelier than the default size does.
+
+"Stop" is the longest time without an
 acknowledgement, and "one copy" the time for which the SyncStateSet had one member, the fault included; its "∞" means that the cluster was given up
 first. Both have the median and the maximum. The workload has open transactions, so a former master of a stock release
 ${causeLink('transaction-check-blocks-demotion', 'takes a minute to become a slave')}.
@@ -97,7 +101,7 @@ function newClustersSection(all: readonly Failover[]): string {
   );
   return `## On new clusters
 
-Each of these runs had a new, lightly loaded cluster. They count for the advice until long-lived clusters have had every event of their line, and a line
+Each of these runs had a new, lightly loaded cluster. They count for the advice until long-lived clusters have measured the stop in every event of their line, and a line
 that has only such runs ranks last. A cell has the
 acknowledged messages that each run lost, and below them the seconds for which its writes stopped.
 

@@ -96,6 +96,19 @@ test('the advice counts a stop of writes, although its messages were not checked
   assert.match(measuredAnswer(all), /in 7 .*\(1 more could not be checked\), and writes did not resume in 1\./);
 });
 
+test('replicas that differ rank like a loss, and the advice and the table name them', () => {
+  const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
+  const own = [...events('1', 1), ...diverged];
+  assert.match(measuredAnswer(own), /^The least harmful .* in 7 .* replicas differed after another 2\.$/);
+  assert.ok(failoversPage(own).includes('events: 3<br>lost: 0, ? in 2 (**replicas differ in 2**)'));
+  assert.equal(measuredChoices([...own, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
+});
+
+test('events with an unknown stop do not displace a run in which writes did not resume', () => {
+  const all = [...measured('1', { stopped: 'unending' }), ...events('1', 1, { stopped: 'unknown' })];
+  assert.match(measuredAnswer(all), /did not resume in 1/);
+});
+
 test('typed topics do not rank a release that is known to drop them, and the page names the choice without that bug', () => {
   const typed = events('5.3.3', 1, { lost: 5, longLived: { ...longLived, hasTypedTopics: true } });
   const all = [...typed, ...events('5.3.3', 1), ...measured('5.5.1', { lost: 1 })];

@@ -4,6 +4,7 @@ import { buildName, byBuild } from '../../model/known-issues/builds.ts';
 import {
   eventNames,
   type Failover,
+  hasDiverged,
   hasLost,
   hasLostTopics,
   isCounted,
@@ -53,11 +54,14 @@ function cellText(cell: readonly Failover[]): string {
   ].join('<br>');
 }
 
-const lostText = (cell: readonly Failover[]) =>
-  harmText(
+function lostText(cell: readonly Failover[]): string {
+  const loss = harmText(
     cell.map(({ lost }) => lost),
     cell.filter(hasLost).length,
   );
+  const { length } = cell.filter(hasDiverged);
+  return length === 0 ? loss : `${loss} (**replicas differ in ${length}**)`;
+}
 
 const topicsText = (cell: readonly Failover[]) =>
   harmText(

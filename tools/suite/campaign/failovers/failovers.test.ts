@@ -42,13 +42,14 @@ test('the workload has typed topics unless the line is without them', () => {
 });
 
 /** Three events of four steps each. Step i takes from second i to i + 1, and step 0 starts the cluster. */
-function measure(failsAt: number, fields: Partial<ScenarioResult>, faultsAt = [1.5, 5.5, 9.5]) {
+function measure(failsAt: number, fields: Partial<ScenarioResult>, faultsAt = [1.5, 5.5, 9.5], lastStep: object = {}) {
   const steps = Array.from({ length: 14 }, (_, i) => ({
     kind: 'Outcome',
     text: '',
     status: i > failsAt ? 'SKIPPED' : 'PASSED',
     endedMs: (i + 1) * 1000,
     durationMs: 1000,
+    ...(i === failsAt ? lastStep : {}),
   })) as StepResult[];
   const record = (seconds: number, ...inSync: string[]) => ({ kind: 'record', atMs: seconds * 1000, inSync });
   const timeline = [
@@ -96,6 +97,16 @@ test('what was not measured is unknown, and an event without a fault is none', (
     measure(7, { verdict: 'fail', messages }, [1.5]).map(({ lost, unexplained }) => [lost, unexplained]),
     [[12, true]],
   );
+});
+
+test('a gap in the queue of an in-sync replica is recorded as a divergence, and a lag is not', () => {
+  const divergenceOf = (id: string) => {
+    const failureDetails = { kind: 'violation', message: '', violations: [{ check: 'replica-queues', id }] };
+    const events = measure(8, { verdict: 'fail' }, undefined, { status: 'FAILED', failureDetails });
+    return events.map(({ longLived }) => longLived!.diverged);
+  };
+  assert.deepEqual(divergenceOf('gap'), [undefined, true]);
+  assert.deepEqual(divergenceOf('behind'), [undefined, undefined]);
 });
 
 test('a cell counts each checked event of its own line once, whether published or not', () => {

@@ -4,6 +4,9 @@ import { outageNote } from '../../../lab/assertions/messages/outage-meter.ts';
 import { spoiledMeasurement } from '../../../lab/run/outage.ts';
 import type { Timed } from '../../../lab/run/timeline.ts';
 import type { Failover } from '../../../model/known-issues/failovers.ts';
+import { failureParts } from '../../../model/known-issues/signature.ts';
+import { failedSteps } from '../../report/decide.ts';
+import { detailsOfStep } from '../../report/failure-details.ts';
 import { lossOf } from '../../report/loss.ts';
 import type { Observation, ScenarioResult } from '../../report/types.ts';
 import type { PlannedEvent, TableLine } from './plan.ts';
@@ -43,6 +46,7 @@ export function measurementsOf(
         hasTypedTopics,
         lostTopics: topics === undefined ? 'unknown' : Number(topics),
         oneCopy: oneCopyIn(period, timeline, scenario),
+        ...(isLast && haveReplicasDiverged(scenario) ? { diverged: true } : {}),
       },
       issues: isLast && scenario.knownIssues?.length ? [...scenario.knownIssues] : undefined,
       unexplained: isLast && scenario.verdict === 'fail' ? true : undefined,
@@ -68,6 +72,13 @@ function lostIn(scenario: ScenarioResult): Measurement['lost'] {
   return { no: 0, yes: scenario.messages?.lost || ('some' as const), unknown: 'unknown' as const }[
     lossOf(scenario).answer
   ];
+}
+
+/** A replica that was only behind might have caught up. */
+function haveReplicasDiverged({ steps }: ScenarioResult): boolean {
+  return failedSteps(steps)
+    .flatMap((step) => failureParts(detailsOfStep(step)))
+    .some(({ check, id }) => (check === 'replica-log' || check === 'replica-queues') && id !== 'behind');
 }
 
 /** The longest stop among the sites whose clients could write again. */
