@@ -21,13 +21,16 @@ export const serialCollector = '-XX:+UseSerialGC';
 export const compilerDirectivesOption = '-XX:CompilerDirectivesFile=';
 
 /**
- * The optimizing compiler (C2) costs a short-lived process more than it saves, except in one loop: a 5.x broker compares
- * 38 MB byte by byte at each flush of its timer wheel, which takes 450 ms without C2 and 25 ms with it.
+ * The optimizing compiler (C2) costs a short-lived process more than it saves, except in two loops. A 5.x broker compares
+ * 38 MB byte by byte at each flush of its timer wheel, which takes 450 ms without C2 and 25 ms with it. A master with POP
+ * consumers iterates over a hash table of 32,768 bins every 5 ms, which takes half as long with C2.
  */
-const timerWheelOnly = [
+const hotLoopsOnly = [
   {
     match: [
       'org/apache/rocketmq/store/timer/TimerWheel.*',
+      'java/util/concurrent/ConcurrentHashMap$Traverser.advance',
+      'java/util/concurrent/ConcurrentHashMap.tabAt',
       'java/nio/Buffer.*',
       'java/nio/DirectByteBuffer.*',
       'jdk/internal/misc/ScopedMemoryAccess.*',
@@ -67,7 +70,7 @@ export function labJvm({ role, folder, hosts, tls }: LaunchSpec, release: Releas
   const hostsFile = path.join(folder, 'hosts');
   const directivesFile = path.join(folder, 'compiler-directives.json');
   // Java 8 has no compiler directives.
-  const compilesWheel = role === 'broker' && release === 'new' && majorOf(java) > 8;
+  const compilesHotLoops = role === 'broker' && release === 'new' && majorOf(java) > 8;
   return {
     options: [
       ...memory,
@@ -75,7 +78,7 @@ export function labJvm({ role, folder, hosts, tls }: LaunchSpec, release: Releas
       '-Xshare:auto',
       '-XX:+UnlockDiagnosticVMOptions',
       withoutVerification,
-      compilesWheel ? `${compilerDirectivesOption}${directivesFile}` : '-XX:TieredStopAtLevel=1',
+      compilesHotLoops ? `${compilerDirectivesOption}${directivesFile}` : '-XX:TieredStopAtLevel=1',
       ...lateCompilation,
       ...openedModules(release, java),
       ...(tls.length === 0 ? [withoutTls] : tls),
@@ -86,7 +89,7 @@ export function labJvm({ role, folder, hosts, tls }: LaunchSpec, release: Releas
     ],
     files: {
       [hostsFile]: hostsText(hosts),
-      ...(compilesWheel ? { [directivesFile]: JSON.stringify(timerWheelOnly) } : {}),
+      ...(compilesHotLoops ? { [directivesFile]: JSON.stringify(hotLoopsOnly) } : {}),
     },
   };
 }
