@@ -42,3 +42,4 @@ shows:
       - { kind: violation, check: [replica-queues], id: [gap], fields: { topics: WorkloadQuiet, after: '.*power-loss.*' } }
 note: >-
   The range covers controller mode only. The other modes have the same code, and so has 4.9.7. RocksDB queues have no such files.
+  Until the queue has dropped an entry, the log does not prove this cause, and the lab reports a gap at offset 0 as unexplained.
