@@ -76,7 +76,8 @@ function outlastsElection({ match: { isRepeating, episodes } }: Symptom): boolea
 }
 
 function isHarmless({ signature, match, verdict }: Symptom): boolean {
-  const isNotice = signature.impact === 'notice' && !match.isRepeating;
+  const isUnusual = signature.transient !== undefined && match.episodes.some((one) => one.hasUnexpectedException);
+  const isNotice = signature.impact === 'notice' && !match.isRepeating && !isUnusual;
   return isNotice || match.course === 'side effect' || verdict.shown?.harmless === true;
 }
 

@@ -2,7 +2,7 @@
 import type { Episode } from '../input/episodes.ts';
 import type { LogEvidence, MarkLine } from '../input/evidence.ts';
 import type { Occurrences, QuotedLine } from '../input/quote.ts';
-import { isLocalException, reasonKind } from '../input/reasons.ts';
+import { reasonKind } from '../input/reasons.ts';
 import { Disturbances, settlingMs } from '../timeline/disturbances.ts';
 import type { LogLineSignature } from './signatures.ts';
 
@@ -132,10 +132,9 @@ export class Courses {
   }
 }
 
-/** A vague line is logged for any exception, so a healthy cluster's example does not vouch for the others. */
-function occursWhenHealthy({ transient, vague }: LogLineSignature, { attempts, reasons }: Episode): boolean {
-  if (transient !== 'seen' || attempts > settlingAttempts) return false;
-  return vague !== true || !reasons.values().some(({ text }) => isLocalException(text));
+/** Many lines are logged for any exception, and a healthy cluster's example does not cover the others. */
+function occursWhenHealthy({ transient }: LogLineSignature, { attempts, hasUnexpectedException }: Episode): boolean {
+  return transient === 'seen' && attempts <= settlingAttempts && !hasUnexpectedException;
 }
 
 function reasonsBeyond(quoted: readonly QuotedLine[], episodes: readonly Episode[]): QuotedLine[] {

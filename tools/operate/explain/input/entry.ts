@@ -4,7 +4,15 @@ import { type Episode, Episodes } from './episodes.ts';
 import type { LogEvidence, MarkLine } from './evidence.ts';
 import type { Level } from './line-format.ts';
 import { detachedCopy, placeOf, type Occurrences, type QuotedLine } from './quote.ts';
-import { isOfOtherClient, isReason, namesException, reasonKind, releaseIn, responseText } from './reasons.ts';
+import {
+  hasUnexpectedException,
+  isOfOtherClient,
+  isReason,
+  namesException,
+  reasonKind,
+  releaseIn,
+  responseText,
+} from './reasons.ts';
 
 /** The most lines in one entry. Further lines start a new entry. */
 const linesMax = 300;
@@ -125,6 +133,7 @@ export class LogEntry {
       episode.below = episode.below?.filter((id) => below.includes(id)) ?? below;
       for (const other of matched.keys()) if (other !== signature) episode.beside.add(other.id);
       episode.hasUnknownReason &&= matched.size === 1 && (reasons.at(-1) ?? -1) > index;
+      episode.hasUnexpectedException ||= reasons.some((at) => at > index && hasUnexpectedException(this.#lines[at]!));
       for (const [source, pattern] of episode.inEveryEntry)
         if (!pattern.test(text)) episode.inEveryEntry.delete(source);
     }

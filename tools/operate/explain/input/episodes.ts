@@ -35,6 +35,8 @@ export interface Episode extends Occurrences {
   readonly beside: Set<string>;
   /** True if every entry has an exception below the matching line that no signature recognizes. */
   hasUnknownReason: boolean;
+  /** True if any entry has an exception below the matching line that no start or stop of a server explains. */
+  hasUnexpectedException: boolean;
   /** The `entry` patterns of the candidate causes that match every entry. */
   readonly inEveryEntry: Map<string, RegExp>;
   /** The comparisons of the candidate causes that the numbers of some entry contradict. */
@@ -86,6 +88,7 @@ export class Episodes {
       below: null,
       beside: new Set<string>(),
       hasUnknownReason: true,
+      hasUnexpectedException: false,
       inEveryEntry: new Map(this.#patterns),
       contradicted: new Set(),
     };

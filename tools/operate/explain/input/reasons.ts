@@ -15,10 +15,16 @@ export function namesException(line: string): boolean {
 }
 
 const lostConnection =
-  /\b(?:Remoting(?:Connect|Timeout|SendRequest)|\w*Connect(?:Timeout)?|\w*ClosedChannel|AsynchronousClose|NoRouteToHost|(?:Socket)?Timeout|Interrupted)Exception\b|Connection reset|Broken pipe/;
+  /\b(?:Remoting(?:Connect|Timeout|SendRequest)|\w*Connect(?:Timeout)?|\w*ClosedChannel|AsynchronousClose|NoRouteToHost|(?:Socket)?Timeout|Interrupted)Exception\b|Connection (?:reset|timed out)|Broken pipe|连接被对方重设|连接超时|断开的管道/;
 
-/** Whether a line has an exception that is neither a server's response nor the result of a server that starts or stops. */
-export const isLocalException = (line: string) => !responseText.test(line) && !lostConnection.test(line);
+/** DLedger signals the refusals of its protocol, such as of an unknown index, by exceptions with these codes. */
+const raftRefusal = /DLedgerException: \[code=4\d\d,name=(?!DISK)/;
+
+/** Whether a line has an exception that no start or stop of a server explains. In a response, only the server's own text counts. */
+export function hasUnexpectedException(line: string): boolean {
+  const own = line.split(responseText).at(-1)!;
+  return /\w(?:Exception|Error)\b/.test(own) && !lostConnection.test(own) && !raftRefusal.test(own);
+}
 
 /** Normalizes a line, so that lines that differ only in addresses, offsets and times are equal. Response codes are preserved. */
 export function reasonKind(line: string): string {

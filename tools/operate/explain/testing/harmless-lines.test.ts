@@ -50,17 +50,26 @@ test('an election does not make a line harmless that no healthy cluster was seen
     assert.deepEqual(verdicts(await explainText(logOf(election, `10:00:17 ${line}`, '11:00:00 INFO tick'))), [verdict]);
 });
 
-test('a failure near an election is harmless only if a lost connection explains each of its exceptions', async () => {
-  const election = '10:00:00 INFO Begin to change to master, brokerName:a, replicas:10.0.0.2:10911, new Epoch:4';
-  const isHarmless = async (...exceptions: string[]) => {
-    const entries = exceptions.flatMap((one) => ['10:00:02 ERROR SyncTopicConfig Exception, 10.0.0.1:10911', one]);
-    const found = verdicts(await explainText(logOf(election, ...entries, '11:00:00 INFO tick')));
-    return found.every((one) => one.endsWith('harmless'));
-  };
-  const refused = 'org.apache.rocketmq.remoting.exception.RemotingConnectException: connect to 10.0.0.1:10911 failed';
-  assert.equal(await isHarmless(refused), true);
-  for (const other of ['java.lang.NullPointerException: null', 'java.io.IOException: Input/output error']) {
-    assert.equal(await isHarmless(other), false, other);
-    assert.equal(await isHarmless(refused, other), false, other);
-  }
-});
+for (const line of ['SyncTopicConfig Exception, 10.0.0.1:10911', 'processReadEvent exception'])
+  test(`"${line}" near an election is harmless only if a lost connection explains each exception`, async () => {
+    const election = '10:00:00 INFO Begin to change to master, brokerName:a, replicas:10.0.0.2:10911, new Epoch:4';
+    const isHarmless = async (...exceptions: string[]) => {
+      const entries = exceptions.flatMap((one) => [`10:00:02 ERROR ${line}`, one]);
+      const found = verdicts(await explainText(logOf(election, ...entries, '11:00:00 INFO tick')));
+      return found.every((one) => one.endsWith('harmless'));
+    };
+    const lost = [
+      'org.apache.rocketmq.remoting.exception.RemotingConnectException: connect to 10.0.0.1:10911 failed',
+      'java.io.IOException: Connection timed out',
+      'java.io.IOException: 断开的管道',
+    ];
+    assert.equal(await isHarmless(...lost), true);
+    for (const other of [
+      'java.lang.NullPointerException: null',
+      'java.io.IOException: Input/output error',
+      'org.apache.rocketmq.client.exception.MQBrokerException: CODE: 1  DESC: java.lang.NullPointerException, a.B.c(B.java:1)',
+    ]) {
+      assert.equal(await isHarmless(other), false, other);
+      assert.equal(await isHarmless(...lost, other), false, other);
+    }
+  });
