@@ -25,11 +25,12 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, order-within-queue] }
     sometimes: true
-  # The broker's last recovery skipped a log file, and then found a queue too short for the next message.
-  - log: 'recover from this mapped file \S+/0*[1-9]\d*\n(?![^]*last shutdown)(?:(?!.*recover physics file end).*\n)*?.*logic queue order maybe wrong.* Diff: [1-9]'
+  # The broker's last recovery skipped a log file, and was the first to find a queue too short for the next message.
+  - log: 'recover from this mapped file \S+/0*[1-9]\d*\n(?![^]*last shutdown)(?<!logic queue order maybe wrong[^]*)(?:(?!.*recover physics file end).*\n)*?.*logic queue order maybe wrong.* Diff: [1-9]'
     failure:
       - { kind: violation, check: [replica-queues], id: [gap], fields: { after: '(?!.*(queues|log) (missing|older)).*power-loss.*' } }
 sometimes: true
 note: >-
   One power loss cost 490 messages in a run on 5.3.3 with log files of 1 MiB, all of them at least 16 s old. The faster a broker fills its
-  log files, the likelier this is.
+  log files, the likelier this is. The lab discards all unflushed data, whereas Linux by default writes it back after about 30 s, which
+  shortens the window.

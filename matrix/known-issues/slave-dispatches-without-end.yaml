@@ -26,5 +26,5 @@ proof:
 requirement: CTL-REG-25
 note: >-
   In 3 of 4 planned switches under traffic on 5.3.3, on a busy machine, the old master stayed out of sync for more than 80 s. A pair then
-  has one copy. After the 90 s, the broker starts a second dispatcher while the first still runs. In one such run, its queues then lacked an
+  has one copy. After the 90 s, the broker can start a second dispatcher while the first still runs. Once, after a partition, a queue then lacked an
   entry although it was in sync. That the two threads caused this is not proven, so the lab reports it as unexplained.

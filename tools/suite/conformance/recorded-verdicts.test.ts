@@ -74,7 +74,7 @@ test('a gap in a queue after a power loss is credited only to the recovery that 
   assert.deepEqual([result.verdict, result.knownIssues], ['deviates', ['checkpoint-ahead-of-queues']]);
   const log = recording.files['broker-a-0.log']!;
   const fromFirstFile = log.replace(/(?<=recover from this mapped file \S+\/)\d{20}/, '0'.repeat(20));
-  for (const other of [fromFirstFile, log + fromFirstFile]) {
+  for (const other of [fromFirstFile, log + fromFirstFile, log + log]) {
     writeFileSync(path.join(place, 'broker-a-0.log'), other);
     assert.equal(replay(recording, runFolder).verdict, 'fail');
   }

@@ -64,7 +64,8 @@ export function englishClaim(claim: Claim, link: Link = String): string {
         ]),
     best?.dropsTypedTopics === true &&
       `One failover can [remove all its topics](${link(typedTopicsLink)}) if one topic has a message type, as a Proxy requires.`,
-    runs.length > 0 && `The longest run without a loss in a search was ${runs.join(', and ')}.`,
+    runs.length > 0 &&
+      `The longest run without a loss in a search was ${runs.join(', and ')}. Searches differ in faults and settings, and do not rank releases.`,
   ];
   return linesOf([patched, stock], ' ');
 }
@@ -100,7 +101,8 @@ export function chineseClaim(claim: Claim): string {
       : [best.unchecked > 0 && `另有 ${best.unchecked} 次无法核对。`, ...chineseHarm(best), '这不代表它是安全的。']),
     best?.dropsTypedTopics === true &&
       `只要有一个 Topic 设置了消息类型（Proxy 要求如此），一次主备切换就可能[使所有 Topic 消失](${typedTopicsLink})。`,
-    runs.length > 0 && `故障搜索中最长的连续无丢失故障数：${runs.join('，')}。`,
+    runs.length > 0 &&
+      `故障搜索中最长的连续无丢失故障数：${runs.join('，')}。各次搜索的故障和配置不同，不能据此比较版本。`,
   ];
   return linesOf([patched, stock], '');
 }

@@ -75,10 +75,11 @@ ${longLivedTable(events).join('\n')}
 "Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. If in-sync replicas differ, the next failover
 can lose messages, so the advice ranks that like a loss; the workload's messages are then not counted. Small log files make some causes of it,
 such as ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')}, far likelier than the default size does.
+So does the simulated power loss: it discards all unflushed data, even what Linux would have written back after about 30 s.
 
 "Stop" is the longest time without an
 acknowledgement, and "one copy" the time for which the SyncStateSet had one member, the fault included; its "∞" means that the cluster was given up
-first. Both have the median and the maximum. The workload has open transactions, so a former master of a stock release
+first. Both have the upper median and the maximum. The workload has open transactions, so a former master of a stock release
 ${causeLink('transaction-check-blocks-demotion', 'takes a minute to become a slave')}.
 
 ${provenanceOf(events)}${unexplained === 0 ? '' : ` **Events with an unexplained failure: ${unexplained}.**`}`;
