@@ -3,7 +3,7 @@ import { ignoreUnlessLabBug, ScenarioError } from '../../../base/errors.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { LoadAwareDeadline, severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
-import { gapMs, writeRecord } from '../../check/writes.ts';
+import { gapMs, steadyMs, writeRecord } from '../../check/writes.ts';
 import { type ClientOutage, type Outage, spoiledMeasurement, writeOutage } from '../../run/outage.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { acknowledgesAlone } from '../../settings/fixed-roles.ts';
@@ -27,6 +27,8 @@ import { WorkloadCheck } from './workload-check.ts';
 /** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
 const pollMs = 500;
+/** A rolling restart can outlast the deadline of its last fault. A single look would then mistake a brief gap for a lasting stop. */
+const observedLeastMs = 5 * steadyMs;
 
 /** The observation for each site: how long its clients could not write, in ms, or false if they still cannot. */
 export const outageNote = 'outage';
@@ -59,13 +61,13 @@ export class OutageMeter {
     this.#seriesMs = Date.now();
   }
 
-  /** Measures the outage. The observation lasts at least `noticedAfterMs` and at most `recoveredAfterMs` from the last fault. */
+  /** Measures the outage. The observation lasts from the last fault until `noticedAfterMs`, and gives up after `recoveredAfterMs`. */
   async measure(): Promise<void> {
     const trial = this.#trial;
     const lastMs = lastFaultMs(trial);
     const faultMs = this.#seriesMs ?? lastMs;
     this.#seriesMs = null;
-    const endMs = lastMs + recoveredAfterMs(trial);
+    const endMs = Math.max(lastMs + recoveredAfterMs(trial), Date.now() + observedLeastMs);
     const deadline = new LoadAwareDeadline(endMs - Date.now());
     const sites = survivingSites(trial);
     const look = () =>
