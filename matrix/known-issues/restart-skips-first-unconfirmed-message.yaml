@@ -50,4 +50,7 @@ shows:
       - { kind: violation, check: [stored-queues] }
 audit:
   avoids: [writes-during-shutdown]
-note: The range of releases was derived from the source. The log does not name a lost timer message, so the lab reports that case as unexplained.
+note: >-
+  The range of releases was derived from the source. The log does not name a lost timer message, so the lab reports that case as unexplained.
+  Once on 5.5.1, a slave's recovery after a clean stop under traffic skipped an acknowledged message, which the next failover lost. This is
+  probably the same cause, but that is not proven, and the workaround would not have prevented it.
