@@ -147,7 +147,7 @@
   "{0}见 {1}。"
 "{0} {1}.":
   "{0}{1}。"
-"{0} (runs with an unexplained failure: {1})":
+"{0} (unexplained failures: {1})":
   "{0}（原因不明的失败：{1} 次）"
 "allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and {0}":
   "allAckInSyncStateSet = true、timerEnableRetryUntilSuccess = true 和{0}"
@@ -157,7 +157,7 @@
   "在 {0} 次实测的主备切换中没有丢消息"
 "lost messages in {0} of {1} measured failovers":
   "在 {1} 次实测的主备切换中有 {0} 次丢了消息"
-"{0}, and its in-sync replicas differed after another {1}":
+"{0}, and replicas diverged in {1} more":
   "{0}，另有 {1} 次切换后同步副本之间不一致"
 "{0} ({1} more could not be checked)":
   "{0}（另有 {1} 次无法核对）"

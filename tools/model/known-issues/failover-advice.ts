@@ -74,8 +74,8 @@ export function outcomeText({ runs, diverging, unchecked, losing, stalling, unex
     losing === 0
       ? t`lost no message in ${runs} measured failovers`
       : t`lost messages in ${losing} of ${runs} measured failovers`;
-  const damage = diverging === 0 ? loss : t`${loss}, and its in-sync replicas differed after another ${diverging}`;
+  const damage = diverging === 0 ? loss : t`${loss}, and replicas diverged in ${diverging} more`;
   const all = unchecked === 0 ? damage : t`${damage} (${unchecked} more could not be checked)`;
   const harm = stalling === 0 ? all : t`${all}, and writes did not resume in ${stalling}`;
-  return unexplained === 0 ? harm : t`${harm} (runs with an unexplained failure: ${unexplained})`;
+  return unexplained === 0 ? harm : t`${harm} (unexplained failures: ${unexplained})`;
 }

@@ -88,7 +88,7 @@ test('a line that only new clusters have tested does not outrank one that lost a
 
 test('the advice counts an unexplained failure, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', unexplained: true })[0]!];
-  assert.match(measuredAnswer(all), /lost no message in 7 .*unexplained failure: 1\)/);
+  assert.match(measuredAnswer(all), /lost no message in 7 .*unexplained failures: 1\)/);
 });
 
 test('the advice counts a stop of writes, although its messages were not checked', () => {
@@ -99,7 +99,7 @@ test('the advice counts a stop of writes, although its messages were not checked
 test('replicas that differ rank like a loss, and the advice and the table name them', () => {
   const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
   const own = [...events('1', 1), ...diverged];
-  assert.match(measuredAnswer(own), /^The least harmful .* in 7 .* replicas differed after another 2\.$/);
+  assert.match(measuredAnswer(own), /^The least harmful .* in 7 .* replicas diverged in 2 more\.$/);
   assert.ok(failoversPage(own).includes('events: 3<br>lost: 0, ? in 2 (**replicas differ in 2**)'));
   assert.equal(measuredChoices([...own, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
 });
