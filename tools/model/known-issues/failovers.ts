@@ -181,7 +181,8 @@ function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
     );
 }
 
-const damageRate = ({ losing, diverging, runs }: MeasuredChoice) => (losing + diverging) / (runs + diverging);
+export const damageRate = ({ losing, diverging, runs }: MeasuredChoice): number =>
+  (losing + diverging) / (runs + diverging);
 const stallRate = ({ stalling, runs, diverging, unchecked }: MeasuredChoice) =>
   stalling / (runs + diverging + unchecked);
 

@@ -134,7 +134,7 @@ const meanings: Partial<Record<Criterion, string>> = {
   always: 'in normal operation',
   '1 fault': 'data loss through one ordinary failure',
   untested: 'has published results',
-  lossy: 'measured failovers that lost messages',
+  lossy: 'failovers with data loss or divergence',
   unseen: 'only read in the source',
 };
 
@@ -151,7 +151,7 @@ function cellOf(release: ReleaseHits, criterion: Criterion): string {
   if (criterion === 'untested') return score === 0 ? 'yes' : 'no';
   if (criterion !== 'lossy') return String(score);
   const measured = measurementOf(release);
-  return measured === undefined ? '?' : `${measured.losing}/${measured.runs}`;
+  return measured === undefined ? '?' : `${measured.losing + measured.diverging}/${measured.runs + measured.diverging}`;
 }
 
 function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string[] {

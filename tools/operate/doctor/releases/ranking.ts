@@ -1,7 +1,12 @@
 // The order in which releases are recommended. The table of `releases` shows exactly these scores, so the best ranked
 // release has the better score in the first column that differs.
 import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
-import { type Layout, type MeasuredChoice, measuredChoices } from '../../../model/known-issues/failovers.ts';
+import {
+  damageRate,
+  type Layout,
+  type MeasuredChoice,
+  measuredChoices,
+} from '../../../model/known-issues/failovers.ts';
 import type { HarmLevel, KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import type { IssueHit } from './known-issues.ts';
@@ -14,7 +19,8 @@ export type IssueClass = (typeof issueClasses)[number];
 
 /**
  * `untested` is 1 for a release without published results. Without this criterion, such a release would rank higher
- * only because fewer issues have been observed on it. `lossy` is the share of its measured failovers that lost messages.
+ * only because fewer issues have been observed on it. `lossy` is the share of its measured failovers that lost messages or
+ * left replicas diverged.
  */
 export const criteria = [...graveClasses, 'untested', 'lossy', ...lesserClasses] as const;
 export type Criterion = (typeof criteria)[number];
@@ -97,7 +103,7 @@ export function measurementOf({ version, layout }: Ranked): MeasuredChoice | und
 function losingShare(release: Ranked): number {
   if (release.layout === undefined) return 0;
   const measured = measurementOf(release);
-  return measured === undefined ? 1 : measured.losing / measured.runs;
+  return measured === undefined ? 1 : damageRate(measured);
 }
 
 export function compareHarm(a: Ranked, b: Ranked): number {
