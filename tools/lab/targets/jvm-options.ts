@@ -23,7 +23,7 @@ export const compilerDirectivesOption = '-XX:CompilerDirectivesFile=';
 /**
  * The optimizing compiler (C2) costs a short-lived process more than it saves, except in two loops. A 5.x broker compares
  * 38 MB byte by byte at each flush of its timer wheel, which takes 450 ms without C2 and 25 ms with it. A master with POP
- * consumers iterates over a hash table of 32,768 bins every 5 ms, which takes half as long with C2.
+ * consumers iterates over a hash table of 32,768 bins every 5 ms, which C2 halved in a microbenchmark.
  */
 const hotLoopsOnly = [
   {

@@ -19,7 +19,7 @@ const settingsOf = (search: SearchTotals | null, and: string) =>
   (search?.settings ?? []).map((setting) => `\`${setting}\``).join(and);
 
 const englishHarm = ({ diverging, stalling, unexplained }: OtherHarm) => [
-  diverging > 0 && `In-sync replicas differed after another ${diverging}.`,
+  diverging > 0 && `In-sync replicas diverged in ${diverging} more.`,
   stalling > 0 && `Writes did not resume in ${stalling}.`,
   unexplained > 0 && `A failure is unexplained in ${unexplained}.`,
 ];

@@ -73,7 +73,7 @@ former master.
 
 ${longLivedTable(events).join('\n')}
 
-"Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. If in-sync replicas differ, the next failover
+"Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. If in-sync replicas diverge, the next failover
 can lose messages, so the advice ranks that like a loss; the workload's messages are then not counted. Small log files make some causes of it,
 such as ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')}, far likelier than the default size does.
 So does the simulated power loss: it discards all unflushed data, even what Linux would have written back after about 30 s.
@@ -103,7 +103,7 @@ function newClustersSection(all: readonly Failover[]): string {
   );
   return `## On new clusters
 
-Each of these runs had a new, lightly loaded cluster. They count for the advice until long-lived clusters have measured the stop in every event of their line, and a line
+Each of these runs had a new, lightly loaded cluster. They count for the advice until long-lived clusters have measured the stop for each kind of event, and a line
 that has only such runs ranks last. A cell has the
 acknowledged messages that each run lost, and below them the seconds for which its writes stopped.
 

@@ -100,7 +100,7 @@ test('replicas that differ rank like a loss, and the advice and the table name t
   const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
   const own = [...events('1', 1), ...diverged];
   assert.match(measuredAnswer(own), /^The least harmful .* in 7 .* replicas diverged in 2 more\.$/);
-  assert.ok(failoversPage(own).includes('events: 3<br>lost: 0, ? in 2 (**replicas differ in 2**)'));
+  assert.ok(failoversPage(own).includes('events: 3<br>lost: 0, ? in 2 (**replicas diverged in 2**)'));
   assert.equal(measuredChoices([...own, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
 });
 

@@ -60,7 +60,7 @@ function lostText(cell: readonly Failover[]): string {
     cell.filter(hasLost).length,
   );
   const { length } = cell.filter(hasDiverged);
-  return length === 0 ? loss : `${loss} (**replicas differ in ${length}**)`;
+  return length === 0 ? loss : `${loss} (**replicas diverged in ${length}**)`;
 }
 
 const topicsText = (cell: readonly Failover[]) =>

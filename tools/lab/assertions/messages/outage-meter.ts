@@ -27,7 +27,7 @@ import { WorkloadCheck } from './workload-check.ts';
 /** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
 const pollMs = 500;
-/** A rolling restart can outlast the deadline of its last fault. A single look would then mistake a brief gap for a lasting stop. */
+/** A rolling restart can outlast the deadline of its last fault. A single sample would then mistake a brief gap for a lasting stop. */
 const observedLeastMs = 5 * steadyMs;
 
 /** The observation for each site: how long its clients could not write, in ms, or false if they still cannot. */
@@ -72,7 +72,7 @@ export class OutageMeter {
     const sites = survivingSites(trial);
     const look = () =>
       sites.map((site) => Object.assign({ site }, writeRecord(sendsFrom(trial, site), faultMs, Date.now())));
-    // Load does not extend the wait for clients that no amount of time would help.
+    // Load does not extend the wait for clients that cannot reach the new master.
     const isDecided = ({ site, isWriting }: Outage['clients'][number]) =>
       isWriting || (Date.now() > endMs && isCutOffFromNewMaster(trial, site, faultMs));
     const isOver = () => Date.now() > lastMs + noticedAfterMs(trial) && look().every(isDecided);
