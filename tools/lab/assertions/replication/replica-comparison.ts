@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
-import { NotYet } from '../../../base/errors.ts';
-
+import { refusalCode } from '../../../../reference-impl/client/refused.ts';
+import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
+import { NotYet, ScenarioError } from '../../../base/errors.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Violation } from '../../check/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
@@ -23,8 +25,8 @@ import { logFolder } from './replica-logs.ts';
 const confirmations = 4;
 
 /**
- * Asserts that every slave in the SyncStateSet has the master's log, and the queues and topics of the workload. Consumers would
- * notice such damage only if that slave happened to be elected.
+ * Asserts that every slave in the SyncStateSet has the master's log, and the queues and topics of the workload and the traffic.
+ * Consumers would notice such damage only if that slave happened to be elected.
  * @param after the faults that preceded the comparison
  * @returns the offset up to which the logs are equal
  */
@@ -118,7 +120,12 @@ class ReplicaComparison {
       // With different logs, different queues are only a consequence.
       const found =
         difference === null
-          ? queueDifferences(queues, await this.#queuesOf(slave), await this.#queuesOf(master), expiredBelow)
+          ? queueDifferences(
+              queues,
+              await this.#queuesOf(slave, { isSlave: true }),
+              await this.#queuesOf(master),
+              expiredBelow,
+            )
           : [difference];
       for (const one of found)
         differences.push({ ...one, replica: slave.name, damaged: (one.isOfMaster ? master : slave).name });
@@ -146,15 +153,20 @@ class ReplicaComparison {
     return { maxOffset, segments: existsSync(folder) ? [...segmentsUpTo(folder, maxOffset)] : [] };
   }
 
-  async #queuesOf(server: PlannedServer): Promise<readonly ServedQueue[]> {
+  async #queuesOf(server: PlannedServer, { isSlave = false } = {}): Promise<readonly ServedQueue[]> {
     const { operator, group: brokerName, cluster } = this.#trial;
-    const { topics } = this.#trial.with(WorkloadCheck).workload;
+    const { workload } = this.#trial.with(WorkloadCheck);
+    const topics = workload.topics.concat(this.#trial.hasTraffic ? this.#trial.traffic.topic : []);
     const queues = await readQueues(
       operator,
       { brokerName, address: cluster.addressOf(server) },
       topics,
       this.#queues.get(server),
-    );
+    ).catch((thrown: unknown) => {
+      const isUnreadable = isSlave && !isOn(cluster.configOf(server).slaveReadEnable);
+      if (!isUnreadable || refusalCode(thrown) !== ResponseCode.SYSTEM_BUSY) throw thrown;
+      throw new ScenarioError(`This step reads the queues of the slave ${server.name}: set slaveReadEnable = true.`);
+    });
     this.#queues.set(server, queues);
     return queues;
   }
