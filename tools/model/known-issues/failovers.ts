@@ -92,9 +92,6 @@ export function lossIn(one: Failover): 'yes' | 'no' | 'unknown' {
 
 export const hasDiverged = ({ longLived }: Failover): boolean => longLived?.diverged === true;
 
-/** Whether differing replicas ended the checks before a loss was proven or ruled out. */
-export const endedByDivergence = (one: Failover): boolean => hasDiverged(one) && lossIn(one) === 'unknown';
-
 /** Whether an event fills its cell: its messages were checked, or other damage or a known issue prevented that. */
 export const isCounted = (one: Failover): boolean =>
   one.lost !== 'unknown' || hasLostTopics(one) || hasDiverged(one) || one.issues !== undefined;
@@ -106,26 +103,42 @@ export function lackingEvents(line: readonly Failover[], wanted: number): Map<Ev
   return new Map(eventNames.map((name) => [name, lacking(name)]));
 }
 
-/** The measurements of one build in one layout. */
-export interface MeasuredChoice {
-  readonly release: string;
-  readonly layout: Layout;
+export interface FailoverCounts {
   /** The number of runs whose messages and topics were checked. */
   readonly runs: number;
-  /** The number of further runs, which ended before that check because in-sync replicas differed. */
+  /** The number of further runs, which ended before that check because in-sync replicas diverged. */
   readonly diverging: number;
   /** The number of runs that could not be checked for another reason. */
   readonly unchecked: number;
-  /** Whether the checked runs include every failure. */
-  readonly isComplete: boolean;
-  /** Whether all runs are events on long-lived clusters, and include every event. */
-  readonly isLongLived: boolean;
   /** The number of runs that lost messages or topics. */
   readonly losing: number;
   /** The number of runs, checked or not, in which writes did not resume. */
   readonly stalling: number;
   /** The number of runs with a failure that no known issue explains, also if their messages were not checked. */
   readonly unexplained: number;
+}
+
+export function countFailovers(all: readonly Failover[]): FailoverCounts {
+  const { yes = [], no = [], unknown = [] } = Object.groupBy(all, lossIn);
+  const diverging = unknown.filter(hasDiverged).length;
+  return {
+    runs: yes.length + no.length,
+    diverging,
+    unchecked: unknown.length - diverging,
+    losing: yes.length,
+    stalling: all.filter(({ stopped }) => stopped === 'unending').length,
+    unexplained: all.filter(({ unexplained }) => unexplained).length,
+  };
+}
+
+/** The measurements of one build in one layout. */
+export interface MeasuredChoice extends FailoverCounts {
+  readonly release: string;
+  readonly layout: Layout;
+  /** Whether the checked runs include every failure. */
+  readonly isComplete: boolean;
+  /** Whether all runs are events on long-lived clusters, and include every event. */
+  readonly isLongLived: boolean;
 }
 
 /**
@@ -153,25 +166,8 @@ export function dropsTypedTopics(release: string): boolean {
 
 function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
   return [...Map.groupBy(all, ({ release, layout }) => `${release} ${layout}`).values()]
-    .map(decisive)
-    .map((line) => ({
-      line,
-      own: line.filter((one) => lossIn(one) !== 'unknown'),
-      diverging: line.filter(endedByDivergence).length,
-    }))
-    .filter(({ own }) => own.length > 0)
-    .map(({ line, own, diverging }) => ({
-      release: own[0]!.release,
-      layout: own[0]!.layout,
-      runs: own.length,
-      diverging,
-      unchecked: line.length - own.length - diverging,
-      isComplete: Object.keys(measuredFailures).every((name) => own.some(({ failure }) => failure === name)),
-      isLongLived: hasEveryEvent(line),
-      losing: own.filter((one) => lossIn(one) === 'yes').length,
-      stalling: line.filter(({ stopped }) => stopped === 'unending').length,
-      unexplained: line.filter((one) => one.unexplained).length,
-    }))
+    .map((line) => choiceOf(decisive(line)))
+    .filter(({ runs }) => runs > 0)
     .sort(
       (a, b) =>
         Number(b.isLongLived) - Number(a.isLongLived) ||
@@ -181,8 +177,28 @@ function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
     );
 }
 
-export const damageRate = ({ losing, diverging, runs }: MeasuredChoice): number =>
-  (losing + diverging) / (runs + diverging);
+function choiceOf(line: readonly Failover[]): MeasuredChoice {
+  const { release, layout } = line[0]!;
+  const wasChecked = (name: string) => line.some((one) => one.failure === name && lossIn(one) !== 'unknown');
+  return {
+    release,
+    layout,
+    ...countFailovers(line),
+    isComplete: Object.keys(measuredFailures).every(wasChecked),
+    isLongLived: hasEveryEvent(line),
+  };
+}
+
+/** The runs with data loss or diverged replicas, and all runs with a known outcome. */
+export function damageFraction({ losing, diverging, runs }: FailoverCounts): [damaged: number, of: number] {
+  return [losing + diverging, runs + diverging];
+}
+
+export function damageRate(counts: FailoverCounts): number {
+  const [damaged, of] = damageFraction(counts);
+  return damaged / of;
+}
+
 const stallRate = ({ stalling, runs, diverging, unchecked }: MeasuredChoice) =>
   stalling / (runs + diverging + unchecked);
 

@@ -207,7 +207,7 @@ test('a failover that kept its messages is unchecked if its topics could not be 
     [0, 'unknown'].map((lostTopics) => Object.assign({ longLived: { lostTopics } }, event, build)),
   );
   const { failovers, bestStock } = claimOf([], events as unknown as Failover[], []);
-  assert.deepEqual([failovers.of, failovers.unknown, bestStock!.runs, bestStock!.unchecked], [1, 1, 1, 1]);
+  assert.deepEqual([failovers.runs, failovers.unchecked, bestStock!.runs, bestStock!.unchecked], [1, 1, 1, 1]);
 });
 
 test('the claim does not count a scenario that ran only the old release', () => {

@@ -1,9 +1,9 @@
 // Prints a `Claim`, one line for the patched build and one for the stock releases.
 import { counted } from '../../base/text/units.ts';
 import { buildName } from '../../model/known-issues/builds.ts';
-import { failoversPagePath, layouts } from '../../model/known-issues/failovers.ts';
+import { type FailoverCounts, failoversPagePath, layouts } from '../../model/known-issues/failovers.ts';
 import type { SearchTotals } from '../../model/known-issues/searches.ts';
-import type { Claim, OtherHarm } from './claim.ts';
+import type { Claim } from './claim.ts';
 
 /** Turns a path from the project's root into a link from the page. */
 type Link = (file: string) => string;
@@ -18,12 +18,12 @@ const commonKinds = ({ kinds }: SearchTotals) => kinds.slice(0, kindsNamed).map(
 const settingsOf = (search: SearchTotals | null, and: string) =>
   (search?.settings ?? []).map((setting) => `\`${setting}\``).join(and);
 
-const englishHarm = ({ diverging, stalling, unexplained }: OtherHarm) => [
+const englishHarm = ({ diverging, stalling, unexplained }: FailoverCounts) => [
   diverging > 0 && `In-sync replicas diverged in ${diverging} more.`,
   stalling > 0 && `Writes did not resume in ${stalling}.`,
   unexplained > 0 && `A failure is unexplained in ${unexplained}.`,
 ];
-const chineseHarm = ({ diverging, stalling, unexplained }: OtherHarm) => [
+const chineseHarm = ({ diverging, stalling, unexplained }: FailoverCounts) => [
   diverging > 0 && `另有 ${diverging} 次切换后同步副本之间不一致。`,
   stalling > 0 && `有 ${stalling} 次写入没有恢复。`,
   unexplained > 0 && `有 ${unexplained} 次出现原因不明的故障。`,
@@ -33,7 +33,7 @@ export function englishClaim(claim: Claim, link: Link = String): string {
   const { build, search, failovers, scenarios, remainingCauses, stockSearches, bestStock: best } = claim;
   const name = buildName(build);
   const settings = settingsOf(search, ' and ');
-  const unknown = failovers.unknown + scenarios.unknown;
+  const unknown = failovers.unchecked + scenarios.unknown;
   const patched = [
     search === null
       ? `No [search](${link(searchesLink)}) of ${name} is recorded, so nothing is claimed for that build.`
@@ -43,7 +43,7 @@ export function englishClaim(claim: Claim, link: Link = String): string {
     search !== null &&
       search.suspected > 0 &&
       `In ${counted(search.suspected, 'check')}, something else failed or messages were missing, but no loss was proven.`,
-    failovers.of > 0 && `It lost messages or topics in ${failovers.losing} of ${failovers.of} measured failovers.`,
+    failovers.runs > 0 && `It lost messages or topics in ${failovers.losing} of ${failovers.runs} measured failovers.`,
     ...englishHarm(failovers),
     scenarios.of > 0 && `It lost messages in ${scenarios.losing} of ${scenarios.of} scenarios.`,
     unknown > 0 && `Further failovers and scenarios whose messages could not be checked: ${unknown}.`,
@@ -74,7 +74,7 @@ export function chineseClaim(claim: Claim): string {
   const { build, search, failovers, scenarios, remainingCauses, stockSearches, bestStock: best } = claim;
   const name = `打了补丁 ${build.series} 的 ${build.release}`;
   const settings = settingsOf(search, ' 和 ');
-  const unknown = failovers.unknown + scenarios.unknown;
+  const unknown = failovers.unchecked + scenarios.unknown;
   const patched = [
     search === null
       ? `${name} 还没有[故障搜索](${searchesLink})记录，因此对它不作任何结论。`
@@ -84,7 +84,7 @@ export function chineseClaim(claim: Claim): string {
     search !== null &&
       search.suspected > 0 &&
       `有 ${search.suspected} 次检查发现其他故障或消息缺失，但不能确定丢了消息。`,
-    failovers.of > 0 && `它在 ${failovers.of} 次实测的主备切换中有 ${failovers.losing} 次丢了消息或 Topic。`,
+    failovers.runs > 0 && `它在 ${failovers.runs} 次实测的主备切换中有 ${failovers.losing} 次丢了消息或 Topic。`,
     ...chineseHarm(failovers),
     scenarios.of > 0 && `它在 ${scenarios.of} 个测试场景中有 ${scenarios.losing} 个丢了消息。`,
     unknown > 0 && `另有 ${unknown} 次主备切换或测试场景的消息无法核对。`,

@@ -1,10 +1,10 @@
 // What the records allow to be said about the patched build, and about the best stock release. Both READMEs and the results page print it.
 import { type Build, byBuild, isSameBuild, isStock, patchedBuild } from '../../model/known-issues/builds.ts';
 import {
+  countFailovers,
   dropsTypedTopics,
-  endedByDivergence,
   type Failover,
-  lossIn,
+  type FailoverCounts,
   type MeasuredChoice,
   measuredChoices,
 } from '../../model/known-issues/failovers.ts';
@@ -20,13 +20,11 @@ interface Share {
   readonly unknown: number;
 }
 
-export type OtherHarm = Pick<MeasuredChoice, 'diverging' | 'stalling' | 'unexplained'>;
-
 export interface Claim {
   readonly build: Build;
   /** Null if no search has a result on this build. */
   readonly search: SearchTotals | null;
-  readonly failovers: Share & OtherHarm;
+  readonly failovers: FailoverCounts;
   readonly scenarios: Share;
   readonly remainingCauses: number;
   readonly stockSearches: readonly (SearchTotals & { readonly release: string })[];
@@ -41,7 +39,6 @@ export function claimOf(
   const build = patchedBuild();
   const isOwn = (one: Build) => isSameBuild(one, build);
   const search = totalsOf(searches.filter(isOwn));
-  const events = failovers.filter(isOwn);
   const results = published
     .filter(({ runs }) => isOwn(runs[0]!))
     .flatMap(ownResults)
@@ -51,12 +48,7 @@ export function claimOf(
   return {
     build,
     search: search.checked + search.losses.length + search.suspected === 0 ? null : search,
-    failovers: {
-      ...shareOf(events.filter((one) => !endedByDivergence(one)).map(lossIn)),
-      diverging: events.filter(endedByDivergence).length,
-      stalling: events.filter(({ stopped }) => stopped === 'unending').length,
-      unexplained: events.filter(({ unexplained }) => unexplained).length,
-    },
+    failovers: countFailovers(failovers.filter(isOwn)),
     scenarios: shareOf(results.map(({ loss }) => loss ?? 'no')),
     remainingCauses: unpatchedCauses().length,
     stockSearches: byBuild(searches.filter(isStock)).map((own) =>

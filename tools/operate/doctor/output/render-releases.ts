@@ -1,5 +1,5 @@
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { measuredChoices } from '../../../model/known-issues/failovers.ts';
+import { damageFraction, measuredChoices } from '../../../model/known-issues/failovers.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import { pointlessMoveText, releaseText } from '../releases/better-release.ts';
 import type { ReleaseHits } from '../releases/release-hits.ts';
@@ -141,6 +141,7 @@ const meanings: Partial<Record<Criterion, string>> = {
 function legend(releases: readonly ReleaseHits[], from: string): string {
   return [
     ...(releases.some(({ version }) => version === from) ? ['* your release.'] : []),
+    ...(releases.some(isOfOtherLayout) ? ['~ measured with other replicas or settings than yours.'] : []),
     'The leftmost column that differs decides.',
     ...shownCriteria(releases).flatMap((name) => (name in meanings ? `${headingOf(name)}: ${meanings[name]}.` : [])),
   ].join(' ');
@@ -151,7 +152,13 @@ function cellOf(release: ReleaseHits, criterion: Criterion): string {
   if (criterion === 'untested') return score === 0 ? 'yes' : 'no';
   if (criterion !== 'lossy') return String(score);
   const measured = measurementOf(release);
-  return measured === undefined ? '?' : `${measured.losing + measured.diverging}/${measured.runs + measured.diverging}`;
+  if (measured === undefined) return '?';
+  return `${damageFraction(measured).join('/')}${isOfOtherLayout(release) ? '~' : ''}`;
+}
+
+function isOfOtherLayout(release: ReleaseHits): boolean {
+  const measured = measurementOf(release);
+  return release.layout !== undefined && measured !== undefined && measured.layout !== release.layout;
 }
 
 function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string[] {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Deployment } from '../../../model/deployment/deployment.ts';
+import { measuredChoices } from '../../../model/known-issues/failovers.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
@@ -66,6 +67,18 @@ test('the legend explains only the columns and marks that the table has', () => 
   for (const heading of ['always', '1 fault', 'tested', 'lossy', 'unseen'])
     assert.equal(legend.includes(`${heading}: `), headings.includes(heading), heading);
   assert.doesNotMatch(legend, /your release/);
+});
+
+test('the share of harmful failovers includes diverged replicas, and is marked if it is of another layout', () => {
+  const { losing, diverging, runs } = measuredChoices().find(
+    (one) => one.release === '5.3.3' && one.layout === 'pair',
+  )!;
+  assert.ok(diverging > 0);
+  const text = (size: number) => renderReleases(comparedReleases(groupOf(size), '5.3.3'), '5.3.3', 1000);
+  const cell = (size: number) => /^5\.3\.3\* .* (\d+\/\S+)/m.exec(text(size))![1];
+  assert.equal(cell(2), `${losing + diverging}/${runs + diverging}`);
+  assert.match(cell(4)!, /~$/);
+  assert.match(text(4), /~ measured with other/);
 });
 
 test('issues that were only read in the source are listed only on request', () => {
