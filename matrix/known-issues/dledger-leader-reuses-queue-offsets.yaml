@@ -7,20 +7,21 @@ affected: '>=4.5.0 <=5.5.1'
 seen: [4.9.7]
 fixed: null
 source:
-  - org.apache.rocketmq.broker.BrokerStartup (resets brokerId for DLedger, but leaves brokerRole at ASYNC_MASTER)
+  - org.apache.rocketmq.broker.BrokerStartup (resets brokerId for DLedger, but not brokerRole)
   - org.apache.rocketmq.broker.dledger.DLedgerRoleChangeHandler#handle (recovers the queue offsets only after the log is dispatched)
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (ignores a message whose queue offset is taken)
 avoid: null
 cause: >-
   A new leader is meant to refuse sends, as a slave, until its whole log is in the consume queues. But a broker starts with the role
-  ASYNC_MASTER, and if its first DLedger role is leader, it is never made a slave. It accepts sends at once, and numbers them from queues
+  ASYNC_MASTER, or with SYNC_MASTER if updateBrokerConfig saved its settings while it was leader. If its first DLedger role is leader,
+  it is never made a slave. It accepts sends at once, and numbers them from queues
   that lack the last messages before the restart. Every replica then leaves the new message out of its queue.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-4.9.7/broker/src/main/java/org/apache/rocketmq/broker/dledger/DLedgerRoleChangeHandler.java]
 shows:
   # A queue offset was reused before the first role change had finished.
   - loses:
       acknowledged:
-        from: 'role=LEADER currStoreRole=ASYNC_MASTER(?:(?!Begin to change to master|Begin handling broker role)[^])*?Build  consume queue repeatedly'
+        from: 'role=LEADER currStoreRole=A?SYNC_MASTER(?:(?!Begin to change to master|Begin handling broker role)[^])*?Build  consume queue repeatedly'
         to: Finish handling broker role change
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
