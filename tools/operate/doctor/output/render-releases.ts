@@ -66,7 +66,6 @@ export function renderReleases(
   return [
     ...text(answer + caveatsOf(best), '', ...reasons, riskOf(best), ''),
     ...table(shown, from),
-    '',
     ...text(
       legend(shown, from) + (listsAll ? '' : ' Add --all to list every release and issue.'),
       ...(shown.some((one) => one.isOlder === true && compareHarm(one, best) < 0)
@@ -139,11 +138,16 @@ const meanings: Partial<Record<Criterion, string>> = {
 };
 
 function legend(releases: readonly ReleaseHits[], from: string): string {
+  const measured = releases.flatMap((one) => measurementOf(one) ?? []);
+  const layoutsText = measured
+    .map(({ release, layout }) => `${release}: ${layout === 'pair' ? 2 : 3} replicas`)
+    .join(', ');
+  const meaningOf = (name: Criterion) =>
+    meanings[name] + (name === 'lossy' && measured.length > 0 ? ` (${layoutsText})` : '');
   return [
     ...(releases.some(({ version }) => version === from) ? ['* your release.'] : []),
-    ...(releases.some(isOfOtherLayout) ? ['~ measured with other replicas or settings than yours.'] : []),
     'The leftmost column that differs decides.',
-    ...shownCriteria(releases).flatMap((name) => (name in meanings ? `${headingOf(name)}: ${meanings[name]}.` : [])),
+    ...shownCriteria(releases).flatMap((name) => (name in meanings ? `${headingOf(name)}: ${meaningOf(name)}.` : [])),
   ].join(' ');
 }
 
@@ -152,13 +156,7 @@ function cellOf(release: ReleaseHits, criterion: Criterion): string {
   if (criterion === 'untested') return score === 0 ? 'yes' : 'no';
   if (criterion !== 'lossy') return String(score);
   const measured = measurementOf(release);
-  if (measured === undefined) return '?';
-  return `${damageFraction(measured).join('/')}${isOfOtherLayout(release) ? '~' : ''}`;
-}
-
-function isOfOtherLayout(release: ReleaseHits): boolean {
-  const measured = measurementOf(release);
-  return release.layout !== undefined && measured !== undefined && measured.layout !== release.layout;
+  return measured === undefined ? '?' : damageFraction(measured).join('/');
 }
 
 function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string[] {

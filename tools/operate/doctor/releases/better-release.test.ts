@@ -69,16 +69,15 @@ test('the legend explains only the columns and marks that the table has', () => 
   assert.doesNotMatch(legend, /your release/);
 });
 
-test('the share of harmful failovers includes diverged replicas, and is marked if it is of another layout', () => {
+test('the share of harmful failovers includes diverged replicas, and names the measured layout', () => {
   const { losing, diverging, runs } = measuredChoices().find(
     (one) => one.release === '5.3.3' && one.layout === 'pair',
   )!;
   assert.ok(diverging > 0);
-  const text = (size: number) => renderReleases(comparedReleases(groupOf(size), '5.3.3'), '5.3.3', 1000);
-  const cell = (size: number) => /^5\.3\.3\* .* (\d+\/\S+)/m.exec(text(size))![1];
-  assert.equal(cell(2), `${losing + diverging}/${runs + diverging}`);
-  assert.match(cell(4)!, /~$/);
-  assert.match(text(4), /~ measured with other/);
+  const text = renderReleases(comparedReleases(groupOf(2), '5.3.3'), '5.3.3', 1000);
+  assert.equal(/^5\.3\.3\* .* (\d+\/\d+) /m.exec(text)![1], `${losing + diverging}/${runs + diverging}`);
+  // The advice for 5.5.1 adds a replica.
+  assert.match(text, /\(5\.3\.3: 2 replicas, 5\.5\.1: 3 replicas\)/);
 });
 
 test('issues that were only read in the source are listed only on request', () => {
