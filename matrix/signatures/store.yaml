@@ -203,6 +203,7 @@
   cause: The disk of the store is more than 90% full, so the broker refuses messages. Other data on the same partition counts too.
   confirm: Run `df -h` for the store. The broker accepts messages again automatically once there is free space.
   rules: [D57/full, D80]
+  until: [disk-marked-ok]
 
 - id: disk-cleanup
   impact: degraded
@@ -541,7 +542,7 @@
   remedy: Fix any problem with the disk first.
   procedures:
     rebuild-queues: If consumers miss messages
-    resync-replica: If this broker is a slave, or another replica can take over
+    resync-replica: If the master, or a replica that can take over, does not log this line
   confirm: >-
     Compare `mqadmin topicStatus` with a replica. If the broker was killed soon after it truncated its log, see the known issue
     truncated-messages-come-back.
@@ -583,6 +584,23 @@
       ruledOutBy:
         - greater: [first, requested]
           because: the requested offset is below the first one
+        - entry: 'Request offset: (\d+), firstOffset: \d+, lastOffset: \1,'
+          because: nothing beyond the end of the last file was requested
+    - id: at-the-end
+      cause: The last file is full, and the broker looked for the next one before it existed.
+      check: The requested offset equals lastOffset, and no message is as large as mappedFileSize.
+      remedy: No action is needed.
+      harmless: true
+      ruledOutBy: &not-at-the-end
+        - greater: [requested, last]
+          because: the requested offset is above the last one
+        - greater: [last, requested]
+          because: the requested offset is below the last one
+    - id: oversized
+      cause: A message did not fit into a whole file. It may have been acknowledged and lost (oversized-message-acknowledged).
+      check: maxMessageSize allows messages as large as mappedFileSize in the line.
+      remedy: Keep maxMessageSize well below mappedFileSizeCommitLog.
+      ruledOutBy: *not-at-the-end
   follows: [slave-ahead-of-master, ha-port-stranger, store-files-have-gap]
 
 - id: dispatch-too-late

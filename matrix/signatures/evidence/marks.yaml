@@ -245,3 +245,18 @@
       class: [MessageStoreConfig]
       releases: '>=5.3.3 <=5.5.1'
       pattern: ' allAckInSyncStateSet(?:=|, value: \w+ -> )false'
+
+- id: disk-marked-ok
+  fragments:
+    - { text: ', so mark disk ok', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
+
+- id: dledger-leads-since-start
+  fragments:
+    - text: 'Begin handling broker role change'
+      class: [DLedgerRoleChangeHandler]
+      releases: '>=4.9.3 <=5.5.1'
+      pattern: 'role=LEADER currStoreRole=A?SYNC_MASTER'
+
+- id: queue-drops
+  fragments:
+    - { text: 'consume queue repeatedly, expectLogicOffset', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }

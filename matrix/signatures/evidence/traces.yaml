@@ -14,6 +14,14 @@
     - { mark: store-opened-after-crash }
     - { mark: queue-skips-several, withinSeconds: 600, unless: [store-opened, store-recovered, started] }
 
+- issue: dledger-leader-reuses-queue-offsets
+  text: >-
+    A broker was leader right after its start, and a consume queue dropped an entry before the role change ended. If the other
+    replicas log that too, no consumer gets the message, and copying a replica does not help.
+  steps:
+    - { mark: dledger-leads-since-start }
+    - { mark: queue-drops, withinSeconds: 600, unless: [became-master, became-slave, store-opened] }
+
 - issue: dledger-store-opens-empty
   text: A broker that had used DLedger started without it, and found no commit log. Consumers no longer get the messages in its DLedger folder.
   steps:

@@ -121,14 +121,16 @@ export class Courses {
     return lastMs! <= lastRecoveryMs + routeRefreshMs;
   }
 
-  #endOf({ impact, until }: LogLineSignature, { process, lastMs, values }: Episode): MarkLine | undefined {
+  #endOf({ impact, until }: LogLineSignature, { process, lastMs, lastLine, values }: Episode): MarkLine | undefined {
     if (lastMs === null) return undefined;
     // A startup fault ends only with a later start. A server that completes the same start despite the fault still has it.
     const isStartedAgain = impact === 'start' && (this.#beganMs.get(process) ?? -Infinity) > lastMs;
+    const isLater = ({ atMs, place }: MarkLine) =>
+      atMs === lastMs && place.file === lastLine?.file ? place.line >= lastLine.line : atMs !== null && atMs >= lastMs;
     return (until ?? (isStartedAgain ? ['started'] : []))
       .flatMap((id) => Array.from(this.#evidence.marks.get(id)?.values() ?? []))
       .filter(({ values: { address } }) => address === undefined || (values.address ?? address).includes(address))
-      .find((mark) => mark.process === process && mark.atMs !== null && mark.atMs >= lastMs);
+      .find((mark) => mark.process === process && isLater(mark));
   }
 }
 

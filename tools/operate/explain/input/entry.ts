@@ -31,6 +31,9 @@ interface FragmentMatch {
   readonly found: RegExpExecArray | undefined;
 }
 
+/** An `event` of the timeline needs an explanation only for an unexpected exception, and null needs none. */
+type EntryLevel = Level | 'event' | null;
+
 /** The current log entry: a line and its stack trace. One instance is reused for all entries of a stream. */
 export class LogEntry {
   readonly #file: string;
@@ -42,7 +45,7 @@ export class LogEntry {
   #length = 0;
   /** Each distinct fragment found, with the index of its first line. */
   #hits: { readonly hit: FragmentHit; readonly index: number }[] = [];
-  #level: Level | null = null;
+  #level: EntryLevel = null;
   #atMs: number | null = null;
   #headerLength = 0;
 
@@ -52,8 +55,7 @@ export class LogEntry {
     this.#evidence = evidence;
   }
 
-  /** @param level null for an entry that needs no explanation, such as an event of the timeline */
-  open(level: Level | null, atMs: number | null, headerLength: number): void {
+  open(level: EntryLevel, atMs: number | null, headerLength: number): void {
     this.close();
     this.#level = level;
     this.#atMs = atMs;
@@ -87,8 +89,14 @@ export class LogEntry {
 
   close(): void {
     const isExplained = this.#hits.length > 0 && this.#recordMatches();
-    if (!isExplained && this.#level !== null && this.#length > 0) this.#recordUnexplained(this.#level);
+    const level = isExplained || this.#length === 0 ? null : this.#reportedLevel();
+    if (level !== null) this.#recordUnexplained(level);
     this.#length = 0;
+  }
+
+  #reportedLevel(): Level | null {
+    if (this.#level !== 'event') return this.#level;
+    return this.#reasons().some((at) => at > 0 && hasUnexpectedException(this.#lines[at]!)) ? 'ERROR' : null;
   }
 
   /** Records the matching signatures and marks, and returns whether a signature explains the entry. */
@@ -125,6 +133,7 @@ export class LogEntry {
         episode.release = release === null ? null : detachedCopy(release);
         episode.isOtherClient = isOfOtherClient(text);
       }
+      if (this.#atMs === episode.lastMs) episode.lastLine = { file: this.#file, line: this.#numbers[0]! };
       episodes.compare(episode, found?.groups ?? {});
       episode.attempts = Math.max(episode.attempts, Number(retryNumber.exec(this.#lines[index]!)?.[1] ?? 0));
       // A response that reports a failed connection, as that of a proxy can, does not come from the server that is missing.

@@ -37,6 +37,8 @@ export interface Episode extends Occurrences {
   hasUnknownReason: boolean;
   /** True if any entry has an exception below the matching line that no start or stop of a server explains. */
   hasUnexpectedException: boolean;
+  /** Where the entry at `lastMs` begins, which orders it among the lines of the same second. */
+  lastLine?: { readonly file: string; readonly line: number };
   /** The `entry` patterns of the candidate causes that match every entry. */
   readonly inEveryEntry: Map<string, RegExp>;
   /** The comparisons of the candidate causes that the numbers of some entry contradict. */

@@ -117,7 +117,7 @@ export class LogReader {
       const isEvent = atMs !== null && this.#recordEvent(text, header.length, atMs, stream);
       if (whole.length > lineMax) this.#noteTruncated(text.slice(header.length));
       stream.settings.takeLogged(text, header.length, this.line, atMs);
-      entry.open(isEvent ? null : header.level, atMs, header.length);
+      entry.open(isEvent ? 'event' : header.level, atMs, header.length);
       this.#isRecognized = true;
     } else if (!text.startsWith('\t') && exceptionLine.test(text) && !entry.takesException(text)) {
       entry.open('ERROR', null, 0);

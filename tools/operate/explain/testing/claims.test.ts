@@ -88,8 +88,14 @@ test('a response counts below a pasted line without a header, but not if it repo
 });
 
 for (const [line, ruledOut] of [
-  ['Offset not matched. Request offset: 100, firstOffset: 2000, lastOffset: 3000', ['beyond-the-end']],
-  ['Offset not matched. Request offset: 9000, firstOffset: 2000, lastOffset: 3000', ['deleted']],
+  [
+    'Offset not matched. Request offset: 100, firstOffset: 2000, lastOffset: 3000',
+    ['beyond-the-end', 'at-the-end', 'oversized'],
+  ],
+  [
+    'Offset not matched. Request offset: 9000, firstOffset: 2000, lastOffset: 3000',
+    ['deleted', 'at-the-end', 'oversized'],
+  ],
   ['master pushed offset not equal the max phy offset in slave, SLAVE: 900 MASTER: 100', ['deleted']],
   ['putMessage not in lock elapsed time(ms)=640, bodyLength=1', ['timed-out']],
   ['putMessage not in lock elapsed time(ms)=5004, bodyLength=1', []],

@@ -64,6 +64,12 @@ export const eventLines = {
     has: /brokerName: (?<group>.*), brokerId: (?<id>\d+)$/,
     seen: ['5.3.3', '5.5.0'],
   },
+  /** The controller begins no election for a lost broker: that is not the master, or the controller is not the leader. */
+  lossIgnored: {
+    begins: 'The broker with brokerId: ',
+    has: /brokerId: (?<id>\d+) in broker-set: (?<group>.*) has been inactive$/,
+    seen: controllerMode,
+  },
   heard: {
     begins: 'new broker registered, BrokerIdentityInfo{',
     has: new RegExp(`${identity}, brokerId:`),
@@ -138,6 +144,11 @@ export const eventLines = {
     begins: 'remove brokerAddr[',
     has: /^remove brokerAddr\[(?<id>\d+), (?<address>\S+)\] from brokerAddrTable, because channel destroyed/,
     seen: ['4.9.7'],
+  },
+  registered: {
+    begins: 'new broker registered, ',
+    has: /[ =](?<address>[^ =]+:\d+)\]? HAServ/,
+    seen: ['4.9.7', '5.5.0'],
   },
   unregistered: {
     begins: 'unregisterBroker, remove addr from brokerAddrTable OK',

@@ -49,9 +49,11 @@ export function masterOutagesOf(logs: ClusterLogs, master: LoggedBroker): readon
 function findAbsences(logs: ClusterLogs, master: LoggedBroker): MasterOutage[] {
   const { address } = master;
   const missed = [...logs.of('routeLost', { address }), ...logs.of('unregistered', { address })];
-  const returns = [...logs.ownOf('started', master), ...logs.of('routeChanged', { address })].sort(
-    (a, b) => a.atMs - b.atMs,
-  );
+  const returns = [
+    ...logs.ownOf('started', master),
+    ...logs.of('routeChanged', { address }),
+    ...logs.of('registered', { address }),
+  ].sort((a, b) => a.atMs - b.atMs);
   const losses = (missed.length > 0 ? missed : crashes(logs, master)).sort((a, b) => a.atMs - b.atMs);
   return losses.map((loss) => {
     const back = firstAfter(returns, loss.atMs);

@@ -36,7 +36,10 @@ export function syncStateSetChanges(logs: ClusterLogs, group: string): LoggedEve
       if (change.what === 'elected') continue;
       const slave = logs.withId(group, id);
       const disconnect = disconnectOf(logs, slave, atMs - togetherMs, atMs);
-      const reason = disconnect?.reason ?? 'did not keep up with the master';
+      // A master removes a slow slave in a change of its own.
+      const otherwise =
+        joined.length > 0 ? 'was missing from a change that added another replica' : 'did not keep up with the master';
+      const reason = disconnect?.reason ?? otherwise;
       events.push({
         atMs,
         text: `${slave.address} left the SyncStateSet: it ${reason}`,

@@ -1,7 +1,7 @@
 import { type ClusterLogs, clockTimeText, type LoggedEvent } from './cluster-logs.ts';
 import { brokersLostAt, disconnectOf, isBefore, relatedEventsMs } from './disconnects.ts';
 import type { EventName } from './event-lines.ts';
-import { masterOutagesOf } from './fixed-roles.ts';
+import { type MasterOutage, masterOutagesOf } from './fixed-roles.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
 import { findBetween, firstFrom, firstIndex, lastUpTo } from './time-search.ts';
@@ -98,9 +98,19 @@ function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Log
 /** What led to the first logged election: the failed attempts before it, and the brokers that were lost when they began. */
 function preludeOf(logs: ClusterLogs, group: string, election: LogEvent) {
   const failed = logs.of('unelected', { group }).filter((fact) => isBefore(fact, election));
-  const { atMs } = failed[0] ?? election;
-  const lost = brokersLostAt(logs, group, atMs).filter(({ id }) => failed.length > 0 || id !== election.words.id);
-  return { failed, atMs, lost };
+  const attempt = failed[0] ?? election;
+  const lost = brokersLostAt(logs, group, attempt.atMs).filter(({ id }) => mayHaveTriggered(logs, id!, attempt));
+  return { failed, atMs: attempt.atMs, lost };
+}
+
+/** Whether the loss of a broker can be why a controller attempted an election, if the former master is unknown. */
+function mayHaveTriggered(logs: ClusterLogs, id: string, attempt: LogEvent): boolean {
+  const { atMs, source, words } = attempt;
+  const ignored = logs.of('lossIgnored', { group: words.group!, id }, source);
+  return (
+    id !== words.id &&
+    findBetween(ignored, atMs - relatedEventsMs, atMs, (fact) => isBefore(fact, attempt)) === undefined
+  );
 }
 
 /** Infers a master that no line names. Controllers begin an election when they lose the master, but not a slave. */
@@ -137,7 +147,7 @@ function lostContact(logs: ClusterLogs, group: string, masterId: string | null, 
     atMs,
     (fact) =>
       isBefore(fact, election) &&
-      (masterId === null ? fact.words.id !== election.words.id : fact.words.id === masterId),
+      (masterId === null ? mayHaveTriggered(logs, fact.words.id!, election) : fact.words.id === masterId),
   );
   if (event === undefined) return null;
   const why = `the controllers lost contact with ${logs.withId(group, event.words.id!).address}`;
@@ -152,11 +162,13 @@ function reasonAfterUnknownMaster(logs: ClusterLogs, group: string, election: Lo
   return { cause: lost[0]!.cause, why, places: lost.flatMap(({ places }) => places) };
 }
 
+/** 0 for a term that began before the logs. */
+const knownStartMs = ({ cause, atMs }: LoggedMasterTerm) => (cause === null ? 0 : atMs);
+
 function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | undefined, election: LogEvent): Reason {
   const { atMs } = election;
   if (last === undefined) return reasonAfterUnknownMaster(logs, group, election);
-  // The start of a term that began before the logs is unknown.
-  const sinceMs = last.cause === null ? 0 : last.atMs;
+  const sinceMs = knownStartMs(last);
   const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + relatedEventsMs, (fact) =>
     isBefore(fact, election),
   );
@@ -174,10 +186,12 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
   }
   if (gone !== undefined) return noMasterSince(gone);
   // The controller log may lack the disconnect: the line was dropped, or the controller started after the master had
-  // gone.
-  const absence = former === undefined ? null : absenceAt(logs, former, atMs);
-  if (absence !== null) return absence;
+  // gone. A controller that has been leading for long would have acted on an old outage earlier.
   const leader = lastUpTo(logs.of('leads'), atMs);
+  const hasLedLong = atMs - Math.max(leader?.atMs ?? 0, logs.beginOf(election)) > electionMs;
+  const fromMs = Math.max(sinceMs, hasLedLong ? atMs - electionMs : 0);
+  const absence = former === undefined ? null : absenceAt(logs, former, fromMs, atMs);
+  if (absence !== null) return absence;
   const isNear = leader !== undefined && leader.atMs >= sinceMs && atMs - leader.atMs < electionMs;
   if (isNear && !hasHeardOf(logs, leader, group, asKnown?.id ?? last.id, atMs)) {
     const why = `controller ${leader.words.controller} had just become leader and had received no heartbeat from ${last.master}`;
@@ -212,7 +226,7 @@ function withoutControllers(
   { atMs, what }: LogEvent,
 ): Reason {
   const former = last && logs.byAddress(last.master);
-  const absence = former === undefined ? null : absenceAt(logs, former, atMs);
+  const absence = former === undefined ? null : absenceAt(logs, former, knownStartMs(last!), atMs);
   if (absence !== null) return absence;
   if (what === 'leadsDledger') return dledgerReason(logs, group, Math.max(last?.atMs ?? 0, atMs - electionMs), atMs);
   return { cause: 'unknown', why: 'no controller log here gives the reason', places: [] };
@@ -239,10 +253,12 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
 
 /**
  * Returns the outage of a master at `atMs` as the reason for an election, if its own or the NameServers' logs show one.
+ * @param fromMs outages that began earlier are ignored
  */
-function absenceAt(logs: ClusterLogs, master: LoggedBroker, atMs: number): Reason | null {
+function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, atMs: number): Reason | null {
   const absences = masterOutagesOf(logs, master);
-  const absence = absences[firstIndex(absences, ({ backMs }) => (backMs ?? Infinity) >= atMs)];
+  const isCurrent = (one: MasterOutage) => one.atMs >= fromMs - relatedEventsMs && (one.backMs ?? Infinity) >= atMs;
+  const absence = absences[firstIndex(absences, isCurrent)];
   return absence === undefined || absence.atMs > atMs + relatedEventsMs
     ? null
     : { cause: absence.cause, why: absence.text, places: absence.places };
