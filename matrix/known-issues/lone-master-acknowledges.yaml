@@ -84,6 +84,10 @@ shows:
       acknowledged: { from: *shrunk, to: Begin to change to slave, unless: SyncStateSet changed from }
     failure:
       - { kind: violation, check: [timer-delivered] }
+  # A lone master also delivers its whole log (CommitLog#getConfirmOffset). After a pause, producers may have given up those sends.
+  - log: 'Notify the syncStateSet has been changed into \[\d+\](?:(?!SyncStateSet changed from)[^])*?Begin to change to slave'
+    failure:
+      - { kind: violation, check: [given-out-stays] }
   # The master logs this when its request for a smaller set has failed.
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+, .*newSyncStateSet:\[\d+\]'
     failure:

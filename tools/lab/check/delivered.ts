@@ -19,7 +19,8 @@ export function deliveredMessagesKept(
     const [first, last] = [rows[0]!, rows.at(-1)!].map(({ readMs }) => new Date(readMs).toISOString().slice(11));
     const when = first === last ? `at ${first}` : `from ${first} to ${last}`;
     const what = `${giver} delivered ${count} messages to consumers too early, ${when}, and no master has them now`;
-    return violation('given-out-stays', what, rows, { keys: rows.map(({ key }) => key) });
+    const deliveredMs = rows.reduce((min, { readMs }) => Math.min(min, readMs), Infinity);
+    return violation('given-out-stays', what, rows, { keys: rows.map(({ key }) => key), deliveredMs });
   });
 }
 

@@ -157,7 +157,7 @@ export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<st
 }
 
 /** The fields by which a violation is classified and matched with known issues. */
-type Marks = Pick<Violation, 'id' | 'fields' | 'keys' | 'dependsOnTiming' | 'isOvertaken'>;
+type Marks = Pick<Violation, 'id' | 'fields' | 'keys' | 'dependsOnTiming' | 'isOvertaken' | 'deliveredMs'>;
 
 export function exampleRows(rows: readonly object[]): string[] {
   return rows.slice(0, 3).map((row) => JSON.stringify(row));

@@ -8,6 +8,7 @@ import { timesOfLines } from '../../lab/audit/log-times.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { isLoss } from '../../lab/check/checks.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { violationFailure } from '../../lab/run/violations.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { compareRuns } from '../published/run-differences.ts';
 import { verdictOfSteps } from '../report/decide.ts';
@@ -15,6 +16,7 @@ import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
 import { applicableIssues, applyKnownIssues } from '../report/known-issues.ts';
 import { lossOf } from '../report/loss.ts';
+import { judgeCheck, readMessageRecord } from '../report/message-verdict.ts';
 import { overloaded, type ScenarioResult } from '../report/types.ts';
 import { reasonOf, runSummary } from '../report/verdict.ts';
 import { joined } from './confirm.ts';
@@ -32,7 +34,8 @@ type Send = readonly [sentMs: number, answeredMs: number];
 function recorded(issue: string, broker = 'broker-a-0') {
   const recording = readRecording(issue);
   const { startedMs } = recording.result;
-  const processes = readProcesses(restore(recording, path.join(folder.path, issue)));
+  const place = restore(recording, path.join(folder.path, issue));
+  const processes = readProcesses(place);
   /** The time of the last line that matches. */
   const timeOf = (line: string) => timesOfLines(line, recording.files[`${broker}.log`]!, startedMs).at(-1)!.earliestMs;
   const loss = (zeroMs: number, relative: readonly Send[], more: Partial<MessageOrigin> = {}): ViolatedInvariant => {
@@ -45,7 +48,7 @@ function recorded(issue: string, broker = 'broker-a-0') {
       processes.map((one) => Object.assign({}, one, { logs: () => one.logs().map(edit) })),
     )[0]!;
   const around = (line: string, ...sends: readonly Send[]) => assessed(failing(loss(timeOf(line), sends)));
-  return { recording, timeOf, loss, assessed, around };
+  return { recording, place, timeOf, loss, assessed, around };
 }
 
 const failing = (violation: ViolatedInvariant) => scenarioWith('five-failovers', failedStepWith([violation]));
@@ -84,6 +87,19 @@ test('a lone master explains a lost timer message only if it was replaced before
   assert.deepEqual(causeAfter('Begin to change to slave'), ['lone-master-acknowledges']);
   assert.equal(causeAfter('SyncStateSet changed from [1, 2] to [1]', 'Begin to change to slave'), 'fail');
   assert.equal(causeAfter(), 'fail');
+});
+
+test('a lone master explains early deliveries only if it was replaced before the controllers agreed', () => {
+  const { place, assessed, timeOf } = recorded('variant-paused-master-delivers');
+  const { violations } = judgeCheck(readMessageRecord(place).checks[0]!);
+  const [early, conflict] = violationFailure(violations).violations!;
+  const both = scenarioWith('x', failedStepWith([early!, conflict!]));
+  const causeWith = (text: string) => causesOf(assessed(both, (log) => log.replace('changed into [1].', text)));
+  assert.deepEqual(causeWith('$&'), ['lone-master-acknowledges']);
+  assert.equal(causeWith(''), 'fail');
+  assert.equal(causeWith('$& SyncStateSet changed from [1, 2] to [1]'), 'fail');
+  assert.equal(causesOf(assessed(failing({ ...early!, deliveredMs: timeOf(alone) - 1 }))), 'fail');
+  assert.equal(causesOf(assessed(failing(conflict!))), 'fail');
 });
 
 test('a master that keeps acknowledging after it was replaced is not a known issue', () => {

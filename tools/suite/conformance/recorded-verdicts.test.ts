@@ -7,6 +7,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { lossOf } from '../report/loss.ts';
 import { readMessageRecord, withMessageVerdict } from '../report/message-verdict.ts';
+import { scenario as scenarioSchema } from '../report/schema.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { runRemarks } from '../report/verdict.ts';
 import { exitCodeOf } from './exit-code.ts';
@@ -27,6 +28,7 @@ function replayed(name: string) {
 const lostIn: Readonly<Record<string, number>> = {
   'acting-master-drops-timers': 8,
   'checkpoint-ahead-of-queues': 1173,
+  'dledger-leader-reuses-queue-offsets': 1,
   'dledger-store-opens-empty': 0,
   'empty-queue-file-hides-message': 1,
   'half-written-message-survives-crash': 0,
@@ -56,6 +58,7 @@ for (const [name, lost] of Object.entries(lostIn))
     const { result, recording, place } = replayed(name);
     assert.deepEqual([result.verdict, result.knownIssue, result.messages?.lost ?? 0], ['deviates', name, lost]);
     assert.deepEqual(exitCodes(result), [0, lost > 0 ? 1 : 0]);
+    assert.equal(scenarioSchema.safeParse(JSON.parse(JSON.stringify(result))).error, undefined);
     if (lost === 0) return;
     // The evidence alone shows the loss, even if no step had reported it.
     const steps = recording.result.steps.map((step) => Object.assign({}, step, { status: 'PASSED' as const }));

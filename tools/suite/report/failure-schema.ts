@@ -58,10 +58,15 @@ const singleFailure = z.strictObject({
                 .array(z.tuple([z.number(), z.number()]))
                 .optional()
                 .describe('For a loss: when each message was sent and acknowledged.'),
+              keys: z
+                .array(z.string())
+                .optional()
+                .describe('For a loss of messages that a broker holds back: the key of each send.'),
             }),
           )
           .optional()
           .describe('Which brokers stored the affected messages, and when.'),
+        deliveredMs: z.number().optional().describe('For messages that were delivered too early: the first delivery.'),
         count: count.optional().describe('For a loss: how many messages or queues are affected.'),
         keys: z.array(z.string()).optional().describe('For a loss without origins: the messages or queues.'),
       }),
