@@ -67,11 +67,12 @@ export function epochsEqual(replicas: readonly ReplicaEpochs[]): Violation[] {
   assert(replicas.length > 1, 'epochsEqual compares at least two replicas');
   const longest = replicas.reduce((a, b) => (b.epochs.length > a.epochs.length ? b : a));
   for (const replica of replicas) {
-    const tail = replica.epochs.length === 0 ? [] : longest.epochs.slice(-replica.epochs.length);
+    const wanted = epochsKnownTo(replica, longest);
+    const tail = replica.epochs.length === 0 ? [] : wanted.slice(-replica.epochs.length);
     // A replica's first entry may start where its own log starts, not where the epoch did.
     const same = tail.every((entry, i) => {
       const own = replica.epochs[i]!;
-      const partial = i === 0 && replica.epochs.length < longest.epochs.length;
+      const partial = i === 0 && replica.epochs.length < wanted.length;
       return own.epoch === entry.epoch && (own.startOffset === entry.startOffset || partial);
     });
     if (
@@ -88,4 +89,11 @@ export function epochsEqual(replicas: readonly ReplicaEpochs[]): Violation[] {
     }
   }
   return [];
+}
+
+/** A slave that is copying an older epoch learns of the newest one only with its first message, so it may lack an empty one. */
+function epochsKnownTo(replica: ReplicaEpochs, { epochs, maxOffset }: ReplicaEpochs): ReplicaEpochs['epochs'] {
+  const endsEmpty = (list: ReplicaEpochs['epochs']) => list.at(-1)?.startOffset === maxOffset;
+  const mayLackLast = replica.epochs.length < epochs.length && endsEmpty(epochs) && !endsEmpty(replica.epochs);
+  return mayLackLast ? epochs.slice(0, -1) : epochs;
 }
