@@ -195,7 +195,11 @@
 - id: disk-marked-full
   impact: outage
   fragments:
-    - { text: ', so mark disk full', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
+    # The log and the queues can be on different disks, which `address` keeps apart.
+    - text: ', so mark disk full'
+      class: [DefaultMessageStore]
+      releases: '>=4.9.3 <=5.5.1'
+      pattern: '(?:(?<address>physic|logics) disk .*)?, so mark'
     - text: 'service not available now'
       class: [SendMessageProcessor]
       releases: '>=4.9.3 <=5.5.1'

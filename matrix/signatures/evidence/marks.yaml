@@ -248,7 +248,10 @@
 
 - id: disk-marked-ok
   fragments:
-    - { text: ', so mark disk ok', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
+    - text: ', so mark disk ok'
+      class: [DefaultMessageStore]
+      releases: '>=4.9.3 <=5.5.1'
+      pattern: '(?<address>physic|logics) disk '
 
 - id: dledger-leads-since-start
   fragments:

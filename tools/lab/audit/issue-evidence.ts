@@ -19,7 +19,7 @@ export interface ProcessEvidence {
 }
 
 /** One violation or other part of a failure, which is matched against a known issue. */
-type Part = Pick<ViolatedInvariant, 'origins' | 'fields' | 'deliveredMs'>;
+type Part = Pick<ViolatedInvariant, 'origins' | 'fields'>;
 
 /** How long before and after the first affected message an issue's line may be logged. */
 const [earlierMs, laterMs] = [1_000, 5_000];
@@ -64,8 +64,8 @@ export function settingsApply(
 
 /**
  * Whether the logs contain an issue's line. If messages are affected, each broker that stored them must have logged it
- * around the time of its first one, or between then and an early delivery, which a pause can delay. If a process exited,
- * that process must have logged it. Otherwise any server's log counts.
+ * around the time of its first one. If a process exited, that process must have logged it. Otherwise any server's log
+ * counts.
  */
 export function isLogged(pattern: string, part: Part, processes: readonly ProcessEvidence[]): boolean {
   const logsOf = (name?: string) =>
@@ -74,10 +74,7 @@ export function isLogged(pattern: string, part: Part, processes: readonly Proces
   return part.origins.every(({ broker, fromMs }) =>
     logsOf(broker)
       .flatMap((log) => timesOfLines(pattern, log, fromMs))
-      .some(
-        ({ earliestMs, latestMs }) =>
-          latestMs >= fromMs - earlierMs && earliestMs <= Math.max(fromMs + laterMs, part.deliveredMs ?? 0),
-      ),
+      .some(({ earliestMs, latestMs }) => latestMs >= fromMs - earlierMs && earliestMs <= fromMs + laterMs),
   );
 }
 

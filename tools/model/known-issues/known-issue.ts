@@ -51,7 +51,7 @@ const shown = z
     log,
     /**
      * Required to explain a loss. The symptom's other failures are consequences of that loss, and are explained only in a scenario
-     * that has it, or in which another symptom of the issue explains a violation of `given-out-stays`.
+     * that has it.
      */
     loses: lossMechanism.optional(),
     /** Ids of scenarios, or of outlines for all of their rows. */

@@ -33,13 +33,7 @@ export function creditsOf(
     const losses = parts.filter(isLoss).map((part) => creditLoss(part, candidatesFor(part, step), processes));
     return { step, losses, others: parts.filter((part) => !isLoss(part)) };
   });
-  // A delivered message that disappears has the consequences of a loss, even if it was never acknowledged.
-  const discarding = steps
-    .flatMap(({ step, others }) =>
-      others.filter(({ check }) => check === 'given-out-stays').flatMap((part) => candidatesFor(part, step)),
-    )
-    .flatMap(({ issue, shown }) => (shown.loses === undefined ? issue.id : []));
-  const losing = new Set(steps.flatMap(({ losses }) => losses.flatMap((loss) => loss.issues)).concat(discarding));
+  const losing = new Set(steps.flatMap(({ losses }) => losses.flatMap((loss) => loss.issues)));
   const explains = ({ issue, shown }: Candidate) => shown.loses === undefined || losing.has(issue.id);
 
   const credits = steps.map(({ step, losses, others }): [StepResult, StepCredit] => {

@@ -8,22 +8,19 @@ const address = (id: number) => `10.0.0.${id}:10911`;
 const elected = (time: string, id: number, epoch: number) =>
   `${time} INFO Event queue run event electMaster, get the result ControllerResult{events=[ElectMasterEvent{newMasterElected=true, brokerName='a', newMasterBrokerId=${id}}], response=ElectMasterResponseHeader{masterBrokerId=${id}, masterAddress='${address(id)}', masterEpoch=${epoch}}}`;
 
-test('an outage that a NameServer saw explains only an election that follows from it', async () => {
+test('an outage that a NameServer saw explains an election only if the master has not returned since', async () => {
   const broker = `BrokerIdentityInfo [clusterName=c, brokerAddr=${address(1)}]`;
   const gone = (time: string) => `${time} INFO unregisterBroker, remove addr from brokerAddrTable OK, ${broker}`;
   const back = `10:59:55 INFO new broker registered, ${broker} HAService: 10.0.0.1:10912`;
-  const causeWith = async (namesrv: readonly string[], ...between: readonly string[]) => {
-    const controller = logOf(elected('10:00:00', 1, 1), ...between, elected('11:00:00', 2, 2));
+  const causeWith = async (namesrv: readonly string[]) => {
+    const controller = logOf(elected('10:00:00', 1, 1), elected('11:00:00', 2, 2));
     const { groups } = await explainFiles({ 'c/controller.log': controller, 'n/namesrv.log': logOf(...namesrv) });
     return groups[0]!.terms[1]!.cause;
   };
   assert.equal(await causeWith([gone('10:59:50')]), 'ended');
   assert.equal(await causeWith([gone('10:59:50'), back]), 'asked');
-  assert.equal(await causeWith([gone('10:30:00')]), 'asked');
-  assert.equal(await causeWith([gone('10:30:00'), gone('10:59:50')]), 'ended');
-  const newLeader = '10:59:50 INFO Controller n0 change role to leader';
-  assert.equal(await causeWith([gone('10:30:00')], newLeader), 'ended');
-  assert.equal(await causeWith([gone('09:00:00')], newLeader), 'new controller');
+  assert.equal(await causeWith([gone('10:30:00')]), 'ended');
+  assert.equal(await causeWith([gone('09:00:00')]), 'asked');
 });
 
 test('a broker whose loss began no election is not taken for the former master', async () => {
@@ -45,13 +42,13 @@ test('a broker whose loss began no election is not taken for the former master',
   assert.equal(await blames([...lost, election], [ignored.replace('10:00:01', '10:00:00')]), true);
 });
 
-test('a full disk is over once the broker has marked it ok, and not full again', async () => {
-  const full = (time: string) => `${time} ERROR logics disk maybe full soon 0.95, so mark disk full`;
-  const ok = '10:00:10 INFO physic disk space OK 0.15, so mark disk ok';
+test('a full disk is over once the broker has marked the same disk ok, and not full again', async () => {
+  const full = (time: string) => `${time} ERROR physic disk maybe full soon 0.95, so mark disk full`;
+  const ok = (disk: string) => `10:00:10 INFO ${disk} disk space OK 0.15, so mark disk ok`;
   const report = async (...lines: string[]) => incidentText(await explainText(logOf(...lines)));
-  assert.match(await report(full('10:00:00'), ok), /Earlier problem/);
-  // The log and the queues share one flag, so each check logs both lines if only the disk of the queues is full.
-  assert.match(await report(full('10:00:00'), ok, full('10:00:10')), /^Likely cause/);
+  assert.match(await report(full('10:00:00'), ok('physic')), /Earlier problem/);
+  assert.match(await report(full('10:00:00'), ok('logics')), /^Likely cause/);
+  assert.match(await report(full('10:00:00'), ok('physic'), full('10:00:10')), /^Likely cause/);
 });
 
 test('a read at the very end of a full file is not a lost end of the log', async () => {

@@ -186,12 +186,10 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
   }
   if (gone !== undefined) return noMasterSince(gone);
   // The controller log may lack the disconnect: the line was dropped, or the controller started after the master had
-  // gone. A controller that has been leading for long would have acted on an old outage earlier.
-  const leader = lastUpTo(logs.of('leads'), atMs);
-  const hasLedLong = atMs - Math.max(leader?.atMs ?? 0, logs.beginOf(election)) > electionMs;
-  const fromMs = Math.max(sinceMs, hasLedLong ? atMs - electionMs : 0);
-  const absence = former === undefined ? null : absenceAt(logs, former, fromMs, atMs);
+  // gone. The outage can be old, because controllers attempt no election while no replica is alive.
+  const absence = former === undefined ? null : absenceAt(logs, former, sinceMs, atMs);
   if (absence !== null) return absence;
+  const leader = lastUpTo(logs.of('leads'), atMs);
   const isNear = leader !== undefined && leader.atMs >= sinceMs && atMs - leader.atMs < electionMs;
   if (isNear && !hasHeardOf(logs, leader, group, asKnown?.id ?? last.id, atMs)) {
     const why = `controller ${leader.words.controller} had just become leader and had received no heartbeat from ${last.master}`;
