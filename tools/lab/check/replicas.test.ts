@@ -63,14 +63,16 @@ test('a confirm offset may decrease across master epochs, but not within one', (
   );
 });
 
-test('a replica may lack the newest epoch only while that is empty', () => {
+test('a slave may lack the newest epoch only while that is empty', () => {
   const isEqual = (maxOffset: number, ...lists: Record<number, number>[]) => {
     const epochsOf = (starts: Record<number, number>) =>
       Object.entries(starts).map(([epoch, startOffset]) => ({ epoch: Number(epoch), startOffset }));
-    return epochsEqual(lists.map((starts) => ({ address: 'a:1', epochs: epochsOf(starts), maxOffset }))).length === 0;
+    const replicas = lists.map((starts, i) => ({ address: `a:${i}`, epochs: epochsOf(starts), maxOffset }));
+    return epochsEqual(replicas, 'a:0').length === 0;
   };
   const master = { 1: 0, 5: 700, 9: 900 };
   assert.equal(isEqual(900, master, { 1: 0, 5: 700 }), true);
+  assert.equal(isEqual(900, { 1: 0, 5: 700 }, master), false);
   assert.equal(isEqual(901, master, { 1: 0, 5: 700 }), false);
   const others: Record<number, number>[] = [
     { 1: 0 },

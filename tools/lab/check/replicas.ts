@@ -62,12 +62,13 @@ function fallOf<T>(rows: readonly T[], valueOf: (row: T) => number): readonly T[
 /**
  * Checks that, after healing, all replicas have the same log end and the same (epoch, startOffset) list. A replica that
  * lacks the beginning of the log may have only a suffix of the list.
+ * @param master the address of the master, if it is known
  */
-export function epochsEqual(replicas: readonly ReplicaEpochs[]): Violation[] {
+export function epochsEqual(replicas: readonly ReplicaEpochs[], master?: string): Violation[] {
   assert(replicas.length > 1, 'epochsEqual compares at least two replicas');
   const longest = replicas.reduce((a, b) => (b.epochs.length > a.epochs.length ? b : a));
   for (const replica of replicas) {
-    const wanted = epochsKnownTo(replica, longest);
+    const wanted = longest.address === master ? epochsKnownTo(replica, longest) : longest.epochs;
     const tail = replica.epochs.length === 0 ? [] : wanted.slice(-replica.epochs.length);
     // A replica's first entry may start where its own log starts, not where the epoch did.
     const same = tail.every((entry, i) => {

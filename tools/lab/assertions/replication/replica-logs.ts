@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { BrokerEpochs, EpochEntry } from '../../../../reference-impl/client/broker-calls.ts';
 import type { Violation } from '../../check/ledger.ts';
 import { epochsEqual } from '../../check/replicas.ts';
+import { masterTerms } from '../../cluster/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { BrokenPromise, ConditionFailure } from '../../../base/errors.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
@@ -57,6 +58,7 @@ export async function assertLogsConverge(
         epochs: history.epochList.filter((epoch) => counts(epoch, history)),
         maxOffset: history.maxOffset,
       })),
+      masterTerms(trial.cluster.observer.history, trial.group).at(-1)?.broker,
     );
   };
   const none = (found: readonly Violation[]) => found.length === 0;
