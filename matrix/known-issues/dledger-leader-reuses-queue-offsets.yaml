@@ -21,7 +21,7 @@ shows:
   # A queue offset was reused before the first role change had finished.
   - loses:
       acknowledged:
-        from: 'Begin handling broker role change term=\d+ role=LEADER currStoreRole=A?SYNC_MASTER(?:(?!Begin to change to master|Begin handling broker role)[^])*?Build  consume queue repeatedly'
+        from: 'Begin handling broker role change term=\d+ role=LEADER currStoreRole=A?SYNC_MASTER(?:(?!Begin to change to master|Begin handling broker role)[^])*?Build +consume queue repeatedly'
         to: Finish handling broker role change
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }

@@ -85,9 +85,9 @@ shows:
     failure:
       - { kind: violation, check: [timer-delivered] }
   # A lone master also delivers its whole log (CommitLog#getConfirmOffset). After a pause, producers may have given up those sends.
-  - log: 'Notify the syncStateSet has been changed into \[\d+\](?:(?!SyncStateSet changed from)[^])*?Begin to change to slave'
+  - delivered: { from: *shrunk, to: 'truncateOffset is|Begin to change to master|$', unless: SyncStateSet changed from }
     failure:
-      - { kind: violation, check: [given-out-stays] }
+      - { kind: violation, check: [given-out-stays, one-value-per-place] }
   # The master logs this when its request for a smaller set has failed.
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+, .*newSyncStateSet:\[\d+\]'
     failure:

@@ -44,8 +44,8 @@ export interface ViolatedInvariant {
   readonly isOvertaken?: true;
   /** Where and when the affected messages were stored, if the violation is about messages of the ledger. */
   readonly origins?: readonly MessageOrigin[];
-  /** For messages that were delivered too early: the time of the first delivery. */
-  readonly deliveredMs?: number;
+  /** For messages that were delivered too early: the times of the first and the last delivery. */
+  readonly deliveredMs?: readonly [first: number, last: number];
   /** For a loss: how many messages or queues are affected. */
   readonly count?: number;
   /** For a loss without `origins`: the keys of the messages, or the names of the queues. */

@@ -1,4 +1,4 @@
-import { type Delivery, groupBy, type Violation, violation } from './ledger.ts';
+import { type Delivery, deliverySpan, groupBy, type Violation, violation } from './ledger.ts';
 
 /**
  * Checks that brokers deliver only messages that no failover can truncate. Returns one violation for each broker that
@@ -16,10 +16,10 @@ export function deliveredMessagesKept(
   const gone = given.filter((row) => !there.has(row.key) && !mayGo(row));
   return [...groupBy(gone, giverOf)].map(([giver, rows]) => {
     const count = new Set(rows.map(({ key }) => key)).size;
-    const [first, last] = [rows[0]!, rows.at(-1)!].map(({ readMs }) => new Date(readMs).toISOString().slice(11));
+    const deliveredMs = deliverySpan(rows);
+    const [first, last] = deliveredMs.map((ms) => new Date(ms).toISOString().slice(11));
     const when = first === last ? `at ${first}` : `from ${first} to ${last}`;
     const what = `${giver} delivered ${count} messages to consumers too early, ${when}, and no master has them now`;
-    const deliveredMs = rows.reduce((min, { readMs }) => Math.min(min, readMs), Infinity);
     return violation('given-out-stays', what, rows, { keys: rows.map(({ key }) => key), deliveredMs });
   });
 }

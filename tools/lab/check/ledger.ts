@@ -145,6 +145,12 @@ export function queueName(row: {
   return `${row.topic}/${row.brokerName}/${row.queueId}`;
 }
 
+/** The times of the first and the last of some deliveries. */
+export function deliverySpan(rows: readonly Delivery[]): [first: number, last: number] {
+  const times = rows.map(({ readMs }) => readMs).sort((a, b) => a - b);
+  return [times[0]!, times.at(-1)!];
+}
+
 export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const row of rows) {

@@ -1,6 +1,7 @@
 import {
   type SendAttempt,
   type Delivery,
+  deliverySpan,
   groupBy,
   queueName,
   type Violation,
@@ -58,17 +59,23 @@ export function nothingInvented(attempts: readonly SendAttempt[], log: readonly 
  * only where no acknowledged message may be lost, since a lost and overwritten message violates it too.
  */
 export function oneMessagePerOffset(attempts: readonly SendAttempt[], deliveries: readonly Delivery[]): Violation[] {
-  const seen = new Map<string, SendAttempt | Delivery>();
-  const conflicts: { place: string; firstKey: string; laterKey: string }[] = [];
+  type Row = SendAttempt | Delivery;
+  const seen = new Map<string, Row>();
+  const conflicts: { place: string; first: Row; later: Row }[] = [];
   const acknowledged = attempts.filter((attempt) => attempt.outcome === 'SEND_OK');
   for (const row of [...acknowledged, ...deliveries]) {
     const place = placeName(row);
     const first = seen.get(place);
     if (first === undefined) seen.set(place, row);
-    else if (first.key !== row.key) conflicts.push({ place, firstKey: first.key, laterKey: row.key });
+    else if (first.key !== row.key) conflicts.push({ place, first, later: row });
   }
-  return violationsOf('one-value-per-place', conflicts, 'queue offsets returned different messages', {
-    keys: conflicts.map(({ firstKey }) => firstKey),
+  // An acknowledged message owns its offset, so the cause lies with the broker that delivered an unacknowledged one there.
+  const keys = new Set(acknowledged.map(({ key }) => key));
+  const affected = conflicts.map(({ first, later }) => (keys.has(first.key) && !keys.has(later.key) ? later : first));
+  const rows = conflicts.map(({ place, first, later }) => ({ place, firstKey: first.key, laterKey: later.key }));
+  return violationsOf('one-value-per-place', rows, 'queue offsets returned different messages', {
+    keys: affected.map(({ key }) => key),
+    ...(affected.every((row) => 'readMs' in row) && { deliveredMs: deliverySpan(affected) }),
   });
 }
 

@@ -12,7 +12,7 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { unknownScope } from '../procedures/instructions.ts';
 import { procedureReferences } from '../procedures/procedure.ts';
 import { withProcedures } from '../procedures/references.ts';
-import { lossMechanism, signature, violationSignature } from './signature.ts';
+import { logPeriod, lossMechanism, signature, violationSignature } from './signature.ts';
 
 /** The kinds of harm that an issue can cause, most severe first. */
 export const harmLevels = {
@@ -54,6 +54,8 @@ const shown = z
      * that has it.
      */
     loses: lossMechanism.optional(),
+    /** For messages that were delivered and later disappeared: when the broker that stored them could deliver too early. */
+    delivered: logPeriod.optional(),
     /** Ids of scenarios, or of outlines for all of their rows. */
     scenarios: z.array(text).min(1).optional(),
     /** Phrases of the steps that the issue makes fail. */
@@ -67,9 +69,12 @@ const shown = z
     /** True if the issue's Byteman rules do not remove this symptom. A source patch must remove every symptom. */
     despiteFix: z.boolean().optional(),
   })
-  .refine(({ log, loses, scenarios, steps }) => (log ?? loses ?? (scenarios && steps)) !== undefined, {
-    error: 'needs "log", "loses", or "scenarios" and "steps"',
-  });
+  .refine(
+    ({ log, loses, delivered, scenarios, steps }) => (log ?? loses ?? delivered ?? (scenarios && steps)) !== undefined,
+    {
+      error: 'needs "log", "loses", "delivered", or "scenarios" and "steps"',
+    },
+  );
 
 /** The `trigger` of the issues that any failover causes, including a planned one. */
 export const failoverTrigger = 'a master is replaced';

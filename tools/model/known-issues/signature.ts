@@ -29,7 +29,7 @@ const logLine = text;
  * Each period from a line that matches `from` to the next that matches `to`, if no line in it matches `unless`. In `to`, `$` is the end
  * of the log.
  */
-const logPeriod = z.strictObject({ from: logLine, to: logLine, unless: logLine.optional() });
+export const logPeriod = z.strictObject({ from: logLine, to: logLine, unless: logLine.optional() });
 
 /** Which messages an issue can lose. A lost message is credited to the issue only if it meets every condition. */
 export const lossMechanism = z

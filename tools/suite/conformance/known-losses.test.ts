@@ -98,8 +98,13 @@ test('a lone master explains early deliveries only if it was replaced before the
   assert.deepEqual(causeWith('$&'), ['lone-master-acknowledges']);
   assert.equal(causeWith(''), 'fail');
   assert.equal(causeWith('$& SyncStateSet changed from [1, 2] to [1]'), 'fail');
-  assert.equal(causesOf(assessed(failing({ ...early!, deliveredMs: timeOf(alone) - 1 }))), 'fail');
-  assert.equal(causesOf(assessed(failing(conflict!))), 'fail');
+  const [firstMs, lastMs] = early!.deliveredMs!;
+  for (const other of [
+    failedStepWith([{ ...early!, deliveredMs: [timeOf(alone) - 1, lastMs] }]),
+    failedStepWith([{ ...conflict!, deliveredMs: [firstMs, lastMs + 120_000] }]),
+    failedStepWith({ kind: 'timeout', id: 'acknowledged-delivered', message: '' }),
+  ])
+    assert.equal(causesOf(assessed(scenarioWith('x', ...both.steps, other))), 'fail');
 });
 
 test('a master that keeps acknowledging after it was replaced is not a known issue', () => {

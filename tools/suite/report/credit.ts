@@ -7,7 +7,7 @@ import { isLoss, isSafetyViolation } from '../../lab/check/checks.ts';
 import { formerTextsOf, currentStepsOf } from '../../lab/settings/former-steps.ts';
 import { failedSteps } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';
-import { lostMessagesOf, lostThrough } from './lost-messages.ts';
+import { lostMessagesOf, lostThrough, wasDeliveredIn } from './lost-messages.ts';
 import { refersTo } from './scenarios/scenario-ids.ts';
 import type { ScenarioResult, StepCredit, StepResult } from './types.ts';
 import { wasOverloaded } from './verdict-of-error.ts';
@@ -64,6 +64,7 @@ function matches(
     (shown.scenarios === undefined || namesScenario(shown, scenario)) &&
     (shown.steps === undefined || shown.steps.some((words) => namesStep(words, step.text))) &&
     settingsApply({ ...issue, hits }, part, processes) &&
+    (shown.delivered === undefined || wasDeliveredIn(shown.delivered, part, processes)) &&
     (shown.log === undefined || isLogged(shown.log, part, processes))
   );
 }

@@ -66,7 +66,10 @@ const singleFailure = z.strictObject({
           )
           .optional()
           .describe('Which brokers stored the affected messages, and when.'),
-        deliveredMs: z.number().optional().describe('For messages that were delivered too early: the first delivery.'),
+        deliveredMs: z
+          .tuple([z.number(), z.number()])
+          .optional()
+          .describe('For messages that were delivered too early: the first and the last delivery.'),
         count: count.optional().describe('For a loss: how many messages or queues are affected.'),
         keys: z.array(z.string()).optional().describe('For a loss without origins: the messages or queues.'),
       }),

@@ -49,32 +49,50 @@ function isNamedIn(pattern: string, processes: readonly ProcessEvidence[]): (mes
 
 function hasTiming(
   { sent, acknowledged, inFlightAt = [] }: LossMechanism,
-  { broker, fromMs, successorId }: MessageOrigin,
+  origin: MessageOrigin,
   processes: readonly ProcessEvidence[],
 ): (message: LostMessage) => boolean {
-  const ownLogs = processes.filter(({ name }) => name === broker).flatMap(({ logs }) => logs());
-  const timesOf = (line: string): LineTime[] => {
-    const pattern = line.replaceAll('{successor}', String(successorId ?? String.raw`\d+`));
-    const times = ownLogs.flatMap((log) => timesOfLines(pattern, log, fromMs));
-    return times.sort((a, b) => a.earliestMs - b.earliestMs);
-  };
-  const isIn = (period: LogPeriod | undefined): ((ms: number) => boolean) => {
-    if (period === undefined) return () => true;
-    const ends = timesOf(period.to);
-    const breaks = period.unless === undefined ? [] : timesOf(period.unless);
-    const spans = timesOf(period.from).flatMap(({ earliestMs }) => {
-      const end = ends.find(({ latestMs }) => latestMs >= earliestMs);
-      const isBroken = (one: LineTime) => one.latestMs >= earliestMs && one.earliestMs < end!.earliestMs;
-      return end === undefined || breaks.some(isBroken) ? [] : [{ earliestMs, latestMs: end.latestMs + lagMs }];
-    });
-    return (ms) => spans.some(({ earliestMs, latestMs }) => earliestMs <= ms && ms <= latestMs);
-  };
-  const [wasSentIn, wasAcknowledgedIn, lines] = [isIn(sent), isIn(acknowledged), inFlightAt.map(timesOf)];
+  const timesOf = lineTimesOf(origin, processes);
+  const [wasSentIn, wasAcknowledgedIn] = [covers(sent, timesOf), covers(acknowledged, timesOf)];
+  const lines = inFlightAt.map(timesOf);
   return ({ send }) => {
     const { sentMs, answeredMs } = send!;
     const isInFlight = ({ earliestMs, latestMs }: LineTime) => sentMs <= latestMs + lagMs && earliestMs <= answeredMs;
     return wasSentIn(sentMs) && wasAcknowledgedIn(answeredMs) && lines.every((times) => times.some(isInFlight));
   };
+}
+
+/** Whether all deliveries of a violation lie in one period of the broker that stored the messages. */
+export function wasDeliveredIn(
+  period: LogPeriod,
+  { origins, deliveredMs }: Pick<ViolatedInvariant, 'origins' | 'deliveredMs'>,
+  processes: readonly ProcessEvidence[],
+): boolean {
+  if (origins === undefined || deliveredMs === undefined) return false;
+  return origins.every((origin) => covers(period, lineTimesOf(origin, processes))(...deliveredMs));
+}
+
+type TimesOf = (line: string) => LineTime[];
+
+function lineTimesOf({ broker, fromMs, successorId }: MessageOrigin, processes: readonly ProcessEvidence[]): TimesOf {
+  const ownLogs = processes.filter(({ name }) => name === broker).flatMap(({ logs }) => logs());
+  return (line) => {
+    const pattern = line.replaceAll('{successor}', String(successorId ?? String.raw`\d+`));
+    const times = ownLogs.flatMap((log) => timesOfLines(pattern, log, fromMs));
+    return times.sort((a, b) => a.earliestMs - b.earliestMs);
+  };
+}
+
+function covers(period: LogPeriod | undefined, timesOf: TimesOf): (fromMs: number, toMs?: number) => boolean {
+  if (period === undefined) return () => true;
+  const ends = timesOf(period.to);
+  const breaks = period.unless === undefined ? [] : timesOf(period.unless);
+  const spans = timesOf(period.from).flatMap(({ earliestMs }) => {
+    const end = ends.find(({ latestMs }) => latestMs >= earliestMs);
+    const isBroken = (one: LineTime) => one.latestMs >= earliestMs && one.earliestMs < end!.earliestMs;
+    return end === undefined || breaks.some(isBroken) ? [] : [{ earliestMs, latestMs: end.latestMs + lagMs }];
+  });
+  return (fromMs, toMs = fromMs) => spans.some(({ earliestMs, latestMs }) => earliestMs <= fromMs && toMs <= latestMs);
 }
 
 function escaped(text: string): string {
