@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller]
 affected: '>=5.1.0 <=5.5.1'
-seen: [5.3.3]
+seen: [5.3.3, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#scanAvailableControllerAddresses
@@ -24,4 +24,4 @@ shows:
       - { kind: timeout, id: [send-outcome], fields: { outcome: refused, remark: '\[REJECTREQUEST\].*' } }
     sometimes: true
 note: >-
-  Observed once, with a shortened scanInactiveMasterInterval. With the default of 5 seconds, the broker's scan normally comes first.
+  Observed once on each release, with a shortened scanInactiveMasterInterval. With the default of 5 seconds, the broker's scan normally comes first.

@@ -96,4 +96,8 @@ shows:
       - { kind: assertion, id: [old-master-acknowledges-nothing] }
 audit:
   avoids: [disconnected-master, writes-during-shutdown]
-note: The measured failovers have the losses on 5.5.1, with and without minInSyncReplicas=2.
+note: >-
+  The measured failovers have the losses on 5.5.1, with and without minInSyncReplicas=2. No network fault is needed: a slave that is
+  elected closes its connection, possibly before the master learns of the election. The logs of a loss in
+  rollback-of-plan/controllers-out-of-nameservers show that sequence, after a restarted controller had replaced a healthy master
+  (heartbeats-skip-returning-controller). That result stays unexplained, because upgrade scenarios do not record which broker lost a message.
