@@ -14,8 +14,8 @@ avoid: null
 cause: >-
   A new leader is meant to refuse sends, as a slave, until its whole log is in the consume queues. But a broker starts with the role
   ASYNC_MASTER, or with SYNC_MASTER if updateBrokerConfig saved its settings while it was leader. If its first DLedger role is leader,
-  it is never made a slave. It accepts sends at once, and numbers them from queues
-  that lack the last messages before the restart. Every replica then leaves the new message out of its queue.
+  it is never made a slave. It accepts sends at once, and numbers them from queues that lack the last messages before the restart.
+  Every replica then leaves the new message out of its queue.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-4.9.7/broker/src/main/java/org/apache/rocketmq/broker/dledger/DLedgerRoleChangeHandler.java]
 shows:
   # A queue offset was reused before the first role change had finished.
@@ -25,4 +25,7 @@ shows:
         to: Finish handling broker role change
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
-note: Observed on 4.9.7 after the leader was killed and restarted within seconds. The range of releases was derived from the source.
+note: >-
+  Observed on 4.9.7 after the leader was killed and restarted within seconds. The range of releases was derived from the source.
+  In one run of acl-files-groups-survive, such a leader reused an offset just after it had recovered its queue offsets. An append in
+  flight at that moment is suspected, but not proven, so that result stays unexplained.

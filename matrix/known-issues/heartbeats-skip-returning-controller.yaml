@@ -24,4 +24,5 @@ shows:
       - { kind: timeout, id: [send-outcome], fields: { outcome: refused, remark: '\[REJECTREQUEST\].*' } }
     sometimes: true
 note: >-
-  Observed once on each release, with a shortened scanInactiveMasterInterval. With the default of 5 seconds, the broker's scan normally comes first.
+  Observed once on each release, with a shortened scanInactiveMasterInterval. With the default of 5 seconds, the broker's scan normally
+  comes first.

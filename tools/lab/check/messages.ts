@@ -69,7 +69,7 @@ export function oneMessagePerOffset(attempts: readonly SendAttempt[], deliveries
     if (first === undefined) seen.set(place, row);
     else if (first.key !== row.key) conflicts.push({ place, first, later: row });
   }
-  // An acknowledged message owns its offset, so the cause lies with the broker that delivered an unacknowledged one there.
+  // An acknowledged message owns its offset, so an unacknowledged one that was read there is the misplaced one.
   const keys = new Set(acknowledged.map(({ key }) => key));
   const affected = conflicts.map(({ first, later }) => (keys.has(first.key) && !keys.has(later.key) ? later : first));
   const rows = conflicts.map(({ place, first, later }) => ({ place, firstKey: first.key, laterKey: later.key }));
