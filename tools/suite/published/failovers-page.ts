@@ -67,7 +67,7 @@ function longLivedSection(events: readonly Failover[]): string {
   return `A cluster runs the production workload on small log files, with \`timerEnableRetryUntilSuccess=true\`, and gets one event after another: here up to ${Math.max(...events.map(({ longLived }) => longLived!.ordinal))}.
 A fault lasts until writes have resumed and every timeout has passed, which takes at least 20 s. A site stays cut off for up to a minute, or
 longer on a busy machine. The lab then clears the fault, and checks topics, messages and
-replicas. The recorded events did not compare the queues of the producers that measure the stop, so one can reveal a loss that an earlier one caused.
+replicas. Most recorded events did not compare the queues of the producers that measure the stop, so one can reveal a loss that an earlier one caused.
 After a failed check, the event counts, and a new cluster takes over. A rolling restart restarts the slaves, elects one, and restarts the
 former master.
 
