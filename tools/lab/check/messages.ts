@@ -69,6 +69,7 @@ export function oneMessagePerOffset(attempts: readonly SendAttempt[], deliveries
     if (first === undefined) seen.set(place, row);
     else if (first.key !== row.key) conflicts.push({ place, first, later: row });
   }
+  if (conflicts.length === 0) return [];
   // An acknowledged message owns its offset, so an unacknowledged one that was read there is the misplaced one.
   const keys = new Set(acknowledged.map(({ key }) => key));
   const affected = conflicts.map(({ first, later }) => (keys.has(first.key) && !keys.has(later.key) ? later : first));

@@ -1,4 +1,4 @@
-// Decides for each lost message whether the mechanism of a known issue can have lost it.
+// Decides whether the mechanism of a known issue can have lost a message, or delivered it too early.
 import type { MessageOrigin, ViolatedInvariant } from '../../base/failure.ts';
 import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
 import { type LineTime, timesOfLines } from '../../lab/audit/log-times.ts';

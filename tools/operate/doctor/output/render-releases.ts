@@ -102,7 +102,7 @@ function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
   if (criterion === 'lossy')
     return measurementOf(rival) === undefined
       ? 'Its failovers were not measured.'
-      : 'It lost messages in more of the measured failovers.';
+      : 'More of its measured failovers ended in data loss or divergence.';
   if (criterion !== 'untested') return titleWithEvidence(issues.find((issue) => classOf(issue, rival) === criterion)!);
   const observed = issues.find((issue) => classOf(issue, rival) !== 'unseen');
   return `It has no published results.${observed === undefined ? '' : ` Also: ${titleWithEvidence(observed)}`}`;

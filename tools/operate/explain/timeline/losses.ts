@@ -36,7 +36,7 @@ function truncation(broker: string, cut: LogEvent, logs: ClusterLogs): LoggedEve
   );
   const bytes = end === undefined ? 0 : Number(end.words.end) - Number(cut.words.offset);
   if (bytes <= 0) return [];
-  const text = `${broker} truncated ${bytes} bytes of its log, which the new master did not have: they may include acknowledged messages (with allAckInSyncStateSet = true, only through a bug or an unclean election)`;
+  const text = `${broker} truncated ${bytes} bytes of its log, which the new master did not have: they may include acknowledged messages, which allAckInSyncStateSet = true should prevent, but does not always`;
   return [{ atMs: cut.atMs, text, places: [end!.place, cut.place] }];
 }
 

@@ -162,7 +162,7 @@ function reasonAfterUnknownMaster(logs: ClusterLogs, group: string, election: Lo
   return { cause: lost[0]!.cause, why, places: lost.flatMap(({ places }) => places) };
 }
 
-/** 0 for a term that began before the logs. */
+/** The start of a term, or 0 if it began before the logs. */
 const knownStartMs = ({ cause, atMs }: LoggedMasterTerm) => (cause === null ? 0 : atMs);
 
 function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | undefined, election: LogEvent): Reason {
