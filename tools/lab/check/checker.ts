@@ -142,7 +142,7 @@ export function mayBeLost(
 
 /** The broker that stored a message, according to the offset message id in its response. */
 export function storedBy(
-  { offsetMsgId }: SendAttempt,
+  { offsetMsgId }: Pick<SendAttempt, 'offsetMsgId'>,
   { brokerAt }: Pick<MessageEvidence, 'brokerAt'>,
 ): string | undefined {
   const id = parseOffsetMsgId(offsetMsgId ?? '');

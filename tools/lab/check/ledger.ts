@@ -50,6 +50,9 @@ export interface SendAttempt {
   readonly isProxied?: true;
 }
 
+/** The part of a send that tells which broker stored its message, and when. */
+export type SendReceipt = Pick<SendAttempt, 'key' | 'brokerName' | 'sentMs' | 'answeredMs' | 'outcome' | 'offsetMsgId'>;
+
 /**
  * How a received message differs from what was sent. The fields are absent if it does not, and in ledgers of earlier
  * versions.

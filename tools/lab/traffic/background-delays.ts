@@ -2,6 +2,7 @@ import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { PropertyName } from '../../../reference-impl/message/properties.ts';
 import { contentsOf } from '../check/contents.ts';
+import type { SendReceipt } from '../check/ledger.ts';
 import type { TimerStep } from '../check/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
@@ -9,6 +10,7 @@ import type { PendingTraffic } from './pending-traffic.ts';
 
 export interface BackgroundDelays extends PendingTraffic {
   readonly steps: readonly TimerStep[];
+  readonly receipts: readonly SendReceipt[];
 }
 
 /** The first two levels of the default `messageDelayLevel`: one is shorter than a failover, the other longer. */
@@ -18,19 +20,24 @@ export function startBackgroundDelays(options: PendingOptions): BackgroundDelays
   const { client, topic } = options;
   const { steps, random, resources, note, begin } = pendingSends<TimerStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
+  const receipts: SendReceipt[] = [];
 
   async function send(queue: MessageQueue, key: string): Promise<void> {
     const index = random.int(levelsMs.length);
-    const dueMs = Date.now() + levelsMs[index]!;
+    const sentMs = Date.now();
+    const dueMs = sentMs + levelsMs[index]!;
     const contents = contentsOf(key);
     const properties = { ...contents.properties, [PropertyName.DELAY]: String(index + 1) };
-    const { kind, address } = await producer.send(queue, { ...contents, properties });
-    note({ what: 'sent', key, dueMs, queueId: queue.queueId, outcome: kind, address, atMs: Date.now() });
+    const { kind: outcome, address, brokerName, offsetMsgId } = await producer.send(queue, { ...contents, properties });
+    const answeredMs = Date.now();
+    note({ what: 'sent', key, dueMs, queueId: queue.queueId, outcome, address, atMs: answeredMs });
+    receipts.push({ key, brokerName, sentMs, answeredMs, outcome, offsetMsgId });
   }
 
   return {
     ...begin(producer, send),
     steps,
+    receipts,
     history: { kind: 'timer', steps },
   };
 }

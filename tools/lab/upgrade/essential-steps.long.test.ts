@@ -1,9 +1,10 @@
-// A rehearsal must fail if a plan lacks a step that keeps pending messages or added accounts.
+// A rehearsal must fail if a plan lacks a step that keeps messages or added accounts.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { parse, stringify } from 'yaml';
+import { failureDetails } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { prepareTargets } from '../cluster/prepare-targets.ts';
 import { temporaryFolder } from '../machine/folders.ts';
@@ -14,16 +15,19 @@ import { UpgradeTrial } from './upgrade-trial.ts';
 
 const targets = parseTargets('reference', null);
 
+async function startTrial(plan: string, groups: number, folder: string, showTheLoss = false): Promise<UpgradeTrial> {
+  await prepareTargets(targets.all);
+  const shape = { namesrvs: 2, controllers: 1, groups, replicas: Math.max(2, readPlan(plan).start.replicasLeast) };
+  const lab = { targets, profile: readProfile(targets.defaultProfile), seed: 1, toxiproxyUrl: null };
+  const evidenceFolder = path.join(folder, 'evidence');
+  return await UpgradeTrial.start({ ...lab, plan, shape, evidenceFolder, observe() {} }, showTheLoss);
+}
+
 /** @param without verbs and conditions to remove from the plan */
 async function rehearse(name: string, groups: number, ...without: string[]): Promise<void> {
   await using folder = await temporaryFolder();
-  await prepareTargets(targets.all);
   const plan = without.length === 0 ? name : writePlanWithout(name, without, folder.path);
-  const { start } = readPlan(plan);
-  const shape = { namesrvs: 2, controllers: 1, groups, replicas: Math.max(2, start.replicasLeast) };
-  const lab = { targets, profile: readProfile(targets.defaultProfile), seed: 1, toxiproxyUrl: null };
-  const evidenceFolder = path.join(folder.path, 'evidence');
-  await using trial = await UpgradeTrial.start({ ...lab, plan, shape, evidenceFolder, observe() {} }, false);
+  await using trial = await startTrial(plan, groups, folder.path);
   await trial.run();
   trial.assertEveryStepHeld();
   await trial.assertNoLoss();
@@ -63,5 +67,17 @@ test('fixed-roles-to-users loses an added account unless it copies the accounts 
   await assert.rejects(
     rehearse('fixed-roles-to-users', 1, 'copy accounts', 'offsets copied'),
     /refuses the account switchlab-added/,
+  );
+});
+
+test('a loss in an upgrade names the broker that acknowledged each message', async () => {
+  await using folder = await temporaryFolder();
+  await using trial = await startTrial('master-slave-slave-first', 1, folder.path, true);
+  await trial.runToTheLoss();
+  const failure = await trial.assertNoLoss().then(() => assert.fail('Nothing was lost.'), failureDetails);
+  const { origins, count } = failure.violations!.find(({ check }) => check === 'no-acknowledged-loss')!;
+  assert.deepEqual(
+    origins?.map(({ broker, sends }) => [broker, sends!.length]),
+    [['broker-a-0', count]],
   );
 });

@@ -58,3 +58,19 @@ test('lost messages have one origin for each broker and term', () => {
     { broker: 'broker-a-0', fromMs: 25, untilMs: 25, sends: sends(3) },
   ]);
 });
+
+test("the successor of a broker comes from its own group's terms", () => {
+  const ofB = (atMs: number, master: string) => ({ ...record(atMs, master), group: 'broker-b', ids: { 'b-1': 7 } });
+  const history = [record(1, 'broker-a-0'), ofB(2, 'b-0'), ofB(10, 'b-1')];
+  const attempts = [attempt(5), { ...attempt(6), brokerName: 'broker-b' }].map((one) =>
+    Object.assign(one, { sentMs: one.answeredMs }),
+  );
+  const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k5', 'k6'] };
+  assert.deepEqual(
+    withOrigins([loss], { attempts }, history)[0]!.origins!.map(({ broker, successorId }) => [broker, successorId]),
+    [
+      ['broker-a-0', undefined],
+      ['b-0', 7],
+    ],
+  );
+});

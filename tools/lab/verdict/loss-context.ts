@@ -1,28 +1,32 @@
 import type { MessageOrigin } from '../../base/failure.ts';
 import { type MessageEvidence, storedBy } from '../check/checker.ts';
 import { isLoss } from '../check/checks.ts';
-import type { SendAttempt, Violation } from '../check/ledger.ts';
+import type { SendReceipt, Violation } from '../check/ledger.ts';
 import { type FaultName, faults } from '../faults/faults.ts';
 import type { RecordEvent, Timed } from '../run/timeline.ts';
 import { masterTerms } from '../cluster/master-terms.ts';
 
-type Sends = Pick<MessageEvidence, 'attempts' | 'brokerAt'>;
+interface Sends extends Pick<MessageEvidence, 'brokerAt'> {
+  readonly attempts: readonly SendReceipt[];
+}
 
 /** Adds to each violation which brokers stored its messages, and when. Known issues are recognized by those times. */
 export function withOrigins(violations: readonly Violation[], sends: Sends, history: readonly Timed[]): Violation[] {
   return violations.map((violation) => {
     const keys = new Set(violation.keys);
-    const counts = ({ outcome }: SendAttempt) => (isLoss(violation) ? outcome === 'SEND_OK' : outcome !== 'refused');
+    const counts = ({ outcome }: SendReceipt) => (isLoss(violation) ? outcome === 'SEND_OK' : outcome !== 'refused');
     const own = sends.attempts.filter((attempt) => keys.has(attempt.key) && counts(attempt));
     if (own.length === 0) return violation;
-    const origins = originsOf(own, sends, history, isLoss(violation) && violation.check !== 'no-acknowledged-loss');
+    const hasKeys = isLoss(violation) && violation.check !== 'no-acknowledged-loss';
+    const byGroup = Map.groupBy(own, ({ brokerName }) => brokerName);
+    const origins = [...byGroup.values()].flatMap((ofGroup) => originsOf(ofGroup, sends, history, hasKeys));
     // Only losses are matched to known issues message by message, so other violations omit the long list of sends.
     return { ...violation, origins: isLoss(violation) ? origins : origins.map(({ sends: _sends, ...rest }) => rest) };
   });
 }
 
 function originsOf(
-  attempts: readonly SendAttempt[],
+  attempts: readonly SendReceipt[],
   sends: Sends,
   history: readonly Timed[],
   hasKeys: boolean,

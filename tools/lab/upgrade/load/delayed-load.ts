@@ -1,6 +1,6 @@
 import path from 'node:path';
-import { type Violation, violationsOf } from '../../check/ledger.ts';
-import { type TimerStep, wantedTimers } from '../../check/timers.ts';
+import { type SendReceipt, type Violation, violationsOf } from '../../check/ledger.ts';
+import { wantedTimers } from '../../check/timers.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { type BackgroundDelays, startBackgroundDelays } from '../../traffic/background-delays.ts';
 import { demonstratesHarm, drainsStores, type UpgradePlan } from '../plan-file.ts';
@@ -44,7 +44,7 @@ export class DelayedLoad implements AsyncDisposable {
   readonly #plan: UpgradePlan;
   readonly #seed: number;
   readonly #evidenceFolder: string;
-  readonly #rounds: (readonly TimerStep[])[] = [];
+  readonly #rounds: BackgroundDelays[] = [];
   readonly #consumer: RetryingConsumer;
   #running: BackgroundDelays | null = null;
 
@@ -53,8 +53,8 @@ export class DelayedLoad implements AsyncDisposable {
     this.#consumer = new RetryingConsumer(site, retryLevelOf(plan));
   }
 
-  get acknowledged(): string[] {
-    return wantedTimers(this.#rounds.flat());
+  get receipts(): SendReceipt[] {
+    return this.#rounds.flatMap(({ receipts }) => receipts);
   }
 
   on(): void {
@@ -64,7 +64,7 @@ export class DelayedLoad implements AsyncDisposable {
     const file = path.join(this.#evidenceFolder, `${run}.jsonl`);
     const client = this.#site.client('new');
     this.#running = startBackgroundDelays({ client, topic: delayedTopic, run, seed: this.#seed, perSecond, file });
-    this.#rounds.push(this.#running.steps);
+    this.#rounds.push(this.#running);
   }
 
   async off(): Promise<void> {
@@ -81,7 +81,7 @@ export class DelayedLoad implements AsyncDisposable {
    */
   async check(read: () => Promise<ReadonlySet<string>>, deadline: Deadline): Promise<DelayedCheck> {
     const { received, retries } = this.#consumer;
-    const steps = this.#rounds.flat();
+    const steps = this.#rounds.flatMap((round) => round.steps);
     const wanted = new Set(wantedTimers(steps));
     let missing = steps.filter(({ key }) => wanted.has(key));
     const unretried = () => [...retries].flatMap(([key, isReceived]) => (isReceived ? [] : { key }));
@@ -96,8 +96,9 @@ export class DelayedLoad implements AsyncDisposable {
     };
     const limit = { ...deadline, deadlineMs: deadline.deadlineMs + 2 * overdueMs, pollMs: 500 };
     await until('the delayed messages have fallen due', poll, (isOver) => isOver, limit);
+    const lost = { keys: missing.map(({ key }) => key) };
     const violations = [
-      ...violationsOf('timer-delivered', missing, 'acknowledged delayed messages were not delivered'),
+      ...violationsOf('timer-delivered', missing, 'acknowledged delayed messages were not delivered', lost),
       ...violationsOf('timer-delivered', unretried(), 'acknowledged retries were not delivered'),
     ];
     return { acknowledged: wanted.size, retries: retries.size, violations, arrived };

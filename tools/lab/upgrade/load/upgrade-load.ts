@@ -1,5 +1,5 @@
 import type { Release } from '../../../../reference-impl/base/release.ts';
-import { type SendAttempt, type Delivery, type Violation, violation } from '../../check/ledger.ts';
+import { type SendAttempt, type SendReceipt, type Delivery, type Violation, violation } from '../../check/ledger.ts';
 import { deliveredMessagesKept } from '../../check/delivered.ts';
 import {
   unboundedLossWindow,
@@ -14,6 +14,7 @@ import { drainBroker } from '../../traffic/drain.ts';
 import type { Ledger } from '../../traffic/ledger-files.ts';
 import { readerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
+import { withOrigins } from '../../verdict/loss-context.ts';
 import { keysOf } from '../../verdict/presence.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
@@ -108,7 +109,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   /** The keys of the acknowledged delayed messages. */
   get delayedKeys(): readonly string[] {
-    return this.#delayed instanceof DelayedLoad ? this.#delayed.acknowledged : [];
+    return this.#delayedSends.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key);
   }
 
   get figures(): LoadCounts {
@@ -219,6 +220,12 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     };
   }
 
+  withOrigins(violations: readonly Violation[]): Violation[] {
+    const { brokers, observer } = this.#options.site;
+    const brokerAt = (storeHost: string) => brokers.find(({ address }) => address === storeHost)?.name;
+    return withOrigins(violations, { attempts: [...this.attempts, ...this.#delayedSends], brokerAt }, observer.history);
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await this.off();
     if (this.#delayed instanceof DelayedLoad) await this.#delayed[Symbol.asyncDispose]();
@@ -227,6 +234,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   get #ledger(): Ledger {
     return this.#traffic.ledger;
+  }
+
+  get #delayedSends(): readonly SendReceipt[] {
+    return this.#delayed instanceof DelayedLoad ? this.#delayed.receipts : [];
   }
 
   async #checkDelayed(): Promise<
