@@ -12,15 +12,27 @@ test('an outage that a NameServer saw explains an election only if the master ha
   const broker = `BrokerIdentityInfo [clusterName=c, brokerAddr=${address(1)}]`;
   const gone = (time: string) => `${time} INFO unregisterBroker, remove addr from brokerAddrTable OK, ${broker}`;
   const back = `10:59:55 INFO new broker registered, ${broker} HAService: 10.0.0.1:10912`;
-  const causeWith = async (namesrv: readonly string[]) => {
+  const causeWith = async (namesrv: readonly string[], others = {}) => {
     const controller = logOf(elected('10:00:00', 1, 1), elected('11:00:00', 2, 2));
-    const { groups } = await explainFiles({ 'c/controller.log': controller, 'n/namesrv.log': logOf(...namesrv) });
+    const { groups } = await explainFiles({
+      'c/controller.log': controller,
+      'n/namesrv.log': logOf(...namesrv),
+      ...others,
+    });
     return groups[0]!.terms[1]!.cause;
   };
   assert.equal(await causeWith([gone('10:59:50')]), 'ended');
   assert.equal(await causeWith([gone('10:59:50'), back]), 'asked');
   assert.equal(await causeWith([gone('10:30:00')]), 'ended');
   assert.equal(await causeWith([gone('09:00:00')]), 'asked');
+  const demotedAt = (time: string) => ({
+    'b/broker.log': logOf(
+      `10:00:00 INFO Begin to change to master, brokerName:a, replicas:${address(1)}, new Epoch:1`,
+      `${time} INFO Begin to change to slave, brokerName=a, brokerId=1, newMasterBrokerId=2, newMasterAddress=${address(2)}, newMasterEpoch=2`,
+    ),
+  });
+  assert.equal(await causeWith([gone('10:30:00')], demotedAt('11:00:00')), 'asked');
+  assert.equal(await causeWith([gone('10:30:00')], demotedAt('11:05:00')), 'ended');
 });
 
 test('a broker whose loss began no election is not taken for the former master', async () => {

@@ -187,7 +187,7 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
   if (gone !== undefined) return noMasterSince(gone);
   // The controller log may lack the disconnect: the line was dropped, or the controller started after the master had
   // gone. The outage can be old, because controllers attempt no election while no replica is alive.
-  const absence = former === undefined ? null : absenceAt(logs, former, sinceMs, atMs);
+  const absence = former === undefined ? null : absenceAt(logs, former, sinceMs, election);
   if (absence !== null) return absence;
   const leader = lastUpTo(logs.of('leads'), atMs);
   const isNear = leader !== undefined && leader.atMs >= sinceMs && atMs - leader.atMs < electionMs;
@@ -221,10 +221,11 @@ function withoutControllers(
   logs: ClusterLogs,
   group: string,
   last: LoggedMasterTerm | undefined,
-  { atMs, what }: LogEvent,
+  turn: LogEvent,
 ): Reason {
+  const { atMs, what } = turn;
   const former = last && logs.byAddress(last.master);
-  const absence = former === undefined ? null : absenceAt(logs, former, knownStartMs(last!), atMs);
+  const absence = former === undefined ? null : absenceAt(logs, former, knownStartMs(last!), turn);
   if (absence !== null) return absence;
   if (what === 'leadsDledger') return dledgerReason(logs, group, Math.max(last?.atMs ?? 0, atMs - electionMs), atMs);
   return { cause: 'unknown', why: 'no controller log here gives the reason', places: [] };
@@ -250,10 +251,14 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
 }
 
 /**
- * Returns the outage of a master at `atMs` as the reason for an election, if its own or the NameServers' logs show one.
+ * Returns the outage of a master as the reason for an election, if its own or the NameServers' logs show one.
  * @param fromMs outages that began earlier are ignored
  */
-function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, atMs: number): Reason | null {
+function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, { atMs, words }: LogEvent): Reason | null {
+  // A master that stepped down at once was running, so at most a NameServer had lost it.
+  const demotion = firstFrom(logs.ownOf('becomesSlave', master), atMs - relatedEventsMs);
+  if (demotion !== undefined && demotion.words.epoch === words.epoch && demotion.atMs <= atMs + relatedEventsMs)
+    return null;
   const absences = masterOutagesOf(logs, master);
   const isCurrent = (one: MasterOutage) => one.atMs >= fromMs - relatedEventsMs && (one.backMs ?? Infinity) >= atMs;
   const absence = absences[firstIndex(absences, isCurrent)];
