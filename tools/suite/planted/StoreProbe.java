@@ -3,6 +3,7 @@
 import java.io.File;
 import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.apache.rocketmq.store.MessageArrivingListener;
 import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.RocksDBMessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.stats.BrokerStatsManager;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
@@ -52,6 +54,8 @@ public class StoreProbe {
       results.add(thread.submit(check(args[0], mode, "truncation", StoreProbe::truncation)));
       results.add(thread.submit(check(args[0], mode, "recovery", StoreProbe::recovery)));
       results.add(thread.submit(check(args[0], mode, "tornLog", StoreProbe::tornLog)));
+      results.add(thread.submit(check(args[0], mode, "lostLog", probe -> probe.lostLog(false))));
+      results.add(thread.submit(check(args[0], mode, "lostLogInCrash", probe -> probe.lostLog(true))));
       results.add(thread.submit(check(args[0], mode, "emptyQueueFile", StoreProbe::emptyQueueFile)));
       results.add(thread.submit(check(args[0], mode, "slowQueues", StoreProbe::slowQueues)));
       results.add(thread.submit(check(args[0], mode, "timers", StoreProbe::timers)));
@@ -123,6 +127,35 @@ public class StoreProbe {
     store.shutdown();
     open(Set.of(1L));
     return "returnedBytes=" + (store.getMaxPhyOffset() - end);
+  }
+
+  /** Loses a log of 5 messages in two epochs, keeps its other files, and copies the log again as a slave. */
+  String lostLog(boolean hasCrashed) throws Exception {
+    open(Set.of(1L));
+    put("Quiet", 2);
+    replication.changeToMaster(2);
+    put("Quiet", 3);
+    byte[] log = new byte[(int) store.getMaxPhyOffset()];
+    store.getData(0, log.length, ByteBuffer.wrap(log));
+    var epochs = replication.getEpochEntries();
+    store.setConfirmOffset(log.length);
+    store.shutdown();
+    UtilAll.deleteFile(new File(root, "commitlog"));
+    if (hasCrashed) new File(root, "abort").createNewFile();
+    load();
+    replication.changeToSlave(null, 3, 1L);
+    // The client would get the master's epochs over a socket.
+    var compare = AutoSwitchHAClient.class.getDeclaredMethod("doTruncate", List.class, long.class);
+    var reported = AutoSwitchHAClient.class.getDeclaredField("currentReportedOffset");
+    compare.setAccessible(true);
+    reported.setAccessible(true);
+    replication.getHAClient().shutdown();
+    compare.invoke(replication.getHAClient(), epochs, (long) log.length);
+    String result = "reported=" + reported.get(replication.getHAClient()) + " confirmed=" + store.getConfirmOffset();
+    store.appendToCommitLog(0, log, 0, log.length);
+    store.setConfirmOffset(log.length);
+    await(() -> entries("Quiet") == 5);
+    return result;
   }
 
   /** Crashes with the files of two queues zeroed. One has no message yet, and the log has only the last 2 of the other's 5. */
@@ -223,6 +256,13 @@ public class StoreProbe {
   }
 
   void open(Set<Long> syncStateSet) throws Exception {
+    load();
+    replication.setSyncStateSet(syncStateSet);
+    replication.changeToMaster(1);
+    store.getMessageStoreConfig().setBrokerRole("SYNC_MASTER");
+  }
+
+  void load() throws Exception {
     MessageStoreConfig config = new MessageStoreConfig();
     config.setStorePathRootDir(root);
     config.setMappedFileSizeCommitLog(FILE_SIZE);
@@ -257,9 +297,6 @@ public class StoreProbe {
     if (!store.load()) throw new IllegalStateException("the store did not load");
     store.start();
     replication.setLocalBrokerId(1L);
-    replication.setSyncStateSet(syncStateSet);
-    replication.changeToMaster(1);
-    config.setBrokerRole("SYNC_MASTER");
   }
 
   PutMessageResult put(String topic, int count) throws Exception {

@@ -91,6 +91,8 @@ void describe('a patched distribution of 5.5.1', { skip }, () => {
         `${mode} truncation files=1 entries=3 emptied=0 returnedBytes=0 refilled=true`,
         `${mode} recovery entries=3 next=5 asSlave=SERVICE_NOT_AVAILABLE`,
         `${mode} tornLog returnedBytes=0`,
+        `${mode} lostLog reported=0 confirmed=0`,
+        `${mode} lostLogInCrash reported=0 confirmed=0`,
         `${mode} emptyQueueFile entries=0 late=5`,
         `${mode} slowQueues next=5`,
         `${mode} timers delivered=2`,
