@@ -16,7 +16,7 @@ avoid:
   text: >-
     No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave,
     but a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica.
-    Writes can then still stop for over a minute after a failover. Releases before 5.4.0 do not have this issue.
+    Writes can then still stop for over a minute after a failover. Releases before 5.4.0 do not have this issue, and docs/patches.md has a patch for 5.5.1.
   settings: { minInSyncReplicas: 2 }
 cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the
@@ -100,4 +100,4 @@ note: >-
   The measured failovers have the losses on 5.5.1, with and without minInSyncReplicas=2. No network fault is needed: a slave that is
   elected closes its connection, possibly before the master learns of the election. The logs of a loss in
   rollback-of-plan/controllers-out-of-nameservers show that sequence, after a restarted controller had replaced a healthy master
-  (heartbeats-skip-returning-controller). That result stays unexplained, because upgrade scenarios do not record which broker lost a message.
+  (heartbeats-skip-returning-controller). That result is published as unexplained, because it does not record which broker lost the messages.

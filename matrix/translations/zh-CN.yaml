@@ -137,6 +137,14 @@
   "实测最好的选择是 {0}：它{1}。"
 "The least harmful stock choice is {0}: it {1}.":
   "官方版本中危害最小的选择是 {0}：它{1}。"
+"The best measured stock choice that remains is {0}: it {1}.":
+  "其余经过实测的官方版本中最好的选择是 {0}：它{1}。"
+"kill, pause, partition, switch, power loss":
+  "进程被杀、暂停、网络分区、计划内切换、断电"
+"kill, pause, partition, switch":
+  "进程被杀、暂停、网络分区、计划内切换"
+"{0} ({1}); {2} known causes of loss have no patch":
+  "{0}（{1}）；还有 {2} 个已知的丢数据原因没有补丁"
 "{0} with Switchlab's patches {1} (not an Apache release)":
   "打了 Switchlab 补丁 {1} 的 {0}（不是 Apache 官方版本）"
 "Failovers of {0} were not measured with these settings.":
@@ -233,8 +241,8 @@
   "失去最后一个 Slave 的 Master 仍继续确认消息；如果该 Slave 成为 Master，这些消息会丢失。"
 "a master is cut off from the network":
   "Master 断网"
-"No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave, but a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica. Writes can then still stop for over a minute after a failover. Releases before 5.4.0 do not have this issue.":
-  "目前没有已知的配置能避免这种丢失。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；但只有两个 Broker 的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本。即便如此，主备切换后写入仍可能中断一分钟以上。5.4.0 之前的版本没有此问题。"
+"No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave, but a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica. Writes can then still stop for over a minute after a failover. Releases before 5.4.0 do not have this issue, and docs/patches.md has a patch for 5.5.1.":
+  "目前没有已知的配置能避免这种丢失。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；但只有两个 Broker 的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本。即便如此，主备切换后写入仍可能中断一分钟以上。5.4.0 之前的版本没有此问题；5.5.1 的补丁见 docs/patches.md。"
 "When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.":
   "Master 和 Controller Leader 同时故障时，新消息可能占用旧消息的队列位点，旧消息永远不会被投递。"
 "With SYNC_FLUSH, consumers can get messages that a crash then removes; they then skip the new messages at those offsets.":
@@ -1525,8 +1533,8 @@
   "副本组没有 Master 期间，消费者收不到消息。请加上 --configure slaveReadEnable=true 重新演练，或接受这一点。"
 "Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.":
   "这样 Master 重启期间消费者仍可读取。可保留 slaveReadEnable=true，或在最后一步之后删除它。"
-"Every send then waits for the in-sync slaves, so that a failover loses no message. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.":
-  "此后每次发送都要等待已同步的 Slave，以免主备切换丢失消息。可保留此行为，或加上 --configure allAckInSyncStateSet=false 重新演练。"
+"Every send then waits for the in-sync slaves; without that, any failover can lose messages. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.":
+  "此后每次发送都要等待已同步的 Slave；否则任何一次主备切换都可能丢失消息。可保留此行为，或加上 --configure allAckInSyncStateSet=false 重新演练。"
 "Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.":
   "此后每次发送都要等待刷盘，吞吐量会下降；DLedger 忽略该配置。可保留此行为，或设置 flushDiskType=ASYNC_FLUSH。"
 "No step restores it. Check {0}, or accept the change.":

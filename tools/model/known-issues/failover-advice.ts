@@ -10,6 +10,7 @@ import {
   patchedChoices,
   recordedFailovers,
 } from './failovers.ts';
+import { unpatchedCauses } from './remaining-causes.ts';
 import { usageIssuesOf, usageWarning } from './usages.ts';
 
 /**
@@ -29,12 +30,26 @@ export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): st
   );
 }
 
+/** The same for a configuration that rules out the release that did best. Empty if no other was measured. */
+export function measuredAlternative(all = recordedFailovers()): string[] {
+  const choices = measuredChoices(all);
+  const next = choices.find(({ release }) => release !== choices[0]!.release);
+  if (next === undefined) return [];
+  const choice = next.release + t` with ${settingsText(next)}`;
+  return [
+    t`The best measured stock choice that remains is ${choice}: it ${outcomeText(next)}.`,
+    ...patchedOutcome(all, next),
+  ];
+}
+
 function patchedOutcome(all: ReturnType<typeof recordedFailovers>, stock: MeasuredChoice): string[] {
   const [best] = patchedChoices(all);
   if (!best?.isComplete) return [];
   const { release, series } = patchedBuild();
   const name = t`${release} with Switchlab's patches ${series} (not an Apache release)`;
-  const [settings, outcome] = [settingsText(best), outcomeText(best)];
+  const faults = best.isLongLived ? t`kill, pause, partition, switch, power loss` : t`kill, pause, partition, switch`;
+  const outcome = t`${outcomeText(best)} (${faults}); ${unpatchedCauses().length} known causes of loss have no patch`;
+  const settings = settingsText(best);
   return [settings === settingsText(stock) ? t`${name} ${outcome}.` : t`With ${settings}, ${name} ${outcome}.`];
 }
 

@@ -79,6 +79,9 @@ export const { read: recordedFailovers, add: recordFailovers } = recordFile(
   path.join(projectRoot, 'matrix/failovers.ndjson'),
 );
 
+/** By series of patches: events that lost no message but failed the check of the routes, and whose records were not kept. */
+export const unrecordedEvents: Readonly<Record<string, number>> = { '884562d2': 2 };
+
 export const hasLost = ({ lost }: Failover): boolean => lost !== 0 && lost !== 'unknown';
 
 export const hasLostTopics = ({ longLived }: Failover): boolean =>

@@ -1,6 +1,6 @@
 // A cause is proven if its scenario always fails without its fix, and always passes with it.
 import type { KnownIssue } from './known-issue.ts';
-import { fixedRelease } from './patches.ts';
+import { fixedRelease, seriesDigest, sourcePatches } from './patches.ts';
 import { allRecordedRuns, type RecordedRun } from './recorded-results.ts';
 import { type ProofOutcome, proofsOf } from './track-record.ts';
 
@@ -32,9 +32,13 @@ export function fixTrials(issue: KnownIssue, runs = allRecordedRuns()): [without
   return [trial(others), trial([...others, issue.id])];
 }
 
-/** The runs of the issue's scenario on any build that had its source patch. */
+/** The runs of the issue's scenario with its source patch, on builds whose patches all have today's text. */
 export function patchTrial(issue: KnownIssue, runs = allRecordedRuns()): FixTrial {
-  const own = runs.filter(({ purpose, patches }) => purpose === 'proof' && patches?.includes(issue.id));
+  const own = runs.filter(
+    ({ patches = [], series }) =>
+      patches.includes(issue.id) &&
+      series === seriesDigest(sourcePatches().filter(({ fixes }) => patches.includes(fixes[0]!))),
+  );
   return trialOf(issue, [...(issue.proof?.hiddenBy ?? []), issue.id], own);
 }
 

@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fixIds } from '../../lab/targets/fixes.ts';
 import { buildName } from '../../model/known-issues/builds.ts';
+import { patchTrial } from '../../model/known-issues/fix-proofs.ts';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { Failover } from '../../model/known-issues/failovers.ts';
@@ -14,7 +16,7 @@ import { claimOf } from './claim.ts';
 import { chineseClaim, englishClaim } from './claim-text.ts';
 import { withClaim } from './pages.ts';
 import { publishableRun } from './publishable.ts';
-import { unpatchedCauses } from './remaining-causes.ts';
+import { unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { resultsPage } from './results-page.ts';
 import { publishedBuilds } from './standing.ts';
 import { lackingScenarios, summaryTable } from './summary.ts';
@@ -225,4 +227,19 @@ test('the claim names stops of writes and unexplained failures, and that typed t
   assert.equal(englishClaim(claim).match(/did not resume in 1\. A failure is unexplained in 1\./g)?.length, 2);
   assert.equal(chineseClaim(claim).match(/1 次写入没有恢复。有 1 次出现原因不明/g)?.length, 2);
   assert.match(englishClaim(claim), /two replicas and no typed topics/);
+});
+
+test("a patch's runs count only if the build had today's text of its patches", () => {
+  const first = sourcePatches()[0]!;
+  const issue = knownIssues().find(({ id }) => id === first.fixes[0])!;
+  const countOn = (build: object) =>
+    patchTrial(issue, [runOf(build, { scenario: issue.proof!.scenario })]).outcomes.length;
+  const alone = { patches: first.fixes, series: seriesDigest([first]) };
+  assert.deepEqual([patched, alone, { patches }, { patches, series: 'older' }, {}].map(countOn), [1, 1, 0, 0, 0]);
+});
+
+test('the search of an earlier series has a row of its own, and adds nothing to the claim', () => {
+  const page = pageOf([runOf({}, {})], [searchOf({ patches, series: 'older' })]);
+  assert.match(page, /\| 5\.5\.1 with patches older \(an earlier series\) \| 1 \| 40 \|/);
+  assert.match(page, /nothing is claimed for that build/);
 });

@@ -7,9 +7,10 @@ import {
   type FailoverCounts,
   type MeasuredChoice,
   measuredChoices,
+  unrecordedEvents,
 } from '../../model/known-issues/failovers.ts';
 import { type Search, type SearchTotals, totalsOf } from '../../model/known-issues/searches.ts';
-import { unpatchedCauses } from './remaining-causes.ts';
+import { unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { isDecided, type PublishedRelease } from './standing.ts';
 import { ownResults } from './summary.ts';
 
@@ -25,6 +26,7 @@ export interface Claim {
   /** Null if no search has a result on this build. */
   readonly search: SearchTotals | null;
   readonly failovers: FailoverCounts;
+  readonly unrecorded: number;
   readonly scenarios: Share;
   readonly remainingCauses: number;
   readonly stockSearches: readonly (SearchTotals & { readonly release: string })[];
@@ -49,6 +51,7 @@ export function claimOf(
     build,
     search: search.checked + search.losses.length + search.suspected === 0 ? null : search,
     failovers: countFailovers(failovers.filter(isOwn)),
+    unrecorded: failovers.some(isOwn) ? (unrecordedEvents[build.series!] ?? 0) : 0,
     scenarios: shareOf(results.map(({ loss }) => loss ?? 'no')),
     remainingCauses: unpatchedCauses().length,
     stockSearches: byBuild(searches.filter(isStock)).map((own) =>

@@ -14,6 +14,7 @@ import {
   measuredFailures,
   recordedFailovers,
   wantedEvents,
+  unrecordedEvents,
 } from '../../model/known-issues/failovers.ts';
 import { causeLink } from './cause-link.ts';
 import { longLivedTable } from './long-lived-table.ts';
@@ -64,14 +65,20 @@ function answerForTypedTopics(all: readonly Failover[]): string {
 
 function longLivedSection(events: readonly Failover[]): string {
   const unexplained = events.filter((one) => one.unexplained).length;
-  return `A cluster runs the production workload on small log files, with \`timerEnableRetryUntilSuccess=true\`, and gets one event after another: here up to ${Math.max(...events.map(({ longLived }) => longLived!.ordinal))}.
+  const omitted = Object.entries(unrecordedEvents)
+    .filter(([series]) => events.some((one) => one.series === series))
+    .map(
+      ([series, count]) =>
+        `\n\nThe table lacks ${count} events with patches ${series}. They lost no message, but failed the check of the routes, probably because of a stall in Switchlab.`,
+    );
+  return `A cluster runs the production workload on small log files, with \`timerEnableRetryUntilSuccess=true\`, and gets one event after another.
 A fault lasts until writes have resumed and every timeout has passed, which takes at least 20 s. A site stays cut off for up to a minute, or
 longer on a busy machine. The lab then clears the fault, and checks topics, messages and
 replicas. Most recorded events did not compare the queues of the producers that measure the stop, so one can reveal a loss that an earlier one caused.
 After a failed check, the event counts, and a new cluster takes over. A rolling restart restarts the slaves, elects one, and restarts the
 former master.
 
-${longLivedTable(events).join('\n')}
+${longLivedTable(events).join('\n')}${omitted.join('')}
 
 "Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. If in-sync replicas diverge, the next failover
 can lose messages, so the advice ranks that like a loss; the workload's messages are then not counted. Small log files make some causes of it,

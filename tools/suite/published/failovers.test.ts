@@ -136,7 +136,7 @@ test('a cell of long-lived clusters sums the losses, and shows what is unknown o
   const page = failoversPage(cell.map((fields) => events('1', 1, fields)[0]!));
   const text =
     'events: 3<br>lost: **7 in 1**, ? in 1<br>topics: **8 in 1**<br>stop: 9/9 s, **∞** in 1<br>one copy: 30/30 s, **∞** in 1';
-  assert.ok(page.includes(`| 1, pair, no typed topics | ${text} | not run |`), page);
+  assert.ok(page.includes(`| 1, pair, no typed topics<br>most events on one cluster: 1 | ${text} | not run |`), page);
 });
 
 test('the time with one copy is unknown if overload spoiled the measurement', () => {

@@ -23,7 +23,7 @@ export function longLivedTable(all: readonly Failover[]): string[] {
   );
   const rows = lines
     .filter(({ length }) => length > 0)
-    .map((line) => [lineName(line[0]!)].concat(cellsOf(line).map((cell) => cellText(cell))));
+    .map((line) => [`${lineName(line[0]!)}<br>${ageText(line)}`].concat(cellsOf(line).map((cell) => cellText(cell))));
   return rows.length === 0 ? [] : markdownTable(['Build, layout', ...Object.values(measuredEvents)], rows);
 }
 
@@ -42,6 +42,9 @@ const cellsOf = (line: readonly Failover[]) =>
 
 const lineName = (one: Failover) =>
   `${buildName(one)}, ${one.layout}${one.longLived!.hasTypedTopics ? '' : ', no typed topics'}`;
+
+const ageText = (line: readonly Failover[]) =>
+  `most events on one cluster: ${Math.max(...line.map(({ longLived }) => longLived!.ordinal))}`;
 
 function cellText(cell: readonly Failover[]): string {
   if (cell.length === 0) return 'not run';

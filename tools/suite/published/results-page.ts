@@ -20,7 +20,7 @@ import { patchOf } from '../../model/known-issues/patches.ts';
 import { causeLink } from './cause-link.ts';
 import type { Claim } from './claim.ts';
 import { englishClaim } from './claim-text.ts';
-import { losesInControllerMode, unpatchedCauses } from './remaining-causes.ts';
+import { losesInControllerMode, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { searchesSection } from './searches-section.ts';
 import { hasFailed, type PublishedBuild, rankOf, type Standing } from './standing.ts';
 import { summaryTable } from './summary.ts';

@@ -1,12 +1,18 @@
 // The part of the results page that shows `matrix/searches.ndjson`.
 import { markdownTable } from '../../base/text/table.ts';
-import { buildName, byBuild } from '../../model/known-issues/builds.ts';
+import { buildName, byBuild, isSuperseded } from '../../model/known-issues/builds.ts';
 import { type Search, totalsOf } from '../../model/known-issues/searches.ts';
 import { markdownText } from '../report/text/markdown.ts';
 import { causeLink } from './cause-link.ts';
 
 export function searchesSection(searches: readonly Search[]): string {
-  const builds = byBuild(searches).map((own) => ({ own, name: buildName(own[0]!), totals: totalsOf(own) }));
+  // An earlier series shows how long a run without a loss can be in a build that does lose messages.
+  const earlier = Map.groupBy(searches.filter(isSuperseded), buildName).values();
+  const builds = [...byBuild(searches), ...earlier].map((own) => ({
+    own,
+    name: buildName(own[0]!) + (isSuperseded(own[0]!) ? ' (an earlier series)' : ''),
+    totals: totalsOf(own),
+  }));
   if (builds.length === 0) return 'No [search](../campaigns.md) is recorded.';
   const figures = builds.map(({ own, name, totals: { checked, losses, unchecked, longestRun, lastRun } }) =>
     [name, own.reduce((sum, one) => sum + one.minutes, 0), checked, losses.length, unchecked, longestRun, lastRun].map(

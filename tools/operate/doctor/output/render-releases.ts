@@ -129,25 +129,20 @@ function table(releases: readonly ReleaseHits[], from: string): string[] {
   return tableLines([['release', ...shown.map(headingOf)], ...rows]);
 }
 
-const meanings: Partial<Record<Criterion, string>> = {
-  always: 'in normal operation',
-  '1 fault': 'data loss through one ordinary failure',
-  untested: 'has published results',
-  lossy: 'failovers with data loss or divergence',
-  unseen: 'only read in the source',
-};
-
 function legend(releases: readonly ReleaseHits[], from: string): string {
-  const measured = releases.flatMap((one) => measurementOf(one) ?? []);
-  const layoutsText = measured
-    .map(({ release, layout }) => `${release}: ${layout === 'pair' ? 2 : 3} replicas`)
-    .join(', ');
-  const meaningOf = (name: Criterion) =>
-    meanings[name] + (name === 'lossy' && measured.length > 0 ? ` (${layoutsText})` : '');
+  const layouts = new Set(releases.flatMap((one) => measurementOf(one)?.layout ?? []));
+  const measuredOn = Array.from(layouts, (layout) => (layout === 'pair' ? ' of pairs' : ' of three replicas'));
+  const meanings: Partial<Record<Criterion, string>> = {
+    always: 'in normal operation',
+    '1 fault': 'loss in one failure, whatever its timing',
+    untested: 'has published results',
+    lossy: `failovers${measuredOn.join(' or')} with loss or divergence`,
+    unseen: 'only read in the source',
+  };
   return [
     ...(releases.some(({ version }) => version === from) ? ['* your release.'] : []),
     'The leftmost column that differs decides.',
-    ...shownCriteria(releases).flatMap((name) => (name in meanings ? `${headingOf(name)}: ${meaningOf(name)}.` : [])),
+    ...shownCriteria(releases).flatMap((name) => (name in meanings ? `${headingOf(name)}: ${meanings[name]}.` : [])),
   ].join(' ');
 }
 

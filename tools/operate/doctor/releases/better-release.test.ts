@@ -76,8 +76,8 @@ test('the share of harmful failovers includes diverged replicas, and names the m
   assert.ok(diverging > 0);
   const text = renderReleases(comparedReleases(groupOf(2), '5.3.3'), '5.3.3', 1000);
   assert.equal(/^5\.3\.3\* .* (\d+\/\d+) /m.exec(text)![1], `${losing + diverging}/${runs + diverging}`);
-  // The advice for 5.5.1 adds a replica.
-  assert.match(text, /\(5\.3\.3: 2 replicas, 5\.5\.1: 3 replicas\)/);
+  // The advice for 5.5.1 adds a replica, but three replicas have not had every event.
+  assert.match(text, /lossy: failovers of pairs with/);
 });
 
 test('issues that were only read in the source are listed only on request', () => {

@@ -2,7 +2,7 @@
 import { lt } from 'semver';
 import { t, translated, translatedCount } from '../../../base/text/language.ts';
 import { isWorkaroundProven, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { measuredOutcome, measuredText } from '../../../model/known-issues/failover-advice.ts';
+import { measuredAlternative, measuredOutcome, measuredText } from '../../../model/known-issues/failover-advice.ts';
 import { failoversPagePath, measuredChoices } from '../../../model/known-issues/failovers.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { usageWarning } from '../../../model/known-issues/usages.ts';
@@ -78,7 +78,7 @@ function measurementText({ version, layout, unsafeMeasured }: ReleaseHits): stri
   const isUnsafe = measuredChoices().map(({ release }) => unsafeMeasured.includes(release));
   if (isUnsafe[0] !== true) return measuredText(version, layout);
   const none = isUnsafe.every(Boolean) ? t`No measured release is safe for this configuration. ` : '';
-  return t`${none + measuredOutcome(version, layout)} See ${failoversPagePath}.`;
+  return t`${[none + measuredOutcome(version, layout), ...measuredAlternative()].join(' ')} See ${failoversPagePath}.`;
 }
 
 /** The title of an issue, for use after a colon. */

@@ -11,7 +11,7 @@ import type { HarmLevel, KnownIssue } from '../../../model/known-issues/known-is
 import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import type { IssueHit } from './known-issues.ts';
 
-/** Issue classes, the most serious first. `1 fault` is a loss after one ordinary failure; `data loss` needs several events to coincide. */
+/** Issue classes, the most serious first. `1 fault` is a loss after one failure, whatever its timing; `data loss` needs a coincidence. */
 const graveClasses = ['always', '1 fault'] as const;
 const lesserClasses = ['data loss', 'security', 'corruption', 'outage', 'other', 'unseen'] as const;
 const issueClasses = [...graveClasses, ...lesserClasses] as const;
@@ -93,10 +93,10 @@ function countScores(release: Ranked): number[] {
   return criteria.map((name) => scores[name] ?? found.filter((one) => one === name).length);
 }
 
-/** The measurements of a release in the user's layout or, if that was not measured, in its best one. */
+/** The measurements of a release in the user's layout or, if that has not had every event, in its best one: shares of different events do not compare. */
 export function measurementOf({ version, layout }: Ranked): MeasuredChoice | undefined {
   const own = measuredChoices().filter(({ release }) => release === version);
-  return own.find((one) => one.layout === layout) ?? own[0];
+  return own.find((one) => one.layout === layout && one.isLongLived) ?? own[0];
 }
 
 /** A release that was not measured gets the worst score, so that it never outranks one that was. */

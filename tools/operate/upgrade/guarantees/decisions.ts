@@ -48,7 +48,7 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
   if (guarantee === 'slaveReads')
     return t`Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.`;
   if (guarantee === 'replication' && file.flag('allAckInSyncStateSet'))
-    return t`Every send then waits for the in-sync slaves, so that a failover loses no message. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.`;
+    return t`Every send then waits for the in-sync slaves; without that, any failover can lose messages. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.`;
   if (guarantee === 'flush' && after === 'SYNC_FLUSH')
     return t`Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.`;
   if (guarantee !== 'copies' || !file.flag('enableControllerMode'))

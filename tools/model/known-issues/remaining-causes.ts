@@ -1,5 +1,5 @@
-import { issuesDespite, type KnownIssue, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
-import { fixedRelease, sourcePatches } from '../../model/known-issues/patches.ts';
+import { issuesDespite, type KnownIssue, releaseMayHaveIssue } from './known-issue.ts';
+import { fixedRelease, sourcePatches } from './patches.ts';
 
 export const losesInControllerMode = (issue: KnownIssue): boolean =>
   issue.harm === 'lost' && issue.hits.modes.includes('controller') && releaseMayHaveIssue(fixedRelease, issue);
