@@ -1,7 +1,8 @@
 import { satisfies, sort } from 'semver';
+import { memoized } from '../../base/memoized.ts';
 import { t, translated } from '../../base/text/language.ts';
 import type { KnownIssue } from './known-issue.ts';
-import { isResultOf, recordedRuns, showsIssue } from './recorded-results.ts';
+import { isResultOf, type RecordedRun, recordedRuns, showsIssue } from './recorded-results.ts';
 import { proofsOf, runsOfRole } from './track-record.ts';
 
 export interface Evidence {
@@ -12,7 +13,13 @@ export interface Evidence {
   readonly releases: readonly string[];
 }
 
-export function evidenceOf(issue: KnownIssue, runs = recordedRuns()): Evidence {
+/** Keeps each answer, because it takes a scan of all results, and a ranking of releases asks for it many times. */
+function fromRuns<T>(answer: (issue: KnownIssue, runs: readonly RecordedRun[]) => T) {
+  const answersIn = memoized((runs: readonly RecordedRun[]) => memoized((issue: KnownIssue) => answer(issue, runs)));
+  return (issue: KnownIssue, runs = recordedRuns()): T => answersIn(runs)(issue);
+}
+
+export const evidenceOf = fromRuns((issue, runs): Evidence => {
   const affectedAmong = (found: readonly { readonly release: string }[]) =>
     found.map(({ release }) => release).filter((release) => satisfies(release, issue.affected));
   const reproduced = affectedAmong(proofsOf(issue, runs).filter(({ outcome }) => outcome === 'reproduced'));
@@ -23,10 +30,10 @@ export function evidenceOf(issue: KnownIssue, runs = recordedRuns()): Evidence {
   );
   const observed = sort([...new Set([...issue.seen, ...affectedAmong(credited)])]);
   return { level: observed.length > 0 ? 'observed' : 'read', releases: observed };
-}
+});
 
 /** Whether recorded runs show that the settings of the workaround prevent the harm. Without a run, they do not. */
-export function isWorkaroundProven({ id, avoid, affected }: KnownIssue, runs = recordedRuns()): boolean {
+export const isWorkaroundProven = fromRuns(({ id, avoid, affected }, runs): boolean => {
   if (avoid?.proof === undefined) return false;
   const results = runs
     .flatMap((run) => (run.role === undefined && satisfies(run.release, affected) ? run.results : []))
@@ -35,7 +42,7 @@ export function isWorkaroundProven({ id, avoid, affected }: KnownIssue, runs = r
     results.length > 0 &&
     results.every((one) => one.verdict === 'pass' && one.loss === undefined && !showsIssue(one, id))
   );
-}
+});
 
 /** For example `reproduced on 5.3.3`. */
 export function evidenceText({ level, releases }: Evidence): string {

@@ -3,6 +3,7 @@
 import path from 'node:path';
 import { satisfies } from 'semver';
 import { z } from 'zod';
+import { memoized } from '../../base/memoized.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { buildFields, isSameBuild, isStock, patchedBuild } from './builds.ts';
 import { knownIssues } from './known-issue.ts';
@@ -148,11 +149,13 @@ export interface MeasuredChoice extends FailoverCounts {
  * The stock releases, the least harmful first. A choice that has had a lighter test comes after the others, because that may hide a loss.
  * Events with typed topics are left out where they trigger a known issue: the advice has a separate warning for that.
  */
-export function measuredChoices(all = recordedFailovers()): MeasuredChoice[] {
-  return choicesOf(
-    all.filter((one) => isStock(one) && !(one.longLived?.hasTypedTopics && dropsTypedTopics(one.release))),
-  );
+export function measuredChoices(all = recordedFailovers()): readonly MeasuredChoice[] {
+  return stockChoices(all);
 }
+
+const stockChoices = memoized((all: readonly Failover[]) =>
+  choicesOf(all.filter((one) => isStock(one) && !(one.longLived?.hasTypedTopics && dropsTypedTopics(one.release)))),
+);
 
 /** The same for those who have typed topics. */
 export function choicesWithTypedTopics(all = recordedFailovers()): MeasuredChoice[] {

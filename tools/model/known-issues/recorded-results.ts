@@ -6,6 +6,7 @@
 import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
+import { memoized } from '../../base/memoized.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { newestFirst } from './apache-releases.ts';
 import { buildFields, isStock } from './builds.ts';
@@ -98,10 +99,11 @@ export type RecordedRun = z.output<typeof runLine> & {
 
 const resultsFolder = path.join(projectRoot, 'matrix/results');
 const cache = new Map<string, readonly RecordedRun[]>();
+const stockRuns = memoized((all: readonly RecordedRun[]) => all.filter(isStock));
 
 /** The recorded runs of stock releases, those of the newest release first. */
 export function recordedRuns(folder = resultsFolder): readonly RecordedRun[] {
-  return allRecordedRuns(folder).filter(isStock);
+  return stockRuns(allRecordedRuns(folder));
 }
 
 /** Includes the runs with fixes, which say nothing about a stock release. */

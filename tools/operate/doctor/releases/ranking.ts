@@ -1,5 +1,6 @@
 // The order in which releases are recommended. The table of `releases` shows exactly these scores, so the best ranked
 // release has the better score in the first column that differs.
+import { memoized } from '../../../base/memoized.ts';
 import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
 import {
   damageRate,
@@ -45,30 +46,28 @@ interface Ranked {
   readonly current?: { readonly version: string };
 }
 
-const onlyRead = new WeakMap<KnownIssue, boolean>();
-
 /**
  * Classifies an issue of a release for ranking. An issue that was only found in the source code is `unseen`, and merely breaks ties,
  * unless it always occurs.
  */
 export function classOf(issue: KnownIssue, { hits }: Ranked): IssueClass {
   if (issue.always === true) return 'always';
-  if (!onlyRead.has(issue)) onlyRead.set(issue, evidenceOf(issue).level === 'read');
-  if (onlyRead.get(issue) === true) return 'unseen';
+  if (evidenceOf(issue).level === 'read') return 'unseen';
   const isTriggered = issue.trigger !== undefined && hits.some((hit) => hit.issue === issue && !hit.isConditional);
   return isTriggered ? '1 fault' : classOfHarm[issue.harm];
 }
 
 /** The issues of a release, the most serious first. */
 export function bySeverity(release: Ranked): KnownIssue[] {
-  const rank = (issue: KnownIssue) => issueClasses.indexOf(classOf(issue, release));
-  return release.hits.map(({ issue }) => issue).sort((a, b) => rank(a) - rank(b));
+  const issues = release.hits.map(({ issue }) => issue);
+  const byClass = Map.groupBy(issues, (issue) => classOf(issue, release));
+  return issueClasses.flatMap((name) => byClass.get(name) ?? []);
 }
 
 /** The issues that the recommended settings are not proven to prevent, the most serious first. */
-export function remainingIssues(release: Ranked): KnownIssue[] {
-  return bySeverity(release).filter((issue) => !isWorkaroundProven(issue));
-}
+export const remainingIssues = memoized((release: Ranked): readonly KnownIssue[] =>
+  bySeverity(release).filter((issue) => !isWorkaroundProven(issue)),
+);
 
 /** The remaining issues that need no failure, or only one. */
 export function graveIssues(release: Ranked): KnownIssue[] {
@@ -79,19 +78,12 @@ export function isTested({ version }: Ranked): boolean {
   return recordedRuns().some((run) => run.purpose === 'suite' && run.release === version);
 }
 
-const scored = new WeakMap<Ranked, readonly number[]>();
-
 /** One number for each of `criteria`. Lower is better. */
-export function scoresOf(release: Ranked): readonly number[] {
-  if (!scored.has(release)) scored.set(release, countScores(release));
-  return scored.get(release)!;
-}
-
-function countScores(release: Ranked): number[] {
+export const scoresOf = memoized((release: Ranked): readonly number[] => {
   const found = remainingIssues(release).map((issue) => classOf(issue, release));
   const scores: Record<string, number> = { untested: Number(!isTested(release)), lossy: losingShare(release) };
   return criteria.map((name) => scores[name] ?? found.filter((one) => one === name).length);
-}
+});
 
 /** The measurements of a release in the user's layout or, if that has not had every event, in its best one: shares of different events do not compare. */
 export function measurementOf({ version, layout }: Ranked): MeasuredChoice | undefined {
