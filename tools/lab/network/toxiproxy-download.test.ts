@@ -14,14 +14,14 @@ const program = '#!/bin/sh\n';
 const release: DownloadOptions = {
   platform: 'os-cpu',
   sums: { 'os-cpu': createHash('sha256').update(program).digest('hex') },
-  answerMs: 300,
-  wholeMs: 600,
+  answerMs: 60_000,
+  wholeMs: 60_000,
 };
 
 async function download(
   answer: RequestListener,
   look: (done: Promise<void>, folder: string) => Promise<void>,
-  mirrorOf = (port: number) => `http://127.0.0.1:${port}/some/where/`,
+  { mirrorOf = (port: number) => `http://127.0.0.1:${port}/some/where/`, timeouts = {} } = {},
 ): Promise<void> {
   await using folder = await temporaryFolder();
   const mirror = createServer(answer).listen(0, '127.0.0.1');
@@ -29,18 +29,24 @@ async function download(
   const { port } = mirror.address() as AddressInfo;
   try {
     const env = { TOXIPROXY_MIRROR: mirrorOf(port), SWITCHLAB_OFFLINE: '', no_proxy: '127.0.0.1' };
-    await withEnv(env, () => look(downloadToxiproxy(path.join(folder.path, 'server'), release), folder.path));
+    await withEnv(env, () =>
+      look(downloadToxiproxy(path.join(folder.path, 'server'), { ...release, ...timeouts }), folder.path),
+    );
   } finally {
     mirror.closeAllConnections();
     mirror.close();
   }
 }
 
-async function fails(answer: RequestListener, reason: RegExp): Promise<void> {
-  await download(answer, async (done, folder) => {
-    await assert.rejects(done, reason);
-    assert.deepEqual(readdirSync(folder), []);
-  });
+async function fails(answer: RequestListener, reason: RegExp, timeouts = {}): Promise<void> {
+  await download(
+    answer,
+    async (done, folder) => {
+      await assert.rejects(done, reason);
+      assert.deepEqual(readdirSync(folder), []);
+    },
+    { timeouts },
+  );
 }
 
 test('the release is downloaded from the mirror, complete and executable', async () => {
@@ -57,7 +63,7 @@ test('the release is downloaded from the mirror, complete and executable', async
       assert.equal(readFileSync(path.join(folder, 'server'), 'utf8'), program);
       assert.equal(statSync(path.join(folder, 'server')).mode & 0o777, 0o755);
     },
-    mirrorOf,
+    { mirrorOf },
   );
   const user = `Basic ${Buffer.from('me:s@cret').toString('base64')}`;
   assert.deepEqual(asked, ['/some/where/v2.12.0/toxiproxy-server-os-cpu', user]);
@@ -75,8 +81,8 @@ test('a missing file on the mirror is reported with its HTTP status', async () =
 });
 
 test('a download times out if the mirror does not respond or never finishes', async () => {
-  await fails(() => undefined, /did not finish within 0\.3 s/);
-  await fails((_, response) => response.write(program), /did not finish within 0\.6 s/);
+  await fails(() => undefined, /did not finish within 0\.3 s/, { answerMs: 300 });
+  await fails((_, response) => response.write(program), /did not finish within 0\.6 s/, { wholeMs: 600 });
 });
 
 test('no download is attempted when offline, with a disabled or invalid mirror, or on an unknown platform', async () => {
