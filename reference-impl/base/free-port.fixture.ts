@@ -1,3 +1,4 @@
+import { createServer } from 'node:net';
 import getPort from 'get-port';
 
 // Below the ephemeral range, so that no outgoing connection takes a port before its server listens, or while it restarts.
@@ -14,13 +15,28 @@ const blocks = Array.from({ length: portsCount / blockSize }, (_, block) => ({ b
 );
 let probed = 0;
 
+const lockMs = 15_000;
+
+/** Listens on a block's spare port for a while, so that no other test process takes the block before its server has started. */
+function lock(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer((socket) => socket.destroy()).unref();
+    server.once('error', () => resolve(false));
+    server.listen(port, '127.0.0.1', () => {
+      setTimeout(() => server.close(), lockMs).unref();
+      resolve(true);
+    });
+  });
+}
+
 /**
  * Returns a free port whose neighbours at +1 and -2 are also free, as a broker needs. get-port reserves them for 15 to
  * 30 s; a permanent reservation would exhaust the range, because all unit tests share one process.
  */
 export async function freePort(): Promise<number> {
-  for (let attempt = 0; attempt < 50; attempt++) {
+  for (let attempt = 0; attempt < blocks.length; attempt++) {
     const wanted = portsFrom + blockSize * blocks[probed++ % blocks.length]!.block + 2;
+    if (!(await lock(wanted - 1))) continue;
     const port = await getPort({ port: wanted });
     if (port !== wanted) continue;
     const neighbours = [port + 1, port - 2];
