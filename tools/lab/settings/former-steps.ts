@@ -61,8 +61,13 @@ function says(text: string, sentence: string): boolean {
   return valuesIn(text, sentence) !== null;
 }
 
+const patterns = new Map<string, RegExp>();
+
 /** The values that a sentence has for each `{…}` of a step text, or null if it does not match. */
 function valuesIn(text: string, sentence: string): readonly string[] | null {
-  const words = text.split(parameter).map((part) => part.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`));
-  return new RegExp(`^${words.join('(.+)')}$`).exec(sentence)?.slice(1) ?? null;
+  if (!patterns.has(text)) {
+    const words = text.split(parameter).map((part) => part.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`));
+    patterns.set(text, new RegExp(`^${words.join('(.+)')}$`));
+  }
+  return patterns.get(text)!.exec(sentence)?.slice(1) ?? null;
 }

@@ -68,8 +68,11 @@ interface Definitions {
     readonly pattern: string | RegExp;
     readonly uri: string;
     readonly line: number;
-    matchesStepName(sentence: string): boolean;
-    readonly expression: { match(sentence: string): readonly { getValue(world: null): unknown }[] | null };
+    /** `regexp.test` is much faster than `match`, which also locates the parameters. */
+    readonly expression: {
+      readonly regexp: RegExp;
+      match(sentence: string): readonly { getValue(world: null): unknown }[] | null;
+    };
     /** The options set by `steps/support`. */
     readonly options: {
       readonly wrapperOptions?: {
@@ -88,7 +91,7 @@ export function stepTextsOf(library: ISupportCodeLibrary): Map<string, StepText>
     stepDefinitions.map((definition) => {
       const { id, keyword, pattern, uri, line, options } = definition;
       const { order = null, former = false } = options.wrapperOptions ?? {};
-      const fits = (sentence: string) => definition.matchesStepName(sentence);
+      const fits = (sentence: string) => definition.expression.regexp.test(sentence);
       return [id, { keyword, text: String(pattern), uri, line, order, former, fits }];
     }),
   );
@@ -99,7 +102,7 @@ export function traitsOf({ uri, steps }: DefinedScenario, library: ISupportCodeL
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   const featureFolder = path.dirname(path.resolve(projectRoot, uri));
   const ofSentence = (sentence: string, table: readonly DataTable[]): StepTraits[] => {
-    const definition = stepDefinitions.find((one) => one.matchesStepName(sentence));
+    const definition = stepDefinitions.find(({ expression }) => expression.regexp.test(sentence));
     const { former = false, traits } = definition?.options.wrapperOptions ?? {};
     if (former) return currentStepsOf(sentence).flatMap((current) => ofSentence(current, table));
     if (traits === undefined) return [];

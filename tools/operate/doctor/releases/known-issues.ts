@@ -24,15 +24,15 @@ export function issueHitsOf(deployment: Deployment): IssueHit[] {
   );
   const modes = modesByFile(deployment);
   const controllers = new Set(deployment.controllers);
-  return ranked.flatMap((issue) => {
+  const ofReleases = [...new Set(deployment.files.map(({ version }) => issuesOf(version)))];
+  const candidates = ranked.filter((issue) => ofReleases.some((issues) => issues.has(issue)));
+  return candidates.flatMap((issue) => {
     const { role, hits: when } = issue;
     // The files describe only the current state, so a change of mode or a rollback cannot be predicted.
     if (when.during === 'mode-change' || when.during === 'way-back') return [];
-    const isAffected = rangeTest(issue.affected);
     const files = deployment.files.filter(
       (file) =>
-        (role === 'controller' ? controllers.has(file) : role === file.role) &&
-        isHit(issue, file, isAffected, modes.get(file)!),
+        (role === 'controller' ? controllers.has(file) : role === file.role) && isHit(issue, file, modes.get(file)!),
     );
     if (files.length === 0 || (when.beside !== undefined && !preconditions[when.beside](deployment))) return [];
     return [{ issue, files, isConditional: issue.usage !== undefined && !showsUsage[issue.usage.id](deployment) }];
@@ -62,29 +62,21 @@ export function asRelease(
   return new Deployment(read, probes, workloads, auxiliaryFiles, running);
 }
 
-const answersByRange = new Map<string, Map<string, boolean>>();
+const issuesByRelease = new Map<string, ReadonlySet<KnownIssue>>();
 
-/** Returns a test for a range of releases. Comparing releases asks the same questions many times, so the answers are kept. */
-function rangeTest(range: string): (version: string) => boolean {
-  if (!answersByRange.has(range)) answersByRange.set(range, new Map());
-  const answers = answersByRange.get(range)!;
-  return (version) => {
-    if (!answers.has(version)) answers.set(version, satisfies(version, range));
-    return answers.get(version)!;
-  };
+/** Comparing releases asks for the same ones many times, so the answers are kept. */
+function issuesOf(version: string): ReadonlySet<KnownIssue> {
+  if (!issuesByRelease.has(version))
+    issuesByRelease.set(version, new Set(knownIssues().filter(({ affected }) => satisfies(version, affected))));
+  return issuesByRelease.get(version)!;
 }
 
-function isHit(
-  issue: KnownIssue,
-  file: ConfFile,
-  isAffected: (version: string) => boolean,
-  modes: readonly Mode[],
-): boolean {
+function isHit(issue: KnownIssue, file: ConfFile, modes: readonly Mode[]): boolean {
   const { hits } = issue;
-  if (!isAffected(file.version) || !modes.some((mode) => hits.modes.includes(mode))) return false;
+  if (!issuesOf(file.version).has(issue) || !modes.some((mode) => hits.modes.includes(mode))) return false;
   const { from } = file.facts;
   // An upgrade issue applies only when coming from an unaffected release.
-  if (hits.during === 'upgrade' && (from === undefined || isAffected(from))) return false;
+  if (hits.during === 'upgrade' && (from === undefined || issuesOf(from).has(issue))) return false;
   return holds(file, hits.settings) && !(hasWorkaround(file, issue) && isWorkaroundProven(issue));
 }
 
