@@ -25,14 +25,17 @@ test('an outage that a NameServer saw explains an election only if the master ha
   assert.equal(await causeWith([gone('10:59:50'), back]), 'asked');
   assert.equal(await causeWith([gone('10:30:00')]), 'ended');
   assert.equal(await causeWith([gone('09:00:00')]), 'asked');
-  const demotedAt = (time: string) => ({
+  const demotedAt = (time: string, ...before: string[]) => ({
     'b/broker.log': logOf(
       `10:00:00 INFO Begin to change to master, brokerName:a, replicas:${address(1)}, new Epoch:1`,
+      ...before,
       `${time} INFO Begin to change to slave, brokerName=a, brokerId=1, newMasterBrokerId=2, newMasterAddress=${address(2)}, newMasterEpoch=2`,
     ),
   });
   assert.equal(await causeWith([gone('10:30:00')], demotedAt('11:00:00')), 'asked');
   assert.equal(await causeWith([gone('10:30:00')], demotedAt('11:05:00')), 'ended');
+  const restarted = demotedAt('11:00:01', '10:59:55 INFO last shutdown abnormally');
+  assert.equal(await causeWith([gone('10:30:00')], restarted), 'ended');
 });
 
 test('a broker whose loss began no election is not taken for the former master', async () => {

@@ -254,15 +254,27 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
  * Returns the outage of a master as the reason for an election, if its own or the NameServers' logs show one.
  * @param fromMs outages that began earlier are ignored
  */
-function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, { atMs, words }: LogEvent): Reason | null {
-  // A master that stepped down at once was running, so at most a NameServer had lost it.
-  const demotion = firstFrom(logs.ownOf('becomesSlave', master), atMs - relatedEventsMs);
-  if (demotion !== undefined && demotion.words.epoch === words.epoch && demotion.atMs <= atMs + relatedEventsMs)
-    return null;
+function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, election: LogEvent): Reason | null {
+  const { atMs } = election;
   const absences = masterOutagesOf(logs, master);
   const isCurrent = (one: MasterOutage) => one.atMs >= fromMs - relatedEventsMs && (one.backMs ?? Infinity) >= atMs;
   const absence = absences[firstIndex(absences, isCurrent)];
-  return absence === undefined || absence.atMs > atMs + relatedEventsMs
+  return absence === undefined || absence.atMs > atMs + relatedEventsMs || keptRunning(logs, master, absence, election)
     ? null
     : { cause: absence.cause, why: absence.text, places: absence.places };
+}
+
+/** Whether a master stepped down at once, and had neither stopped nor started. Only a NameServer had lost it then. */
+function keptRunning(
+  logs: ClusterLogs,
+  master: LoggedBroker,
+  outage: MasterOutage,
+  { atMs, words }: LogEvent,
+): boolean {
+  const since = (what: EventName, fromMs: number) =>
+    findBetween(logs.ownOf(what, master), fromMs, atMs + relatedEventsMs, () => true);
+  return (
+    since('becomesSlave', atMs - relatedEventsMs)?.words.epoch === words.epoch &&
+    (['stopped', 'begins', 'killed'] as const).every((what) => since(what, outage.atMs - electionMs) === undefined)
+  );
 }
