@@ -57,6 +57,8 @@ export interface MessageOrigin {
   readonly broker: string;
   readonly fromMs: number;
   readonly untilMs: number;
+  /** What the broker ran then: an Apache release, or the name of another target. Absent in old reports. */
+  readonly release?: string;
   /** The broker id of the next master, if there was one. */
   readonly successorId?: number;
   /** For a loss: when each message was sent and acknowledged. Absent in old reports. */

@@ -74,3 +74,20 @@ test("the successor of a broker comes from its own group's terms", () => {
     ],
   );
 });
+
+test('a broker that was upgraded has an origin for each release', () => {
+  const start = (atMs: number, release: string): Timed => ({
+    kind: 'process',
+    process: 'broker-a-0',
+    what: 'started',
+    atMs,
+    release,
+  });
+  const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k5', 'k15'] };
+  const sends = { attempts: [attempt(5), attempt(15)], brokerAt };
+  const { origins } = withOrigins([loss], sends, [start(1, '5.3.3'), start(10, '5.5.1')])[0]!;
+  assert.deepEqual(
+    origins!.map(({ release }) => release),
+    ['5.3.3', '5.5.1'],
+  );
+});

@@ -32,13 +32,15 @@ function originsOf(
   hasKeys: boolean,
 ): MessageOrigin[] {
   const terms = masterTerms(history, attempts[0]!.brokerName);
+  const starts = history.flatMap((event) => (event.kind === 'process' && event.release !== undefined ? event : []));
   // Prefer sends with a response, because the others do not show which broker stored the message, or when.
   const answered = attempts.filter((attempt) => storedBy(attempt, sends) !== undefined);
   const stored = (answered.length > 0 ? answered : attempts).map((attempt) => {
     const atMs = answered.length > 0 ? attempt.answeredMs : attempt.sentMs;
     const begun = terms.filter(({ seenMs }) => seenMs <= atMs);
     const broker = storedBy(attempt, sends) ?? begun.at(-1)?.broker ?? attempt.brokerName;
-    return { attempt, broker, atMs, term: begun.findLastIndex((term) => term.broker === broker) };
+    const release = starts.findLast((start) => start.process === broker && start.atMs <= atMs)?.release;
+    return { attempt, broker, release, atMs, term: begun.findLastIndex((term) => term.broker === broker) };
   });
   const inOrder = stored.sort((a, b) => a.atMs - b.atMs);
   const successorId = (term: number) => {
@@ -46,10 +48,12 @@ function originsOf(
     const id = name && history.flatMap((event) => (event.kind === 'record' ? (event.ids?.[name] ?? []) : [])).at(-1);
     return typeof id === 'number' ? { successorId: id } : {};
   };
-  return Array.from(Map.groupBy(inOrder, ({ broker, term }) => `${broker} ${term}`).values(), (rows) => ({
+  const byOrigin = Map.groupBy(inOrder, ({ broker, release, term }) => `${broker} ${release} ${term}`);
+  return Array.from(byOrigin.values(), (rows) => ({
     broker: rows[0]!.broker,
     fromMs: rows[0]!.atMs,
     untilMs: rows.at(-1)!.atMs,
+    ...(rows[0]!.release !== undefined && { release: rows[0]!.release }),
     ...successorId(rows[0]!.term),
     sends: rows.map(({ attempt }) => [attempt.sentMs, attempt.answeredMs] as const),
     ...(hasKeys && { keys: rows.map(({ attempt }) => attempt.key) }),

@@ -215,3 +215,9 @@ test('an old result that passed although its audit lost messages is a known issu
   );
   assert.equal(compareRuns(fixtureReport([scenarioWith('x')]), fixtureReport([old])).worse, true);
 });
+
+test('an issue explains no message that a release without it stored', () => {
+  const storedBy = (release: string) =>
+    causesOf(lone.assessed(failing(lone.loss(lone.timeOf(alone), [[0, 1]], { release }))));
+  assert.deepEqual(['5.5.1', '5.3.3'].map(storedBy), [['lone-master-acknowledges'], 'fail']);
+});

@@ -1,13 +1,14 @@
 // Attributes failures to known issues. Known issues must explain every violation and every lost message, in all steps
 // and in the final audit.
+import { valid } from 'semver';
 import { failureParts, type FailurePart, matchesPart } from '../../model/known-issues/signature.ts';
-import type { KnownIssue, IssueSymptom } from '../../model/known-issues/known-issue.ts';
+import { type KnownIssue, type IssueSymptom, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';
 import { isLoss, isSafetyViolation } from '../../lab/check/checks.ts';
 import { formerTextsOf, currentStepsOf } from '../../lab/settings/former-steps.ts';
 import { failedSteps } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';
-import { lostMessagesOf, lostThrough, wasDeliveredIn } from './lost-messages.ts';
+import { type LostMessage, lostMessagesOf, lostThrough, wasDeliveredIn } from './lost-messages.ts';
 import { refersTo } from './scenarios/scenario-ids.ts';
 import type { ScenarioResult, StepCredit, StepResult } from './types.ts';
 import { wasOverloaded } from './verdict-of-error.ts';
@@ -79,11 +80,18 @@ function creditLoss(
   const unidentified = Math.max(0, (part.count ?? 1) - left.size);
   const issues: string[] = [];
   for (const { issue, shown } of candidates) {
-    const own = shown.loses === undefined ? [] : lostThrough(shown.loses, [...left], processes);
+    const exposed = [...left].filter((message) => wasExposedTo(issue, message));
+    const own = shown.loses === undefined ? [] : lostThrough(shown.loses, exposed, processes);
     for (const message of own) left.delete(message);
     if (own.length > 0) issues.push(issue.id);
   }
   return { issues, unexplained: left.size + unidentified };
+}
+
+/** In an upgrade or a mixed group, the broker that stored a message may have run a release without the issue. */
+function wasExposedTo(issue: KnownIssue, { send }: LostMessage): boolean {
+  const release = valid(send?.origin.release);
+  return issue.role !== 'broker' || release === null || releaseMayHaveIssue(release, issue);
 }
 
 function isLiveness({ check, dependsOnTiming }: FailurePart): boolean {

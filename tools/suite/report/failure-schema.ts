@@ -53,6 +53,7 @@ const singleFailure = z.strictObject({
               broker: z.string(),
               fromMs: z.number(),
               untilMs: z.number(),
+              release: z.string().optional().describe('What the broker ran then.'),
               successorId: z.int().optional().describe('The broker id of the next master.'),
               sends: z
                 .array(z.tuple([z.number(), z.number()]))
