@@ -137,16 +137,16 @@
   "实测最好的选择是 {0}：它{1}。"
 "The least harmful stock choice is {0}: it {1}.":
   "官方版本中危害最小的选择是 {0}：它{1}。"
-"The best measured stock choice that remains is {0}: it {1}.":
-  "其余经过实测的官方版本中最好的选择是 {0}：它{1}。"
+"For comparison, {0} {1}.":
+  "作为对比，{0}{1}。"
 "kill, pause, partition, switch, power loss":
   "进程被杀、暂停、网络分区、计划内切换、断电"
 "kill, pause, partition, switch":
   "进程被杀、暂停、网络分区、计划内切换"
-"{0} ({1}); {2} known causes of loss have no patch":
+"{0} ({1}); {2} known causes of loss remain":
   "{0}（{1}）；还有 {2} 个已知的丢数据原因没有补丁"
-"{0} with Switchlab's patches {1} (not an Apache release)":
-  "打了 Switchlab 补丁 {1} 的 {0}（不是 Apache 官方版本）"
+"{0} with patches {1} (docs/patches.md; not an Apache release)":
+  "打了 Switchlab 补丁 {1} 的 {0}（见 docs/patches.md；不是 Apache 官方版本）"
 "Failovers of {0} were not measured with these settings.":
   "没有用这些配置实测过 {0} 的主备切换。"
 "With {0}, {1} {2}.":

@@ -30,14 +30,18 @@ export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): st
   );
 }
 
-/** The same for a configuration that rules out the release that did best. Empty if no other was measured. */
-export function measuredAlternative(all = recordedFailovers()): string[] {
+/**
+ * For a configuration that rules out the release that did best: the results of the next one and of the patched build. It recommends
+ * neither, because the configuration may rule them out too.
+ * @param cited a release whose results the caller gives
+ */
+export function measuredAlternative(cited: string, all = recordedFailovers()): string[] {
   const choices = measuredChoices(all);
   const next = choices.find(({ release }) => release !== choices[0]!.release);
   if (next === undefined) return [];
   const choice = next.release + t` with ${settingsText(next)}`;
   return [
-    t`The best measured stock choice that remains is ${choice}: it ${outcomeText(next)}.`,
+    ...(next.release === cited ? [] : [t`For comparison, ${choice} ${outcomeText(next)}.`]),
     ...patchedOutcome(all, next),
   ];
 }
@@ -46,9 +50,9 @@ function patchedOutcome(all: ReturnType<typeof recordedFailovers>, stock: Measur
   const [best] = patchedChoices(all);
   if (!best?.isComplete) return [];
   const { release, series } = patchedBuild();
-  const name = t`${release} with Switchlab's patches ${series} (not an Apache release)`;
+  const name = t`${release} with patches ${series} (docs/patches.md; not an Apache release)`;
   const faults = best.isLongLived ? t`kill, pause, partition, switch, power loss` : t`kill, pause, partition, switch`;
-  const outcome = t`${outcomeText(best)} (${faults}); ${unpatchedCauses().length} known causes of loss have no patch`;
+  const outcome = t`${outcomeText(best)} (${faults}); ${unpatchedCauses().length} known causes of loss remain`;
   const settings = settingsText(best);
   return [settings === settingsText(stock) ? t`${name} ${outcome}.` : t`With ${settings}, ${name} ${outcome}.`];
 }

@@ -78,7 +78,7 @@ function measurementText({ version, layout, unsafeMeasured }: ReleaseHits): stri
   const isUnsafe = measuredChoices().map(({ release }) => unsafeMeasured.includes(release));
   if (isUnsafe[0] !== true) return measuredText(version, layout);
   const none = isUnsafe.every(Boolean) ? t`No measured release is safe for this configuration. ` : '';
-  return t`${[none + measuredOutcome(version, layout), ...measuredAlternative()].join(' ')} See ${failoversPagePath}.`;
+  return t`${[none + measuredOutcome(version, layout), ...measuredAlternative(version)].join(' ')} See ${failoversPagePath}.`;
 }
 
 /** The title of an issue, for use after a colon. */
