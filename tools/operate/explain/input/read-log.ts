@@ -22,6 +22,8 @@ const streamsMax = 2000;
 const none: readonly FragmentOccurrence[] = [];
 /** Matches a stack frame or a class name in a message, but not a main class or provider in a script or configuration. */
 const traceOfRocketMq = /(?:\bat |")org\.apache\.rocketmq\.[\w.$<>]+\(/;
+/** A mark can be a single word, such as the name of a setting, which any document may contain. */
+const isOfLog = ({ hit }: FragmentOccurrence) => hit.signatures.length > 0 || hit.text.includes(' ');
 const dayMs = 24 * 60 * 60 * 1000;
 
 const eventsByInitial = Map.groupBy(Object.entries(eventLines) as [EventName, EventLine][], ([, { begins }]) =>
@@ -128,7 +130,7 @@ export class LogReader {
       if (part !== null || stream.settings.takePrinted(text.trim(), this.line)) this.#isRecognized = true;
     }
     // People paste any part of a stack trace.
-    this.#isRecognized ||= hits.length > 0 || traceOfRocketMq.test(text);
+    this.#isRecognized ||= hits.some(isOfLog) || traceOfRocketMq.test(text);
     entry.add(text, this.line, hits);
   }
 

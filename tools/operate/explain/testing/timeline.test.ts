@@ -316,7 +316,7 @@ test('logs in UTF-16, as PowerShell writes them, are read', async () => {
 });
 
 test('input without any RocketMQ log line is rejected', async () => {
-  await using strange = await changed((file) => writeFileSync(file, 'nothing that a server writes\n'));
+  await using strange = await changed((file) => writeFileSync(file, 'We have set allAckInSyncStateSet=true.\n'));
   await assert.rejects(explain([strange.path]), /^SetupError: No RocketMQ log lines were found in /);
 });
 
