@@ -85,7 +85,10 @@ export const scoresOf = memoized((release: Ranked): readonly number[] => {
   return criteria.map((name) => scores[name] ?? found.filter((one) => one === name).length);
 });
 
-/** The measurements of a release in the user's layout or, if that has not had every event, in its best one: shares of different events do not compare. */
+/**
+ * The measurements of a release in the user's layout. If that layout was not measured with every kind of event, its loss rate is not
+ * comparable, so the release's best layout is used.
+ */
 export function measurementOf({ version, layout }: Ranked): MeasuredChoice | undefined {
   const own = measuredChoices().filter(({ release }) => release === version);
   return own.find((one) => one.layout === layout && one.isLongLived) ?? own[0];

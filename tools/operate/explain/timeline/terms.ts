@@ -264,7 +264,7 @@ function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, elec
     : { cause: absence.cause, why: absence.text, places: absence.places };
 }
 
-/** Whether a master stepped down at once, and had neither stopped nor started. Only a NameServer had lost it then. */
+/** Whether a master was only cut off from a NameServer: it logged no stop or restart, and stepped down at the election. */
 function keptRunning(
   logs: ClusterLogs,
   master: LoggedBroker,
