@@ -17,6 +17,7 @@ import type { Occurrences } from './input/quote.ts';
 import { findLogs } from './input/log-files.ts';
 import { readFiles } from './input/read-files.ts';
 import { namesException } from './input/reasons.ts';
+import { byCount } from './input/unexplained.ts';
 import { unreadLines } from './output/layout.ts';
 import { clusterState } from './state/cluster-state.ts';
 import { type LogTimeline, timelineOf } from './timeline/timeline.ts';
@@ -61,8 +62,7 @@ export async function explain(paths: readonly string[], version: string | null =
   const causes = await Promise.all(ranking.causes.map((cause) => withAdvice(cause, state.scope)));
   const used = new Set(causes.flatMap((cause) => cause.findings));
   const unused = state.findings.filter((one) => one.follows === null && !used.has(one));
-  const byCount = (...levels: readonly ReadonlyMap<string, Occurrences>[]) =>
-    levels.flatMap((kinds) => Array.from(kinds.values())).sort((a, b) => b.count - a.count);
+  const [errors, warnings] = [unexplained.ERROR.ranked(), unexplained.WARN.ranked()];
   return {
     ...timeline,
     causes,
@@ -73,11 +73,11 @@ export async function explain(paths: readonly string[], version: string | null =
     isVersionGiven: version !== null,
     missingLogs: missingLogs(causes, timeline, evidence),
     unchecked: uncheckedInput(state.scope.release, evidence.hasOtherClient),
-    errors: byCount(unexplained.ERROR),
-    warnings: byCount(unexplained.WARN),
-    exceptions: byCount(...Object.values(unexplained)).filter(
-      ({ count, places }) => count > 1 && places.some(({ text }) => namesException(text)),
-    ),
+    errors,
+    warnings,
+    exceptions: [...errors, ...warnings, ...unexplained.INFO.ranked()]
+      .sort(byCount)
+      .filter(({ count, places }) => count > 1 && places.some(({ text }) => namesException(text))),
     problems,
     skipped,
     unrecognized,

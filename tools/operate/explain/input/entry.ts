@@ -2,7 +2,7 @@ import type { FragmentHit, FragmentOccurrence } from '../diagnosis/matcher.ts';
 import type { LogFragment, LogLineSignature, LogMark } from '../diagnosis/signatures.ts';
 import { type Episode, Episodes } from './episodes.ts';
 import type { LogEvidence, MarkLine } from './evidence.ts';
-import type { Level } from './line-format.ts';
+import { exceptionLine, type Level } from './line-format.ts';
 import { detachedCopy, placeOf, type Occurrences, type QuotedLine } from './quote.ts';
 import {
   hasUnexpectedException,
@@ -18,8 +18,8 @@ import {
 const linesMax = 300;
 /** Patterns are matched against this many characters of a line. */
 const matchedMax = 4000;
-/** The most kinds of unexplained entries that are tracked per log level, and the most lines kept of one mark. */
-const kindsMax = 500;
+/** The most lines that are kept of one mark. */
+const markLinesMax = 500;
 /** The most kinds of exceptions and responses that are kept of one episode. */
 const reasonsMax = 8;
 const retryNumber = /\bretry ?(?:times|count) ?[:=] ?(\d{1,9})\b/i;
@@ -169,14 +169,14 @@ export class LogEntry {
     this.#evidence.marks.set(id, lines);
     const key = `${this.#process}\n${found?.groups?.address ?? ''}`;
     const known = lines.get(key);
-    if (known === undefined ? lines.size === kindsMax : (known.atMs ?? -Infinity) > (this.#atMs ?? -Infinity)) return;
+    if (known === undefined ? lines.size === markLinesMax : (known.atMs ?? -Infinity) > (this.#atMs ?? -Infinity))
+      return;
     lines.set(detachedCopy(key), line);
   }
 
   #recordUnexplained(level: Level): void {
     const exception = this.#innermostException();
     if (level === 'INFO' && exception < 0) return;
-    const kinds = this.#evidence.unexplained[level];
     const message = this.#lines[0]!.slice(this.#headerLength, this.#headerLength + 120)
       .replaceAll(/\d+/g, '0')
       .slice(0, 60);
@@ -184,14 +184,18 @@ export class LogEntry {
     // At level INFO only a repetition is reported, which a topic or an id in the message would hide.
     const prefix = level === 'INFO' ? '' : message;
     const kind = exception > 0 ? prefix + reasonKind(this.#lines[exception]!).slice(0, 80) : message;
-    let seen = kinds.get(kind);
-    if (seen === undefined) {
-      // Exceptions have room that other lines cannot use up.
-      if (kinds.size >= (exception < 0 ? kindsMax : 2 * kindsMax)) return;
-      this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isOfOtherClient);
-      kinds.set(detachedCopy(kind), (seen = { count: 0, atMs: null, lastMs: null, places: [] }));
-    }
+    const seen = this.#evidence.unexplained[level].counterOf(kind, exception < 0 ? null : this.#siteOf(exception));
+    if (seen === null) return;
+    if (seen.count === 0) this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isOfOtherClient);
     this.#count(seen, 0);
+  }
+
+  /** The class of the exception at `index`, and its first frame. Without frames, the first word of its message stands in. */
+  #siteOf(index: number): string {
+    const line = this.#lines[index]!;
+    const [upToClass, name] = exceptionLine.exec(line)!;
+    const frame = index + 1 < this.#length ? /^\s*at \S+/.exec(this.#lines[index + 1]!) : null;
+    return `${name}\n${frame?.[0] ?? line.slice(upToClass.length).trimStart().split(' ', 1)[0]}`;
   }
 
   /** The index of its line, or -1. */

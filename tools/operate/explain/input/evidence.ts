@@ -5,7 +5,8 @@ import { AdminTables } from './admin-tables.ts';
 import type { Episodes } from './episodes.ts';
 import type { LoggedSettings } from './logged-settings.ts';
 import { MarkHistory } from './mark-history.ts';
-import type { Occurrences, QuotedLine } from './quote.ts';
+import type { QuotedLine } from './quote.ts';
+import { UnexplainedEntries } from './unexplained.ts';
 
 export interface LogEvent {
   readonly what: EventName;
@@ -39,11 +40,11 @@ export class LogEvidence {
   /** By process, the settings that it logged at its latest start; by address, those that `mqadmin` printed. */
   readonly settings = new Map<string, LoggedSettings>();
   readonly tables = new AdminTables();
-  /** Entries that match no signature, keyed by their text with numbers masked. `INFO` has only those with an exception. */
+  /** Entries that match no signature. `INFO` has only those with an exception. */
   readonly unexplained = {
-    ERROR: new Map<string, Occurrences>(),
-    WARN: new Map<string, Occurrences>(),
-    INFO: new Map<string, Occurrences>(),
+    ERROR: new UnexplainedEntries(),
+    WARN: new UnexplainedEntries(),
+    INFO: new UnexplainedEntries(),
   };
   /** By standard log name, such as `store`, the sources whose log of that name was read. */
   readonly sourcesByLog = new Map<string, Set<string>>();

@@ -24,6 +24,8 @@ const ofLab = /^(\d\d:\d\d:\d\d\.\d{3}) (DEBUG|INFO|WARN|ERROR) \S+ /;
 const anyLevel =
   /(?:^|[\s[|])(DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)(?:ING)?(?:[\s\]:|]|$)|\blevel=(debug|info|warn|error|fatal)(?:ing)?\b/;
 const anyTime = new RegExp(dateTime);
+/** `thread - `, or `[thread] logger : ` with the optional process id of Spring Boot's layout. */
+const afterLevel = /^\s*(?:\S+ - |(?:\d+ --- )?(?:\[[^\]]*\] +)+\S+ +[-:] )?/;
 const headerMax = 140;
 
 /** Parses a header in Apache RocketMQ's default format. This is the fast path for nearly all lines of a large log. */
@@ -47,7 +49,7 @@ export function anyHeader(line: string): Header | null {
   if (level === null) return null;
   const time = anyTime.exec(start)?.[0] ?? null;
   const end = level.index + level[0].length;
-  const length = end + (/^\s*(?:\S+ - )?/.exec(start.slice(end))?.[0].length ?? 0);
+  const length = end + afterLevel.exec(line.slice(end, end + headerMax))![0].length;
   return { format: 'other', time, ms: 0, level: levelOf((level[1] ?? level[2]!).toUpperCase()), length };
 }
 
@@ -56,8 +58,9 @@ function levelOf(word: string | undefined): Level {
   return word === 'WARN' ? 'WARN' : 'ERROR';
 }
 
-/** Matches a line that names a Java exception and is not a stack frame. */
-export const exceptionLine = /^(?!\s*at ).{0,200}?\b[a-z]\w{0,40}\.[A-Z]\w{0,80}(?:Exception|Error)(?::|\s*$)/;
+/** Matches a line that names a Java exception and is not a stack frame. Captures the class. */
+export const exceptionLine =
+  /^(?!\s*at ).{0,200}?\b([a-z]\w{0,40}\.(?:[A-Z][\w$]{0,80})?(?:Exception|Error|Throwable))(?::|\s*$)/;
 
 /** Captures pod, service, path and host. The groups are unnamed, because names would cost an object per line. */
 const prefix = new RegExp(
@@ -77,7 +80,7 @@ export interface Unwrapped {
   readonly path?: string | undefined;
 }
 
-/** A line as its process wrote it, without what Docker, Kubernetes, journalctl or grep added. */
+/** A line as its process wrote it, without what Docker, Kubernetes, journalctl or grep added. JSON can hold several lines. */
 export function unwrapped(line: string): Unwrapped {
   if (line.startsWith('{"')) return { text: jsonMessage(line) };
   const found = prefix.exec(line)!;
@@ -87,13 +90,25 @@ export function unwrapped(line: string): Unwrapped {
 /** Docker and Fluent Bit keep the line in `log`, Filebeat and Vector in `message`, and journalctl in `MESSAGE`. */
 function jsonMessage(line: string): string {
   try {
-    const { log, message, MESSAGE } = JSON.parse(line) as Record<string, unknown>;
-    const text = [log, message, MESSAGE].find((value) => typeof value === 'string');
+    const fields = JSON.parse(line) as JsonFields;
+    const text = [logstashEntry(fields), fields.log, fields.message, fields.MESSAGE].find(
+      (value) => typeof value === 'string',
+    );
     return text === undefined ? line : withoutColors(text).trimEnd();
   } catch {
     // A truncated JSON line is still searched for signatures.
     return line;
   }
+}
+
+type JsonFields = Readonly<Record<string, unknown>>;
+
+/** Logback's Logstash encoder writes the header and the stack trace as fields of their own. */
+function logstashEntry(fields: JsonFields): string | null {
+  const parts = [fields['@timestamp'], fields.level, fields.thread_name, fields.message, fields.stack_trace ?? ''];
+  if (!parts.every((part) => typeof part === 'string')) return null;
+  const [time, level, , message, trace] = parts;
+  return `${time} ${level} thread - ${message}\n${trace}`;
 }
 
 const escape = '\u001b';

@@ -101,23 +101,26 @@ export class LogReader {
 
   #read(whole: string, found: readonly FragmentOccurrence[]): void {
     this.line++;
-    let hits = found;
-    let text = whole.length > lineMax ? whole.slice(0, lineMax) : whole;
-    let stream = (this.#own ??= this.#stream('', writerOf(this.#log.name, this.#log.top)));
-    let header = releaseHeader(text);
-    if (header === null && !text.startsWith('\t')) {
-      const { text: inner, container, path } = unwrapped(text);
+    const isCut = whole.length > lineMax;
+    const text = isCut ? whole.slice(0, lineMax) : whole;
+    const own = (this.#own ??= this.#stream('', writerOf(this.#log.name, this.#log.top)));
+    const header = releaseHeader(text);
+    if (header !== null || text.startsWith('\t')) return this.#add(own, text, header, found, isCut);
+    const { text: inner, container, path } = unwrapped(text);
+    const stream = this.#prefixed(container, path) ?? own;
+    for (const line of inner.split(/\r?\n/)) {
       // Search the unwrapped text again, because JSON escapes can hide a fragment.
-      if (text.startsWith('{')) hits = this.#matcher.find(inner);
-      text = inner;
-      stream = this.#prefixed(container, path) ?? stream;
-      header = text.startsWith('\t') ? null : anyHeader(text);
+      const hits = text.startsWith('{') ? this.#matcher.find(line) : found;
+      this.#add(stream, line, line.startsWith('\t') ? null : anyHeader(line), hits, isCut);
     }
+  }
+
+  #add(stream: Stream, text: string, header: Header | null, hits: readonly FragmentOccurrence[], isCut: boolean): void {
     const { entry } = stream;
     if (header !== null) {
       const atMs = this.#timeOf(header, stream);
       const isEvent = atMs !== null && this.#recordEvent(text, header.length, atMs, stream);
-      if (whole.length > lineMax) this.#noteTruncated(text.slice(header.length));
+      if (isCut) this.#noteTruncated(text.slice(header.length));
       stream.settings.takeLogged(text, header.length, this.line, atMs);
       entry.open(isEvent ? 'event' : header.level, atMs, header.length);
       this.#isRecognized = true;

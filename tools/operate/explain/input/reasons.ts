@@ -11,7 +11,9 @@ export function isReason(line: string): boolean {
 
 /** Every line of a log is tested, so a cheap search comes before the pattern. */
 export function namesException(line: string): boolean {
-  return (line.includes('Exception') || line.includes('Error')) && exceptionLine.test(line);
+  return (
+    (line.includes('Exception') || line.includes('Error') || line.includes('Throwable')) && exceptionLine.test(line)
+  );
 }
 
 const lostConnection =
@@ -23,7 +25,9 @@ const raftRefusal = /DLedgerException: \[code=4\d\d,name=(?!DISK)/;
 /** Whether a line has an exception that no start or stop of a server explains. In a response, only the server's own text counts. */
 export function hasUnexpectedException(line: string): boolean {
   const own = line.split(responseText).at(-1)!;
-  return /\w(?:Exception|Error)\b/.test(own) && !lostConnection.test(own) && !raftRefusal.test(own);
+  return (
+    /(?:\w|\blang\.)(?:Exception|Error|Throwable)\b/.test(own) && !lostConnection.test(own) && !raftRefusal.test(own)
+  );
 }
 
 /** Normalizes a line, so that lines that differ only in addresses, offsets and times are equal. Response codes are preserved. */

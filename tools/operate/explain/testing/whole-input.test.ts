@@ -106,3 +106,33 @@ test('a send that was refused during a shutdown does not hide a later full disk'
   const stopped = '08:00:00 WARN message store has shutdown, so putMessage is forbidden';
   assert.match(await textOf(logOf(stopped, full('10:00:00'), full('10:10:00'))), /^\w+ cause: .*disk/);
 });
+
+const repeatsIn = async (log: string) =>
+  incidentJson(await explainText(log)).unknownExceptions.map(({ count }) => count);
+
+test('an exception repeats even if each one quotes another id, and leaves room for later ones', async () => {
+  const idOf = (i: number) => String(i).replaceAll(/\d/g, (digit) => 'ABCDEFGHIJ'[Number(digit)]!);
+  const later = logOf('10:00:01 INFO tick', 'java.io.EOFException').repeat(2);
+  for (const length of [3, 1500]) {
+    const varying = Array.from({ length }, (_, i) => thrown('INFO', `no message ${idOf(i)}`));
+    assert.deepEqual(await repeatsIn(varying.join('') + later), [length, 2]);
+  }
+});
+
+test('base classes and nested classes are exceptions too', async () => {
+  for (const name of ['java.lang.Exception', 'java.lang.Throwable', 'io.netty.channel.unix.Errors$NativeIoException'])
+    assert.deepEqual(await repeatsIn(logOf('10:00:00 INFO tick', `${name}: odd`).repeat(2)), [2], name);
+});
+
+test('a stack trace is read from a single line of JSON', async () => {
+  const header = { '@timestamp': '2026-03-04T10:15:00.000Z', level: 'INFO', thread_name: 'main' };
+  const logstash = { ...header, message: 'tick', stack_trace: 'java.io.EOFException\n\tat a.B.c(B.java:1)\n' };
+  for (const entry of [{ message: thrown('INFO', 'odd') }, logstash])
+    assert.deepEqual(await repeatsIn(`${JSON.stringify(entry)}\n`.repeat(2)), [2]);
+});
+
+test('events are found behind a thread in brackets and a logger', async () => {
+  const message = 'Begin to change to master, brokerName:orders, replicas:10.0.0.2:10911, new Epoch:2';
+  for (const layout of ['[main] RocketmqBroker :', '7 --- [  main] RocketmqBroker   :'])
+    assert.match(await textOf(`2026-03-04 10:15:00.123 INFO  ${layout} ${message}\n`), /orders.*10\.0\.0\.2:10911/);
+});
