@@ -122,3 +122,16 @@ test('the fixed text of a template can fail the check, but not pass it', async (
   assert.equal((await doctor(`${folder.base}/good`, '--strict')).exitCode, 3);
   assert.equal((await doctor(`${folder.base}/commas`, '--accept', `${folder.base}/list.yaml`)).exitCode, 3);
 });
+
+test('lines of a template contradict each other only if no condition chooses between them', async () => {
+  const common = 'brokerName={{ name }}\nnamesrvAddr={{ a }}:9876 {{ b }}:9876\nstorePathRootDir=/tmp/{{ name }}\n';
+  const modes = ['enableControllerMode=true\n', 'enableDLegerCommitLog=true\n'];
+  await using folder = await folderWith({
+    'both/broker.conf.j2': common + modes.join(''),
+    'either/broker.conf.j2': `${common}{% if a %}\n${modes.join('{% else %}\n')}{% endif %}\n`,
+  });
+  const rulesIn = async (name: string) =>
+    (await doctor(`${folder.base}/${name}`)).stdout.match(/(?<=^ +)D\d+(?=:)/gm)?.sort();
+  assert.deepEqual(await rulesIn('both'), ['D16', 'D23', 'D27']);
+  assert.deepEqual(await rulesIn('either'), ['D23', 'D27']);
+});

@@ -53,6 +53,8 @@ export interface ConfFacts {
   readonly addsNoKey?: boolean;
   /** True if the command that reads the file is unresolved. It may supply what the file lacks. */
   readonly isCompletable?: boolean;
+  /** True for an unfilled template that varies only in its values, so that every file made from it has the same keys. */
+  readonly hasFixedKeys?: boolean;
   /** Values of a running server that are not in `pairs`: its file may set them, or they may be defaults. */
   readonly possibleDefaults?: ReadonlyMap<string, string>;
   /** The container that reads the file, if known. */

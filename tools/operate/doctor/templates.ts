@@ -2,7 +2,7 @@ import { ConfFile } from '../../model/deployment/conf-file.ts';
 import { Deployment } from '../../model/deployment/deployment.ts';
 import { diagnose, type Finding } from './diagnose.ts';
 
-/** The rules and cases that judge a line by its own text. All others need to know which lines and servers there are. */
+/** The rules and cases that judge a line by its own text. */
 const ofOneLine = new Set([
   'D2/peers',
   'D4/blank',
@@ -12,27 +12,66 @@ const ofOneLine = new Set([
   'D6/misspelled',
   'D6/unknown',
   'D6/value',
+  'D12/wildcard',
   'D21/separator',
   'D23/blank',
   'D23/commas',
   'D23/port',
   'D23/scheme',
   'D24/peers',
+  'D27/temporary',
+  'D62/known-secret',
+  'D64/not-encrypted',
   'D70',
   'D71',
   'D72',
   'D75',
+  'D76/unreadable',
   'D77',
 ]);
 
+/** Those that combine the lines of one file, or depend on the release. All others need to know which servers there are. */
+const ofOneFile = new Set([
+  'D3/port',
+  'D3/off',
+  'D4/namesrv',
+  'D5/no-domain',
+  'D6/fixed-place',
+  'D6/other-release',
+  'D6/renamed',
+  'D6/twice',
+  'D7/mode-off',
+  'D8/slave-id',
+  'D8/master-id',
+  'D13/within',
+  'D15/temporary',
+  'D16',
+  'D18/sync-master',
+  'D19',
+  'D26/off',
+  'D26/slave',
+  'D62',
+  'D65/former-name',
+  'D66/one-folder',
+  'D80',
+  'D81',
+  'D83',
+  'D86',
+]).union(ofOneLine);
+
+/** The count and the ranking of a release's issues would be wrong without the other servers. */
+const isReleaseSummary = ({ rule, severity }: Finding) => rule.id === 'D19' && severity === 'note';
+
 /** The mistakes in the fixed text of templates that could not be filled in. */
 export function diagnoseTemplates(templates: readonly ConfFile[]): Finding[] {
-  return templates.flatMap((template) =>
+  return templates.flatMap(({ facts }) => {
+    const decidable = facts.hasFixedKeys ? ofOneFile : ofOneLine;
     // Findings about a missing key are located at the beginning, which line 0 sets apart from the lines of the template.
-    diagnose(new Deployment([new ConfFile({ ...template.facts, begins: 0 })]))
+    return diagnose(new Deployment([new ConfFile({ ...facts, begins: 0 })]))
       .filter(
-        ({ rule, caseName, line }) => line > 0 && (ofOneLine.has(rule.id) || ofOneLine.has(`${rule.id}/${caseName}`)),
+        ({ rule, caseName, line }) => line > 0 && (decidable.has(rule.id) || decidable.has(`${rule.id}/${caseName}`)),
       )
-      .map((finding) => Object.assign(finding, { follows: null })),
-  );
+      .filter((finding) => !isReleaseSummary(finding))
+      .map((finding) => Object.assign(finding, { follows: null }));
+  });
 }

@@ -9,6 +9,9 @@ import type { InputFiles } from './input-files.ts';
 import { defaultVersion } from './named-file.ts';
 import { inferRole } from './roles.ts';
 
+/** The start of a condition, a loop or an inclusion in Jinja, Terraform, ERB, Go, Mustache, FreeMarker and Velocity. */
+const statement = /\{%|%\{|<%(?!=)|\{\{-? *(?:[#^>]|(?:if|range|with|include|template)\b)|<#|#(?:if|foreach|parse) *\(/;
+
 /** Reads the templates that could not be filled in. They stand for no particular server, but their fixed text can be checked. */
 export function unfilledTemplates(
   leftOut: readonly LeftOut[],
@@ -17,8 +20,9 @@ export function unfilledTemplates(
 ): ConfFile[] {
   const given = versions.find((version) => valid(version) !== null);
   return [...new Set(leftOut.map(({ path }) => path))].filter(isTemplateName).flatMap((path) => {
-    const inTags = linesInTags(input.text(path) ?? '');
-    const pairs = (input.settings(path) ?? [])
+    const [text, settings] = [input.text(path) ?? '', input.settings(path) ?? []];
+    const inTags = linesInTags(text);
+    const pairs = settings
       .filter(({ key, line }) => /^\w+$/.test(key) && !hasExpression(key) && !inTags.has(line))
       .map(({ key, value, line }) => ({
         key,
@@ -33,7 +37,8 @@ export function unfilledTemplates(
     );
     if (role === null || pairs.length > inputLimits.settings) return [];
     const release = { version: given ?? defaultVersion, versionGiven: given !== undefined };
-    return [new ConfFile({ path, role, host: null, pairs, ...release })];
+    const hasFixedKeys = pairs.length === settings.length && !statement.test(text);
+    return [new ConfFile({ path, role, host: null, pairs, hasFixedKeys, ...release })];
   });
 }
 

@@ -25,3 +25,9 @@ export function commaSeparatorDiagnostic(broker: ConfFile, key: string, harm: (w
   const consequence = `Only ${whole} works: RocketMQ reads ${joined} as one address, which does not exist. ${harm(whole)}`;
   return { ...diagnostic, consequence };
 }
+
+/** The text that makes a list entry invalid: the space between two addresses, or else the whole entry. */
+export function wrongPartOf(entry: string): string {
+  // A statement of a template can remove the space before it.
+  return /:\d+ +(?![ %]|[{<][%#]|\{\{-)(?=.*:\d)/.exec(entry)?.[0] ?? entry;
+}

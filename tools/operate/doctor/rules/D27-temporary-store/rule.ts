@@ -12,14 +12,8 @@ function findProblems(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   // In a container, the path does not show whether the storage is persistent.
   if (broker.facts.workload != null) return [];
   const isTrial = isLoopback(deployment.hostOf(broker) ?? '');
-  return [
-    diagnosticAt(
-      isTrial ? 'trial' : 'temporary',
-      broker,
-      key,
-      `${key} is under ${temporaryFolder.exec(broker.text(key))![1]}`,
-    ),
-  ];
+  const [prefix, folder] = temporaryFolder.exec(broker.text(key))!;
+  return [diagnosticAt(isTrial ? 'trial' : 'temporary', broker, key, `${key} is under ${folder}`, prefix)];
 }
 
 export const rule: Rule = {
