@@ -143,6 +143,8 @@
   "进程被杀、暂停、网络分区、计划内切换、断电"
 "kill, pause, partition, switch":
   "进程被杀、暂停、网络分区、计划内切换"
+"{0}; {1} discarded":
+  "{0}；另有 {1} 次未计入"
 "{0} ({1}); {2} known causes of loss remain":
   "{0}（{1}）；还有 {2} 个已知的丢数据原因没有补丁"
 "{0} with patches {1} (docs/patches.md; not an Apache release)":
