@@ -40,6 +40,7 @@ shows:
   - log: 'SyncTopicConfig Exception.*\s+.*only add attribute is supported'
     failure:
       - { kind: violation, check: [replica-topics] }
+      - { kind: violation, check: [operator-changes], fields: { role: new master, entry: topic } }
       - { kind: timeout, id: [workload-acknowledged] }
 note: >-
   The affected range was determined from the source. Public issues report it from 5.3.2 and 5.3.3. In one run on 5.3.3 the slave had all

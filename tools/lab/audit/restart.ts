@@ -10,7 +10,7 @@ import type { Trial } from '../trial/trial.ts';
 import type { AvoidsTrigger } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
-import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
+import { damagedQueues, queuesOfMaster } from './stored-queues.ts';
 import { loseMaster } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
@@ -51,8 +51,8 @@ export async function restartAll(trial: Trial, fault: FaultName, avoids: AvoidsT
   await awaitGroupOnline(trial);
   const lost = await writes.lost();
   await compareLogs(trial);
-  const now = await queuesOfMaster(trial);
-  return [...lost, ...(await waiting.violations()), ...shortenedQueues(before, now, 'after a restart of all servers')];
+  const now = await queuesOfMaster(trial, before);
+  return [...lost, ...(await waiting.violations()), ...damagedQueues(before, now, 'after a restart of all servers')];
 }
 
 /**

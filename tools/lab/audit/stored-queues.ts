@@ -2,35 +2,51 @@ import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 
-interface Span {
+interface StoredQueue {
+  readonly topic: string;
+  readonly queueId: number;
   readonly begin: number;
   readonly end: number;
+  /** False if the master's topic table lacks the queue. Its store may still have the messages. */
+  readonly isListed: boolean;
 }
 
 /** Keyed by `topic/queueId`. */
-export type QueueSpans = ReadonlyMap<string, Span>;
+export type QueueSpans = ReadonlyMap<string, StoredQueue>;
 
 /**
- * Returns every queue of the master, including system queues. Returns none if the replicas' logs may start at different
- * offsets.
+ * Returns every queue of the master, including system queues and those of `earlier`. Returns none if the replicas' logs may
+ * start at different offsets.
  */
-export async function queuesOfMaster(trial: Trial): Promise<QueueSpans> {
+export async function queuesOfMaster(trial: Trial, earlier: QueueSpans = new Map()): Promise<QueueSpans> {
   const { operator } = trial;
   const { address } = await trial.listedMaster();
-  const queues = new Map<string, Span>();
+  const queues = new Map<string, StoredQueue>();
   if (logStartsMayDiffer(trial)) return queues;
   for (const topic of Object.keys(await operator.topicConfigs(address)))
-    for (const { queue, minOffset, maxOffset } of await operator.topicStats(address, topic))
-      queues.set(`${topic}/${queue.queueId}`, { begin: minOffset, end: maxOffset });
+    for (const { queue, minOffset: begin, maxOffset: end } of await operator.topicStats(address, topic))
+      queues.set(`${topic}/${queue.queueId}`, { topic, queueId: queue.queueId, begin, end, isListed: true });
+  for (const [name, { topic, queueId, end: earlierEnd }] of earlier) {
+    if (queues.has(name) || earlierEnd === 0) continue;
+    const begin = await operator.minOffset(address, topic, queueId);
+    const end = await operator.maxOffset(address, topic, queueId);
+    queues.set(name, { topic, queueId, begin, end, isListed: false });
+  }
   return queues;
 }
 
-export function shortenedQueues(before: QueueSpans, now: QueueSpans, since: string): Violation[] {
+/** Reports queues that lack messages, and separately those that consumers cannot reach because their topic is gone or smaller. */
+export function damagedQueues(before: QueueSpans, now: QueueSpans, since: string): Violation[] {
   const shorter = [...before].flatMap(([queue, had]) => {
-    const has = now.get(queue) ?? { begin: 0, end: 0 };
-    return has.end < had.end || has.begin > had.begin ? [{ queue, before: had, now: has }] : [];
+    const { begin = 0, end = 0 } = now.get(queue) ?? {};
+    const row = { queue, before: { begin: had.begin, end: had.end }, now: { begin, end } };
+    return end < had.end || begin > had.begin ? [row] : [];
   });
-  return violationsOf('stored-queues', shorter, `queues lack messages ${since} that they had before`, {
-    keys: shorter.map(({ queue }) => queue),
-  });
+  const unlisted = [...now].flatMap(([queue, { isListed }]) => (isListed ? [] : [{ queue }]));
+  return [
+    ...violationsOf('stored-queues', shorter, `queues lack messages ${since} that they had before`, {
+      keys: shorter.map(({ queue }) => queue),
+    }),
+    ...violationsOf('replica-topics', unlisted, `queues are missing from the master's topics ${since}`),
+  ];
 }

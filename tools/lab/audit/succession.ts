@@ -15,7 +15,7 @@ import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
 import { type AvoidsTrigger, noteLeftOut } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
-import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
+import { damagedQueues, queuesOfMaster } from './stored-queues.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
 
 const sends = 5;
@@ -47,7 +47,7 @@ export async function failOverTwice(trial: Trial, avoids: AvoidsTrigger): Promis
     await until('another replica can take over', () => hasSuccessor(trial), Boolean, trial.within('switch'));
     const before = await queuesOfMaster(trial);
     await replace(trial, fault);
-    found.push(...shortenedQueues(before, await queuesOfMaster(trial), 'when another replica has taken over'));
+    found.push(...damagedQueues(before, await queuesOfMaster(trial, before), 'when another replica has taken over'));
     found.push(...(await checkLookupByKey(trial)));
     await breakConnections(trial);
   }

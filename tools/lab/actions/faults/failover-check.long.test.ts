@@ -4,18 +4,14 @@ import { globSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure, failureDetails, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { OutageMeter, outageNote } from '../../assertions/messages/outage-meter.ts';
 import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
 import { assertReplicasAgree } from '../../assertions/replication/replica-comparison.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
-import { temporaryFolder } from '../../machine/folders.ts';
-import { readProfile } from '../../settings/profile.ts';
-import { readTopology } from '../../settings/topology.ts';
-import { parseTargets } from '../../targets/targets.ts';
-import { topic, Trial } from '../../trial/trial.ts';
+import { startPair } from '../../trial/pair.fixture.ts';
+import { topic } from '../../trial/trial.ts';
 import { lostTopicsNote, measureOnTimeout } from './failover-check.ts';
 import { injectFault } from './faults.ts';
 import { recoverGroup } from './heal-everything.ts';
@@ -23,21 +19,7 @@ import { recoverGroup } from './heal-everything.ts';
 const queueEntryBytes = 20;
 
 async function measuredPair(t: TestContext, { slaveReadEnable = true } = {}) {
-  const resources = new AsyncDisposableStack();
-  t.after(() => resources.disposeAsync());
-  const observed = new Map<string, unknown>();
-  const trial = resources.use(
-    await Trial.start({
-      topology: readTopology('pair'),
-      targets: parseTargets('reference'),
-      profile: readProfile('compressed'),
-      seed: 1,
-      toxiproxyUrl: null,
-      evidenceFolder: resources.use(await temporaryFolder()).path,
-      config: { broker: { allAckInSyncStateSet: true, slaveReadEnable } },
-      observe: (name, value) => void observed.set(name, value),
-    }),
-  );
+  const { trial, observed } = await startPair(t, { slaveReadEnable });
   await awaitGroupOnline(trial);
   await trial.with(OutageMeter).startTraffic();
   await trial.with(WorkloadCheck).start([]);
