@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Then, When } from '@cucumber/cucumber';
 import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
 import type { DirectKind } from '../tools/lab/actions/clients/direct-sender.ts';
+import { SentBackMessages } from '../tools/lab/actions/clients/sent-back-messages.ts';
 import { UnreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after } from './support/after.ts';
@@ -92,3 +93,20 @@ for (const [text, watch] of Object.entries(watches))
       await Promise.all(servers.map((server) => this.trial.with(DirectMessages)[watch](server, seconds * 1000)));
     },
   );
+
+When(
+  'a consumer sends the next direct message back to {who}',
+  after('the master is sent direct messages'),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const server of await serversOf(this.trial, who)) await this.trial.with(SentBackMessages).sendBackNext(server);
+  },
+);
+
+Then(
+  '{who} delivers every accepted retry',
+  after('a consumer sends the next direct message back'),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const server of await serversOf(this.trial, who))
+      await this.trial.with(SentBackMessages).assertRedeliveredBy(server);
+  },
+);

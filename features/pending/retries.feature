@@ -20,3 +20,24 @@ Feature: Messages on which a consumer fails, in a failover
       Examples:
         | is lost       | id         |
         | is terminated | terminated |
+
+    @id:sent-back-while-replication-stalls @gate
+    Scenario: a retry that the master accepts while replication stalls is delivered by the next master
+      # These times are RocketMQ's defaults.
+      Given brokers with the settings
+        | allAckInSyncStateSet     | true  |
+        | haMaxTimeSlaveNotCatchup | 15000 |
+        | haHousekeepingInterval   | 20000 |
+      And a group under one controller
+      And the master is sent 2 direct messages
+      And the master delivers the direct messages
+      And a consumer sends the next direct message back to the master
+      # The acknowledgement of this message shows that the first retry is replicated.
+      And the master is sent 1 direct message
+      When from now on the master is held before it sends log bytes to a slave
+      And a consumer sends the next direct message back to the master
+      And that failpoint is reached
+      And the log of the master is longer than that of its slave
+      And the master is killed
+      Then the second replica is the master
+      And the master delivers every accepted retry

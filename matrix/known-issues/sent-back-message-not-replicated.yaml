@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller, fixed-roles]
 affected: '>=4.0.0 <=5.5.1'
-seen: []
+seen: [5.3.3, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.broker.processor.AbstractSendMessageProcessor#consumerSendMsgBack (clears waitStoreMsgOK; in SendMessageProcessor in 4.x)
@@ -13,7 +13,28 @@ ownServer: >-
   Flushes and replicates such a message like a produced one (reference-impl/broker/send/send-back.ts).
 cause: >-
   The broker acknowledges the retry message before it is flushed or replicated, and the consumer then commits its offset.
+analysis:
+  history:
+    - A consumer fails on a message, and sends it back to master A.
+    - A stores the retry and responds at once. The consumer moves on.
+    - A fails before slave B has the retry. B is elected, and never delivers it.
+  reproduction: |-
+    The scenario stalls replication to widen the window. B still has the original message, so a consumer that restarts from an older offset
+    gets it again.
+  fixLimits: >-
+    The rule only demonstrates the cause: it blocks a send thread while it waits for the replicas.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AbstractSendMessageProcessor.java]
+searched: 2026-12-31
+proof:
+  scenario: sent-back-while-replication-stalls
+shows:
+  - scenarios: [sent-back-while-replication-stalls]
+    steps: [delivers every accepted retry]
+    loses:
+      key: retry-of-direct-1
+    failure:
+      - { kind: violation, check: [retry-delivered] }
 note: >-
-  Found in the source; not observed on a release.
+  The range of releases was derived from the source. Without a stall, a rehearsal on 5.3.3 lost a retry that was sent back less than 0.4 s
+  before its master was killed. That fits this cause, but is not proven.
   A fix would wait for the replicas as an ordinary send does, without blocking the thread.

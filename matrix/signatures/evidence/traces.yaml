@@ -145,6 +145,9 @@
     - { mark: store-opened-empty, unless: [store-opened] }
     - { mark: connected-to-master, unless: [store-opened] }
 
+- issue: sent-back-message-not-replicated
+  text: Check whether the messages on which consumers failed just before a failover were retried.
+
 - issue: slave-reports-log-it-lacks
   text: A slave reported an offset beyond the end of its log. If it was then elected, the messages that it lacked are lost.
   steps:

@@ -10,6 +10,7 @@ const losses = {
   timer: { check: 'timer-delivered', what: 'acknowledged timer or delayed messages were not delivered' },
   transaction: { check: 'committed-delivered', what: 'committed messages are missing' },
   pop: { check: 'pop-delivered', what: 'messages were never processed by the POP consumer' },
+  retry: { check: 'retry-delivered', what: 'accepted retries were not delivered' },
   scheduled: { check: 'waiting', id: 'undelivered', what: 'scheduled messages are not delivered' },
 } as const;
 

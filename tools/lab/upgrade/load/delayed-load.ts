@@ -80,11 +80,11 @@ export class DelayedLoad implements AsyncDisposable {
    * @param read returns the keys that the masters have in the topic. If the plan drains stores, what was consumed counts instead.
    */
   async check(read: () => Promise<ReadonlySet<string>>, deadline: Deadline): Promise<DelayedCheck> {
-    const { received, retries } = this.#consumer;
+    const { received, retries, retried } = this.#consumer;
     const steps = this.#rounds.flatMap((round) => round.steps);
     const wanted = new Set(wantedTimers(steps));
     let missing = steps.filter(({ key }) => wanted.has(key));
-    const unretried = () => [...retries].flatMap(([key, isReceived]) => (isReceived ? [] : { key }));
+    const unretried = () => retries.filter(({ key }) => !retried.has(key));
     const retryMs = 1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10);
     const lastDueMs = missing.reduce((last, { dueMs }) => Math.max(last, dueMs), Date.now() + retryMs);
     let arrived = new Set<string>();
@@ -99,9 +99,9 @@ export class DelayedLoad implements AsyncDisposable {
     const lost = { keys: missing.map(({ key }) => key) };
     const violations = [
       ...violationsOf('timer-delivered', missing, 'acknowledged delayed messages were not delivered', lost),
-      ...violationsOf('timer-delivered', unretried(), 'acknowledged retries were not delivered'),
+      ...violationsOf('retry-delivered', unretried(), 'acknowledged retries were not delivered'),
     ];
-    return { acknowledged: wanted.size, retries: retries.size, violations, arrived };
+    return { acknowledged: wanted.size, retries: retries.length, violations, arrived };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -14,8 +14,10 @@ const failureEveryMs = 2_000;
 export class RetryingConsumer implements AsyncDisposable {
   /** The keys of the messages that were received. */
   readonly received = new Set<string>();
-  /** For each key whose retry a broker has accepted, whether the retry was received. */
-  readonly retries = new Map<string, boolean>();
+  /** The retries that brokers have accepted. */
+  readonly retries: { readonly key: string; readonly address: string; readonly acceptedMs: number }[] = [];
+  /** The keys of the retries that were received. */
+  readonly retried = new Set<string>();
   /** Whether the consumer fails on any more messages. */
   fails = false;
   readonly #operator: Operator;
@@ -71,7 +73,7 @@ export class RetryingConsumer implements AsyncDisposable {
 
   async #consume(group: string, address: string, message: StoredMessage): Promise<void> {
     const key = keyOf(message);
-    if (message.topic !== delayedTopic) return void this.retries.set(key, true);
+    if (message.topic !== delayedTopic) return void this.retried.add(key);
     if (this.received.has(key)) return;
     this.received.add(key);
     if (!this.fails || Date.now() < (this.#failedMs.get(group) ?? 0) + failureEveryMs) return;
@@ -82,7 +84,7 @@ export class RetryingConsumer implements AsyncDisposable {
       delayLevel: this.#delayLevel,
     };
     await this.#operator.sendBack(address, failed).then(
-      () => this.retries.set(key, false),
+      () => this.retries.push({ key, address, acceptedMs: Date.now() }),
       // A broker that refuses writes refuses retries too. Apache's consumers then keep the message themselves.
       () => undefined,
     );

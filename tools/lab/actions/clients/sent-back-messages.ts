@@ -1,0 +1,99 @@
+import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
+import { RefusedError } from '../../../../reference-impl/client/refused.ts';
+import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
+import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { checkArrival } from '../../assertions/messages/arrival.ts';
+import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
+import { singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
+import { keyOf } from '../../check/contents.ts';
+import type { Violation } from '../../check/ledger.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { assertNoViolations } from '../../run/violations.ts';
+import { provideTopic } from '../../traffic/provide-topic.ts';
+import type { MessageSource } from '../../trial/message-source.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { noteAcknowledged } from '../../verdict/evidence-file.ts';
+
+const consumerGroup = 'GID_switchlab_sent_back';
+const retryTopic = `%RETRY%${consumerGroup}`;
+/** The level and the default delay of a first retry by Apache's consumers. */
+const firstRetry = { level: 3, delayMs: 10_000 };
+
+/** A consumer that fails on the direct messages one by one, and sends each back to its broker for a retry. */
+export class SentBackMessages implements MessageSource {
+  hasUnchecked = false;
+  readonly #trial: Trial;
+  readonly #accepted: { readonly key: string }[] = [];
+  #consumed = 0;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** The broker may refuse the message or stay silent, because a consumer then keeps the message itself. */
+  async sendBackNext(server: PlannedServer): Promise<void> {
+    await this.#subscribe(server);
+    const message = (await this.#read(server, singleQueueTopic))[this.#consumed++];
+    if (message === undefined) throw new ScenarioError(`${server.name} has no further direct message to send back.`);
+    const failed = { consumerGroup, physicalOffset: message.physicalOffset, delayLevel: firstRetry.level };
+    try {
+      await this.#trial.operator.sendBack(addressOf(server), failed);
+    } catch (thrown) {
+      const isTimeout = thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT';
+      if (isTimeout || thrown instanceof RefusedError) return;
+      throw thrown;
+    }
+    const key = retryKeyOf(message);
+    this.#accepted.push({ key });
+    noteAcknowledged(this.#trial.options.evidenceFolder, key);
+    this.hasUnchecked = true;
+  }
+
+  async assertRedeliveredBy(server: PlannedServer): Promise<void> {
+    if (this.#accepted.length === 0) throw new ConditionFailure('No broker accepted a message that was sent back.');
+    assertNoViolations(await this.#lossesAt(server), this.#trial.options.evidenceFolder);
+  }
+
+  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+    return isHealthy ? await this.#lossesAt(await this.#trial.master()) : [];
+  }
+
+  async #lossesAt(server: PlannedServer): Promise<readonly Violation[]> {
+    this.hasUnchecked = false;
+    await this.#subscribe(server);
+    let found: string[] | null = null;
+    const deadline = this.#trial.within('switch');
+    const wait = until(
+      `${server.name} redelivers the messages that were sent back`,
+      async () => (found = (await this.#read(server, retryTopic)).map(retryKeyOf)),
+      (keys) => this.#accepted.every(({ key }) => keys.includes(key)),
+      { ...deadline, deadlineMs: deadline.deadlineMs + firstRetry.delayMs, pollMs: 500 },
+    );
+    const expected = [{ kind: 'retry', sent: this.#accepted } as const];
+    return await checkArrival(this.#trial.options.evidenceFolder, expected, wait, () => found);
+  }
+
+  /** Creates what a consumer's heartbeat would, since a new master may not have copied it yet. */
+  async #subscribe(server: PlannedServer): Promise<void> {
+    const { operator } = this.#trial;
+    const config = { topicName: retryTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
+    await provideTopic(operator, addressOf(server), config, this.#trial.within('switch'));
+    await operator.createSubscriptionGroup(addressOf(server), {
+      ...subscriptionGroupDefaults,
+      groupName: consumerGroup,
+    });
+  }
+
+  async #read(server: PlannedServer, topic: string): Promise<StoredMessage[]> {
+    const { operator } = this.#trial;
+    const toOffset = await operator.maxOffset(addressOf(server), topic, 0);
+    const range = { topic, queueId: 0, fromOffset: 0, toOffset };
+    return (await Array.fromAsync(operator.readQueue(addressOf(server), range))).flat();
+  }
+}
+
+/** A retry has the key of its original, but is accounted for separately. */
+function retryKeyOf(message: StoredMessage): string {
+  return `retry-of-${keyOf(message)}`;
+}
