@@ -184,18 +184,20 @@ export class LogEntry {
     // At level INFO only a repetition is reported, which a topic or an id in the message would hide.
     const prefix = level === 'INFO' ? '' : message;
     const kind = exception > 0 ? prefix + reasonKind(this.#lines[exception]!).slice(0, 80) : message;
-    const seen = this.#evidence.unexplained[level].counterOf(kind, exception < 0 ? null : this.#siteOf(exception));
+    const seen = this.#evidence.unexplained[level].counterOf(
+      kind,
+      exception < 0 ? null : (exception > 0 ? prefix : '') + this.#siteOf(exception),
+    );
     if (seen === null) return;
     if (seen.count === 0) this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isOfOtherClient);
     this.#count(seen, 0);
   }
 
-  /** The class of the exception at `index`, and its first frame. Without frames, the first word of its message stands in. */
+  /** The class of the exception at `index`, with its response code and its first frame. */
   #siteOf(index: number): string {
     const line = this.#lines[index]!;
-    const [upToClass, name] = exceptionLine.exec(line)!;
     const frame = index + 1 < this.#length ? /^\s*at \S+/.exec(this.#lines[index + 1]!) : null;
-    return `${name}\n${frame?.[0] ?? line.slice(upToClass.length).trimStart().split(' ', 1)[0]}`;
+    return [exceptionLine.exec(line)![1], responseText.exec(line)?.[0], frame?.[0]].join('\n');
   }
 
   /** The index of its line, or -1. */

@@ -15,6 +15,8 @@ export interface Occurrences {
   lastMs: number | null;
   /** Lines of the earliest entry. */
   places: readonly QuotedLine[];
+  /** True if the entries have one exception with different texts. */
+  readonly varies?: boolean;
 }
 
 const quotedMax = 600;

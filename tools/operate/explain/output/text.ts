@@ -134,7 +134,8 @@ function unexplained(kinds: readonly Occurrences[], noun: string, repeated: Read
   if (first === undefined) return [];
   const shown = [...new Set([first, ...kinds.filter((kind, i) => i < frequentMax || repeated.has(kind))])];
   const lines = shown.map(
-    (kind) => `${kind === first ? 'first ' : ''}${noun}, ${occurrencesText(kind)}:${quoteLogLines(kind.places)}`,
+    (kind) =>
+      `${kind === first ? 'first ' : ''}${noun}${kind.varies ? ' with varying text' : ''}, ${occurrencesText(kind)}:${quoteLogLines(kind.places)}`,
   );
   const more = kinds.length - shown.length;
   return more === 0 ? lines : [...lines, `${counted(more, 'more kind')} of ${noun}s`];

@@ -113,10 +113,15 @@ const repeatsIn = async (log: string) =>
 test('an exception repeats even if each one quotes another id, and leaves room for later ones', async () => {
   const idOf = (i: number) => String(i).replaceAll(/\d/g, (digit) => 'ABCDEFGHIJ'[Number(digit)]!);
   const later = logOf('10:00:01 INFO tick', 'java.io.EOFException').repeat(2);
-  for (const length of [3, 1500]) {
+  for (const length of [4, 1500]) {
     const varying = Array.from({ length }, (_, i) => thrown('INFO', `no message ${idOf(i)}`));
     assert.deepEqual(await repeatsIn(varying.join('') + later), [length, 2]);
   }
+});
+
+test('errors with different response codes are not counted as one', async () => {
+  const refused = (code: number) => logOf('10:00:00 ERROR failed', `a.b.MQBrokerException: CODE: ${code}  DESC: odd`);
+  assert.deepEqual(await repeatsIn([901, 902, 903, 904].map(refused).join('')), []);
 });
 
 test('base classes and nested classes are exceptions too', async () => {
