@@ -123,11 +123,13 @@ test('the fixed text of a template can fail the check, but not pass it', async (
   assert.equal((await doctor(`${folder.base}/commas`, '--accept', `${folder.base}/list.yaml`)).exitCode, 3);
 });
 
-test('lines of a template contradict each other only if no condition chooses between them', async () => {
+test('lines of a template contradict each other only if no condition or variable decides', async () => {
   const common = 'brokerName={{ name }}\nnamesrvAddr={{ a }}:9876 {{ b }}:9876\nstorePathRootDir=/tmp/{{ name }}\n';
   const modes = ['enableControllerMode=true\n', 'enableDLegerCommitLog=true\n'];
   await using folder = await folderWith({
     'both/broker.conf.j2': common + modes.join(''),
+    'either/slave-broker.conf.j2':
+      'brokerName=a\nbrokerId={{ id }}\nbrokerRole=SLAVE\nmessageDelayLevel=7d\nfileReservedTime={{ h }}\n',
     'either/broker.conf.j2': `${common}{% if a %}\n${modes.join('{% else %}\n')}{% endif %}\n`,
   });
   const rulesIn = async (name: string) =>

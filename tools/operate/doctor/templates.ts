@@ -1,3 +1,4 @@
+import { assumedKeysUsedBy, ownAddressKeys } from '../../model/deployment/assumptions.ts';
 import { ConfFile } from '../../model/deployment/conf-file.ts';
 import { Deployment } from '../../model/deployment/deployment.ts';
 import { diagnose, type Finding } from './diagnose.ts';
@@ -37,8 +38,6 @@ const ofOneFile = new Set([
   'D4/namesrv',
   'D5/no-domain',
   'D6/fixed-place',
-  'D6/other-release',
-  'D6/renamed',
   'D6/twice',
   'D7/mode-off',
   'D8/slave-id',
@@ -57,21 +56,29 @@ const ofOneFile = new Set([
   'D81',
   'D83',
   'D86',
-]).union(ofOneLine);
+]);
 
 /** The count and the ranking of a release's issues would be wrong without the other servers. */
 const isReleaseSummary = ({ rule, severity }: Finding) => rule.id === 'D19' && severity === 'note';
 
+const isAmong = (cases: ReadonlySet<string>, { rule, caseName }: Finding) =>
+  cases.has(rule.id) || cases.has(`${rule.id}/${caseName}`);
+
+/** Rules read these keys to tell servers apart, which changes nothing for a single file. */
+const identifyingKeys = new Set(['brokerName', 'brokerClusterName', 'namesrvAddr', ...ownAddressKeys]);
+
 /** The mistakes in the fixed text of templates that could not be filled in. */
 export function diagnoseTemplates(templates: readonly ConfFile[]): Finding[] {
   return templates.flatMap(({ facts }) => {
-    const decidable = facts.hasFixedKeys ? ofOneFile : ofOneLine;
     // Findings about a missing key are located at the beginning, which line 0 sets apart from the lines of the template.
-    return diagnose(new Deployment([new ConfFile({ ...facts, begins: 0 })]))
-      .filter(
-        ({ rule, caseName, line }) => line > 0 && (decidable.has(rule.id) || decidable.has(`${rule.id}/${caseName}`)),
-      )
-      .filter((finding) => !isReleaseSummary(finding))
+    const alone = new Deployment([new ConfFile({ ...facts, begins: 0 })]);
+    const readsOnlyFixedText = ({ rule }: Finding) =>
+      assumedKeysUsedBy(alone, (observed) => rule.check(observed)).every((key) => identifyingKeys.has(key));
+    const isDecided = (finding: Finding) =>
+      isAmong(ofOneLine, finding) ||
+      (facts.hasFixedKeys === true && isAmong(ofOneFile, finding) && readsOnlyFixedText(finding));
+    return diagnose(alone)
+      .filter((finding) => finding.line > 0 && !isReleaseSummary(finding) && isDecided(finding))
       .map((finding) => Object.assign(finding, { follows: null }));
   });
 }
