@@ -22,7 +22,7 @@ analysis:
     The scenario stalls replication to widen the window. B still has the original message, so a consumer that restarts from an older offset
     gets it again.
   fixLimits: >-
-    The rule only demonstrates the cause: it blocks a send thread while it waits for the replicas.
+    The rule blocks a send thread while it waits for the replicas.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AbstractSendMessageProcessor.java]
 searched: 2026-12-31
 proof:

@@ -15,7 +15,7 @@ import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
 import { type AvoidsTrigger, noteLeftOut } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
-import { damagedQueues, queuesOfMaster } from './stored-queues.ts';
+import { damagedQueues, type QueueSpans, queuesOfMaster } from './stored-queues.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
 
 const sends = 5;
@@ -40,14 +40,16 @@ export async function failOverTwice(trial: Trial, avoids: AvoidsTrigger): Promis
   const waiting = new ScheduledMessages(trial);
   await waiting.send();
   using writes = new SteadyWrites(trial);
+  let queues: QueueSpans | undefined;
   for (const fault of [canBeCutOff(trial, avoids) ? 'disconnected' : 'killed', 'killed'] as const) {
     await write(trial);
     await awaitCaughtUp(trial);
     // Replication connections were just broken, so wait until a slave is in sync again.
     await until('another replica can take over', () => hasSuccessor(trial), Boolean, trial.within('switch'));
-    const before = await queuesOfMaster(trial);
+    const before = await queuesOfMaster(trial, queues);
     await replace(trial, fault);
-    found.push(...damagedQueues(before, await queuesOfMaster(trial, before), 'when another replica has taken over'));
+    queues = await queuesOfMaster(trial, before);
+    found.push(...damagedQueues(before, queues, 'when another replica has taken over'));
     found.push(...(await checkLookupByKey(trial)));
     await breakConnections(trial);
   }
