@@ -47,7 +47,7 @@ test('a correct program gets its row in the terminal, HTML, JSON and JUnit', asy
   assert.match(files['junit.xml']!, /name="program-master-killed"[^]*<system-out>Acknowledged: \d+\nLost: 0/);
 });
 
-test('a service without JSON lines is judged on its own topics, under --load and --feed', async () => {
+test('a service without JSON lines is judged on its own topics, under --load and --feed', onlyInFullRun, async () => {
   const node = shellQuoted(process.execPath);
   const call = `setInterval(() => fetch('http://127.0.0.1:' + process.env.SWITCHLAB_PORT).catch(() => {}), 100)`;
   const load = ['--load', `TOKEN=EXAMPLE_SECRET ${node} -e ${shellQuoted(call)}`, '--feed', 'payments=payment {n}'];
