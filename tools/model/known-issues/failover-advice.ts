@@ -53,7 +53,8 @@ function patchedOutcome(all: ReturnType<typeof recordedFailovers>, stock: Measur
   const { release, series } = patchedBuild();
   const name = t`${release} with patches ${series} (docs/patches.md; not an Apache release)`;
   const faults = best.isLongLived ? t`kill, pause, partition, switch, power loss` : t`kill, pause, partition, switch`;
-  const scope = series in unrecordedEvents ? t`${faults}; ${unrecordedEvents[series]!} discarded` : faults;
+  const discarded = unrecordedEvents[series!];
+  const scope = discarded === undefined ? faults : t`${faults}; ${discarded} discarded`;
   const outcome = t`${outcomeText(best)} (${scope}); ${unpatchedCauses().length} known causes of loss remain`;
   const settings = settingsText(best);
   return [settings === settingsText(stock) ? t`${name} ${outcome}.` : t`With ${settings}, ${name} ${outcome}.`];

@@ -89,7 +89,9 @@ export class SentBackMessages implements MessageSource {
     const { operator } = this.#trial;
     const toOffset = await operator.maxOffset(addressOf(server), topic, 0);
     const range = { topic, queueId: 0, fromOffset: 0, toOffset };
-    return (await Array.fromAsync(operator.readQueue(addressOf(server), range))).flat();
+    const messages: StoredMessage[] = [];
+    for await (const batch of operator.readQueue(addressOf(server), range)) messages.push(...batch);
+    return messages;
   }
 }
 
