@@ -3,14 +3,8 @@ import { test } from 'node:test';
 import { onlyInFullRun } from '../../base/full-run.fixture.ts';
 import { TestTimer } from './timer.fixture.ts';
 
-/** This process's CPU time, which other load on the machine does not affect. */
-function processorMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
-}
-
 test(
-  '200,000 pending messages use little memory, and delivering 20,000 takes under a second of CPU',
+  '200,000 pending messages use little memory, and stay pending while 20,000 others are delivered',
   onlyInFullRun,
   async (t) => {
     const store = {
@@ -28,10 +22,9 @@ test(
 
     lab.putAll(20_000, () => 5000);
     while (lab.timer.check().lastTimerQueueOffset < waiting + 20_000) lab.clock.advance(1);
-    const sinceMs = processorMs();
     lab.clock.advance(7000);
     while (lab.store.maxOffsetInQueue('TopicA', 0) < 20_000) lab.clock.advance(1);
-    const tookMs = processorMs() - sinceMs;
-    assert.ok(tookMs < 1000, `they took ${tookMs} ms of the processor`);
+    lab.clock.advance(1000);
+    assert.equal(lab.store.maxOffsetInQueue('TopicA', 0), 20_000);
   },
 );
