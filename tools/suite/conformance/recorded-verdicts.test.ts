@@ -43,6 +43,7 @@ const lostIn: Readonly<Record<string, number>> = {
   'replaced-master-skips-its-slaves': 2,
   'restart-skips-first-unconfirmed-message': 1,
   'resumed-epoch-loses-its-start': 0,
+  'sent-back-message-not-replicated': 1,
   'slave-acknowledges-unflushed-data': 87,
   'slave-reports-log-it-lacks': 1198,
   'timer-messages-dropped-after-three-tries': 27,
