@@ -1,3 +1,4 @@
+// Checks the generated parts of the README and the manual. It loads every step definition, and so needs a process of its own.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
