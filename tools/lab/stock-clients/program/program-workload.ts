@@ -142,8 +142,10 @@ export class ProgramWorkload implements AsyncDisposable {
     };
     if (this.#result !== null) this.#keep({ ...this.#result, messages });
     const ofOutage = this.#result === null ? [] : outageViolations(this.#result, this.limits);
-    assertNoViolations([...violations, ...ofOutage, ...(isSending ? [] : [stalled])], trial.options.evidenceFolder);
+    const measured = this.#result?.wasOverloaded ? [] : ofOutage;
+    assertNoViolations([...violations, ...measured, ...(isSending ? [] : [stalled])], trial.options.evidenceFolder);
     if (messages.doubts.length > 0) throw new Inconclusive(messages.doubts.map(doubtText).join(' '));
+    if (ofOutage.length > 0) throw new Inconclusive(`On an overloaded machine, ${ofOutage[0]!.text}.`);
   }
 
   /** Asserts that the program reports no acknowledgement in a cluster without a route. It may exit instead. */
