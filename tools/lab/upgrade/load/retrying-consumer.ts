@@ -57,9 +57,10 @@ export class RetryingConsumer implements AsyncDisposable {
     for (const { topic, consumerGroup } of delayedConsumers)
       for (const { queue, minOffset, maxOffset } of await this.#operator.topicStats(address, topic)) {
         const { queueId } = queue;
-        const fromOffset = offsets.get(`${topic}/${queueId}`) ?? minOffset;
-        if (fromOffset === maxOffset) continue;
-        let offset = fromOffset > maxOffset ? minOffset : fromOffset;
+        const committed = offsets.get(`${topic}/${queueId}`);
+        // An empty queue gets a commit too, because its messages may have expired unread.
+        if (committed === maxOffset) continue;
+        let offset = committed === undefined || committed > maxOffset ? minOffset : committed;
         const range = { topic, queueId, fromOffset: offset, toOffset: maxOffset };
         for await (const messages of this.#operator.readQueue(address, range))
           for (const message of messages) {
