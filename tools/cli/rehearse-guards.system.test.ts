@@ -82,7 +82,7 @@ test('--show-the-loss starts a lagging slave first anyway, and counts the lost m
     exitCode: 1,
     says: [
       /^[1-9]\d* acknowledged messages? w.* lost\./m,
-      /^All 8 steps succeeded\.$/m,
+      /^All 9 steps succeeded\.$/m,
       /Continuing, to show the loss: /,
       slaveFirst,
     ],
