@@ -184,10 +184,8 @@ export class LogEntry {
     // At level INFO only a repetition is reported, which a topic or an id in the message would hide.
     const prefix = level === 'INFO' ? '' : message;
     const kind = exception > 0 ? prefix + reasonKind(this.#lines[exception]!).slice(0, 80) : message;
-    const seen = this.#evidence.unexplained[level].counterOf(
-      kind,
-      exception < 0 ? null : (exception > 0 ? prefix : '') + this.#siteOf(exception),
-    );
+    const origin = exception < 0 ? null : { site: this.#siteOf(exception), message: prefix };
+    const seen = this.#evidence.unexplained[level].counterOf(kind, origin);
     if (seen === null) return;
     if (seen.count === 0) this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isOfOtherClient);
     this.#count(seen, 0);

@@ -42,9 +42,10 @@ export class LogEvidence {
   readonly tables = new AdminTables();
   /** Entries that match no signature. `INFO` has only those with an exception. */
   readonly unexplained = {
-    ERROR: new UnexplainedEntries(),
-    WARN: new UnexplainedEntries(),
-    INFO: new UnexplainedEntries(),
+    // The report quotes a few errors and warnings one by one, but an exception at level INFO only if it repeats.
+    ERROR: new UnexplainedEntries(4),
+    WARN: new UnexplainedEntries(4),
+    INFO: new UnexplainedEntries(2),
   };
   /** By standard log name, such as `store`, the sources whose log of that name was read. */
   readonly sourcesByLog = new Map<string, Set<string>>();

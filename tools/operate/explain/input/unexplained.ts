@@ -1,39 +1,51 @@
 import { detachedCopy, type Occurrences } from './quote.ts';
 
 const kindsMax = 500;
-/** Fewer texts from one site are kept apart, because the report has room to quote each. */
-const varyingMin = 4;
+
+/** What identifies an exception, whatever its own text. */
+interface Origin {
+  /** Where it was thrown. */
+  readonly site: string;
+  /** The start of the log message. */
+  readonly message: string;
+}
 
 interface Kind {
   readonly seen: Occurrences;
-  /** Identifies where the entry's exception was thrown, whatever its text. Null without an exception. */
-  readonly site: string | null;
+  /** Equal for entries with the same `Origin`, and null without an exception. */
+  readonly family: string | null;
 }
 
 /** The entries of one log level that match no signature, counted by kind. */
 export class UnexplainedEntries {
   readonly #kinds = new Map<string, Kind>();
+  readonly #varyingMin: number;
+
+  /** @param varyingMin the number of different texts from which an exception counts as one kind */
+  constructor(varyingMin: number) {
+    this.#varyingMin = varyingMin;
+  }
 
   get size(): number {
     return this.#kinds.size;
   }
 
   /** The counter for an entry, or null if there are too many kinds. Exceptions have room that other entries cannot use up. */
-  counterOf(text: string, site: string | null): Occurrences | null {
-    const key = this.size < kindsMax || this.#kinds.has(text) ? text : site;
-    if (key === null) return null;
+  counterOf(text: string, origin: Origin | null): Occurrences | null {
+    const key = this.size < kindsMax || this.#kinds.has(text) ? text : origin?.site;
+    if (key === undefined) return null;
     if (!this.#kinds.has(key) && this.size < 2 * kindsMax) {
       const seen = { count: 0, atMs: null, lastMs: null, places: [], varies: key !== text };
-      this.#kinds.set(detachedCopy(key), { seen, site: site && detachedCopy(site) });
+      this.#kinds.set(detachedCopy(key), { seen, family: origin && detachedCopy(origin.message + origin.site) });
     }
     return this.#kinds.get(key)?.seen ?? null;
   }
 
-  /** Most frequent first. Exceptions from one site whose texts never repeat are one kind, since each may quote another id or name. */
+  /** Most frequent first. Exceptions of one origin whose texts never repeat are one kind, since each may quote another id or name. */
   ranked(): Occurrences[] {
-    const groups = Map.groupBy(this.#kinds, ([key, { seen, site }]) => (seen.count === 1 ? (site ?? key) : key));
+    const groups = Map.groupBy(this.#kinds, ([key, { seen, family }]) => (seen.count === 1 ? (family ?? key) : key));
     return Array.from(groups.values(), (own) => own.map(([, { seen }]) => seen))
-      .flatMap((own) => (own.length < varyingMin ? own : own.reduce(merged)))
+      .flatMap((own) => (own.length < this.#varyingMin ? own : own.reduce(merged)))
       .sort(byCount);
   }
 }

@@ -107,13 +107,13 @@ test('a send that was refused during a shutdown does not hide a later full disk'
   assert.match(await textOf(logOf(stopped, full('10:00:00'), full('10:10:00'))), /^\w+ cause: .*disk/);
 });
 
+const idOf = (i: number) => String(i).replaceAll(/\d/g, (digit) => 'ABCDEFGHIJ'[Number(digit)]!);
 const repeatsIn = async (log: string) =>
   incidentJson(await explainText(log)).unknownExceptions.map(({ count }) => count);
 
 test('an exception repeats even if each one quotes another id, and leaves room for later ones', async () => {
-  const idOf = (i: number) => String(i).replaceAll(/\d/g, (digit) => 'ABCDEFGHIJ'[Number(digit)]!);
   const later = logOf('10:00:01 INFO tick', 'java.io.EOFException').repeat(2);
-  for (const length of [4, 1500]) {
+  for (const length of [2, 1500]) {
     const varying = Array.from({ length }, (_, i) => thrown('INFO', `no message ${idOf(i)}`));
     assert.deepEqual(await repeatsIn(varying.join('') + later), [length, 2]);
   }
@@ -122,6 +122,13 @@ test('an exception repeats even if each one quotes another id, and leaves room f
 test('errors with different response codes are not counted as one', async () => {
   const refused = (code: number) => logOf('10:00:00 ERROR failed', `a.b.MQBrokerException: CODE: ${code}  DESC: odd`);
   assert.deepEqual(await repeatsIn([901, 902, 903, 904].map(refused).join('')), []);
+});
+
+test('errors with different messages stay apart, and a flood of them leaves room for later ones', async () => {
+  const errors = (length: number) =>
+    logOf(...Array.from({ length }, (_, i) => `10:00:00 ERROR ${idOf(i)} failed: java.io.IOException: odd`));
+  assert.deepEqual(await repeatsIn(errors(4)), []);
+  assert.equal((await repeatsIn(errors(1100) + thrown('ERROR', 'fatal').repeat(3))).at(-1), 3);
 });
 
 test('base classes and nested classes are exceptions too', async () => {
