@@ -60,7 +60,7 @@ export class RetryingConsumer implements AsyncDisposable {
         const committed = offsets.get(`${topic}/${queueId}`);
         // An empty queue gets a commit too, because its messages may have expired unread.
         if (committed === maxOffset) continue;
-        let offset = committed === undefined || committed > maxOffset ? minOffset : committed;
+        let offset = committed === undefined || committed > maxOffset ? minOffset : Math.max(committed, minOffset);
         const range = { topic, queueId, fromOffset: offset, toOffset: maxOffset };
         for await (const messages of this.#operator.readQueue(address, range))
           for (const message of messages) {
