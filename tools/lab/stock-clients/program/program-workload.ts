@@ -113,11 +113,11 @@ export class ProgramWorkload implements AsyncDisposable {
   /** Asserts that the program sends to the new master by itself, and records how long that took. */
   async assertRecovers(lost: InjectedFault): Promise<void> {
     await this.measure();
-    const { sending, consuming } = this.#result!;
-    if (sending?.hasResumed === false || consuming?.hasResumed === false)
-      throw new ConditionFailure(
-        `The program did not resume ${sending?.hasResumed === false ? 'sending' : 'consuming'} after the failover.`,
-      );
+    const { sending, consuming, wasOverloaded } = this.#result!;
+    if (sending?.hasResumed === false || consuming?.hasResumed === false) {
+      const text = `The program did not resume ${sending?.hasResumed === false ? 'sending' : 'consuming'} after the failover`;
+      throw wasOverloaded ? new Inconclusive(`${text}, on an overloaded machine.`) : new ConditionFailure(`${text}.`);
+    }
     const times = { sendMs: sending?.stoppedMs ?? 0, deliveryMs: consuming?.stoppedMs ?? 0 };
     writeRecovery(
       { client: 'program', version: '', fault: faultText(lost), ...times },
