@@ -37,8 +37,9 @@ final class GrpcSimple implements Feature {
           if (key.endsWith("9") && message.getDeliveryAttempt() == 1) {
             continue;
           }
-          consumer.ack(message);
+          // An acknowledgement can take effect although it fails, and the message is then not delivered again.
           tally.delivered(key);
+          consumer.ack(message);
         }
       } catch (Exception e) {
         String text = String.valueOf(e).replaceAll("\\s+", " ");
