@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredControllerList, controllerList } from '../../analysis/controller-list.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
-import { commaSeparatorDiagnostic, wrongPartOf } from '../../analysis/separators.ts';
+import { commaSeparatorDiagnostic, invalidAddressDiagnostic } from '../../analysis/separators.ts';
 
 const key = 'controllerAddr';
 
@@ -20,16 +20,7 @@ function syntax(broker: ConfFile, { items }: ConfiguredControllerList) {
       ),
     ];
   const portless = items.find((item) => parseEndpoint(item) === null);
-  if (portless !== undefined)
-    return [
-      diagnosticAt(
-        'port',
-        broker,
-        key,
-        `"${portless.trim()}" in ${key} is not in the form host:port`,
-        wrongPartOf(portless),
-      ),
-    ];
+  if (portless !== undefined) return [invalidAddressDiagnostic(broker, key, portless)];
   const namesrvs = splitAddresses(broker.text('namesrvAddr')).map(normalizedAddress);
   const namesrv = items.find((item) => namesrvs.includes(normalizedAddress(item)));
   if (namesrv !== undefined)

@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
-import { commaSeparatorDiagnostic, readEntries, wrongPartOf } from '../../analysis/separators.ts';
+import { commaSeparatorDiagnostic, readEntries, invalidAddressDiagnostic } from '../../analysis/separators.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 
@@ -28,16 +28,7 @@ function syntax(broker: ConfFile) {
   if (scheme !== undefined)
     return [diagnosticAt('scheme', broker, key, `${scheme} in ${key} = ${text.trim()}`, scheme)];
   const portless = items.find((item) => parseEndpoint(item.trim()) === null);
-  if (portless !== undefined)
-    return [
-      diagnosticAt(
-        'port',
-        broker,
-        key,
-        `"${portless.trim()}" in ${key} is not in the form host:port`,
-        wrongPartOf(portless),
-      ),
-    ];
+  if (portless !== undefined) return [invalidAddressDiagnostic(broker, key, portless)];
   const space = items.find((item) => item !== item.trim());
   if (space === undefined) return [];
   const isAtEnd = /^\S.*\s$/.test(space) && list.endsWith(space);
