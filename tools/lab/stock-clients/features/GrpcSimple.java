@@ -1,4 +1,6 @@
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
@@ -30,6 +32,8 @@ final class GrpcSimple implements Feature {
 
   private static void receive(SimpleConsumer consumer, Site site, Tally tally) {
     String last = "";
+    // An acknowledgement that fails can still take effect, so its message counts as soon as a later acknowledgement succeeds.
+    List<String> unconfirmed = new ArrayList<>();
     for (;;) {
       try {
         for (MessageView message : consumer.receive(16, INVISIBLE)) {
@@ -37,9 +41,10 @@ final class GrpcSimple implements Feature {
           if (key.endsWith("9") && message.getDeliveryAttempt() == 1) {
             continue;
           }
-          // An acknowledgement can take effect although it fails, and the message is then not delivered again.
-          tally.delivered(key);
+          unconfirmed.add(key);
           consumer.ack(message);
+          unconfirmed.forEach(tally::delivered);
+          unconfirmed.clear();
         }
       } catch (Exception e) {
         String text = String.valueOf(e).replaceAll("\\s+", " ");
