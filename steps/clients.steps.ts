@@ -41,7 +41,7 @@ Then('that client {recovery}', afterClient, async function (this: SwitchlabWorld
   if (this.stockClient === null) return;
   const { lostMaster } = this.trial.faults;
   if (isProgram(this)) {
-    if (recovery === 'switches') await this.trial.with(ProgramWorkload).assertRecovers(lostMaster);
+    if (recovery === 'switches') await this.trial.with(ProgramWorkload).awaitRecovery(lostMaster);
     return await this.trial.with(ProgramWorkload).check();
   }
   const work = this.trial.with(StockWorkload);

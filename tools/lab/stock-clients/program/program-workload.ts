@@ -31,7 +31,8 @@ import { doubtText } from './verdict/doubt-text.ts';
 import type { Observed, ProgramEvidence, ProgramLimits } from './verdict/evidence.ts';
 import { fatesOf } from './verdict/fates.ts';
 import { consumingInterruption, sendingInterruption, sendsSteadily, steadyMs } from './verdict/interruptions.ts';
-import { judgeProgram, outageViolations, programAttempts } from './verdict/program-verdict.ts';
+import { judgeOutages } from './verdict/outages.ts';
+import { judgeProgram, programAttempts } from './verdict/program-verdict.ts';
 
 /** The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned queues. */
 const [connectMs, startMs, consumerStartMs] = [120_000, 60_000, 45_000];
@@ -52,6 +53,7 @@ export class ProgramWorkload implements AsyncDisposable {
   /** The time just before the failure, when the program was running normally. */
   #faultMs: number | null = null;
   #result: ProgramResult | null = null;
+  #mustResume = false;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -110,14 +112,12 @@ export class ProgramWorkload implements AsyncDisposable {
     });
   }
 
-  /** Asserts that the program sends to the new master by itself, and records how long that took. */
-  async assertRecovers(lost: InjectedFault): Promise<void> {
+  /** Records how long the program takes to find the new master by itself. If it does not, `check` says so after checking the messages. */
+  async awaitRecovery(lost: InjectedFault): Promise<void> {
+    this.#mustResume = true;
     await this.measure();
-    const { sending, consuming, wasOverloaded } = this.#result!;
-    if (sending?.hasResumed === false || consuming?.hasResumed === false) {
-      const text = `The program did not resume ${sending?.hasResumed === false ? 'sending' : 'consuming'} after the failover`;
-      throw wasOverloaded ? new Inconclusive(`${text}, on an overloaded machine.`) : new ConditionFailure(`${text}.`);
-    }
+    const { sending, consuming } = this.#result!;
+    if (sending?.hasResumed === false || consuming?.hasResumed === false) return;
     const times = { sendMs: sending?.stoppedMs ?? 0, deliveryMs: consuming?.stoppedMs ?? 0 };
     writeRecovery(
       { client: 'program', version: '', fault: faultText(lost), ...times },
@@ -141,11 +141,10 @@ export class ProgramWorkload implements AsyncDisposable {
       rows: [],
     };
     if (this.#result !== null) this.#keep({ ...this.#result, messages });
-    const ofOutage = this.#result === null ? [] : outageViolations(this.#result, this.limits);
-    const measured = this.#result?.wasOverloaded ? [] : ofOutage;
-    assertNoViolations([...violations, ...measured, ...(isSending ? [] : [stalled])], trial.options.evidenceFolder);
-    if (messages.doubts.length > 0) throw new Inconclusive(messages.doubts.map(doubtText).join(' '));
-    if (ofOutage.length > 0) throw new Inconclusive(`On an overloaded machine, ${ofOutage[0]!.text}.`);
+    const outages = judgeOutages(this.#result, this.limits, this.#mustResume);
+    assertNoViolations(violations.concat(outages.violations, isSending ? [] : stalled), trial.options.evidenceFolder);
+    const doubts = [...messages.doubts.map(doubtText), ...outages.doubts];
+    if (doubts.length > 0) throw new Inconclusive(doubts.join(' '));
   }
 
   /** Asserts that the program reports no acknowledgement in a cluster without a route. It may exit instead. */

@@ -1,7 +1,6 @@
-import { secondsText } from '../../../../base/text/units.ts';
 import type { Check } from '../../../check/checks.ts';
 import { type SendAttempt, type Violation, violationsOf } from '../../../check/ledger.ts';
-import type { MessageCounts, ProgramMessages, ProgramResult } from '../../../run/program-result.ts';
+import type { MessageCounts, ProgramMessages } from '../../../run/program-result.ts';
 import type { Fate, Judgement } from '../../../verdict/account.ts';
 import { granted } from '../../../verdict/allowance.ts';
 import { judgePresence, keysOf } from '../../../verdict/presence.ts';
@@ -136,14 +135,4 @@ function of(check: Check, ids: readonly string[], what: string): Violation[] {
     ids.map((id) => ({ id })),
     what,
   );
-}
-
-export function outageViolations({ sending, consuming }: ProgramResult, { outageMs }: ProgramLimits): Violation[] {
-  return Object.entries({ sending, consuming }).flatMap(([what, interruption]): Violation[] => {
-    if (outageMs === undefined || interruption === null) return [];
-    const { stoppedMs, hasResumed } = interruption;
-    const stop = hasResumed ? `stopped for ${secondsText(stoppedMs)}` : 'did not resume during the failure';
-    const text = `${what} ${stop}, and the limit is ${secondsText(outageMs, 0)}`;
-    return hasResumed && stoppedMs <= outageMs ? [] : [{ check: 'program-outage', text, rows: [] }];
-  });
 }
