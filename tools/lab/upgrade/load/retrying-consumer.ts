@@ -27,7 +27,7 @@ export class RetryingConsumer implements AsyncDisposable {
   readonly #positions = new Map<string, { readonly address: string; readonly offsets: Map<string, number> }>();
   readonly #failedMs = new Map<string, number>();
 
-  constructor(site: Site, delayLevel: number) {
+  constructor(site: Pick<Site, 'client'>, delayLevel: number) {
     this.#operator = createOperator(site.client('new'));
     this.#delayLevel = delayLevel;
     // Requests fail while servers restart, and the next round repeats them.
