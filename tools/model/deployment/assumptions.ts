@@ -269,7 +269,9 @@ function plausibleValues(file: ConfFile, key: string): ((index: number) => strin
   if (kind === 'enum') return words.map((word) => () => word);
   if (kind === 'string') return [() => `/${key}`, (i) => `/${key}-${i}`];
   const value = file.number(key);
-  return [() => String(value + 1), (i) => String(value + 10 * (i + 1))];
+  // A size or a duration can be far above its default.
+  const far = value > 0 && !/port$/i.test(key) ? [() => String(value * 1000)] : [];
+  return [() => String(value + 1), (i) => String(value + 10 * (i + 1)), ...far];
 }
 
 function changed(

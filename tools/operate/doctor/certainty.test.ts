@@ -223,3 +223,12 @@ test('a Compose file with template syntax is reported as a template', async () =
   const template = service('volumes:\n      - {{ data }}/store:/home/rocketmq/store');
   await assert.rejects(check({ 'compose.yaml': template }), /compose\.yaml:6: it is a template/);
 });
+
+test('a limit that a script fills in may be far above its default', async () => {
+  const settings = 'brokerName=a\nmessageDelayLevel=1s 30d\nfileReservedTime=';
+  const errorsWith = async (hours: string) => {
+    const script = `cat > broker.conf <<EOF\n${settings}${hours}\nEOF\nsh bin/mqbroker -n mq:9876 -c broker.conf\n`;
+    return (await check({ 'start.sh': script }, { versions: ['5.3.3'] })).errors;
+  };
+  assert.deepEqual([await errorsWith('72'), await errorsWith('$HOURS')], [['D81/level'], []]);
+});
