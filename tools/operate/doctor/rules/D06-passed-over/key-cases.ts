@@ -48,7 +48,7 @@ export const keyCases = {
     finds: 'a key that the release does not know',
     consequence: 'The process starts and behaves as if the line were not there.',
     remedy:
-      'Remove the line, unless it is meant for a later release. To check the file for that release, run doctor with --version 5.3.3.',
+      'Remove the line, unless it is meant for a later release. To check the file for that release, name it with --version.',
     reason: ignored.reason,
     proof: { scenario: 'table-old-brokers/new-namesrv-embedded-controller' },
   },
