@@ -13,6 +13,7 @@ import {
   releaseIn,
   responseText,
 } from './reasons.ts';
+import type { Origin } from './unexplained.ts';
 
 /** The most lines in one entry. Further lines start a new entry. */
 const linesMax = 300;
@@ -177,25 +178,34 @@ export class LogEntry {
   #recordUnexplained(level: Level): void {
     const exception = this.#innermostException();
     if (level === 'INFO' && exception < 0) return;
-    const message = this.#lines[0]!.slice(this.#headerLength, this.#headerLength + 120)
-      .replaceAll(/\d+/g, '0')
-      .slice(0, 60);
-    // One message, such as "Unknown error", can stand above different exceptions.
-    // At level INFO only a repetition is reported, which a topic or an id in the message would hide.
-    const prefix = level === 'INFO' ? '' : message;
-    const kind = exception > 0 ? prefix + reasonKind(this.#lines[exception]!).slice(0, 80) : message;
-    const origin = exception < 0 ? null : { site: this.#siteOf(exception), message: prefix };
-    const seen = this.#evidence.unexplained[level].counterOf(kind, origin);
+    const { text, origin } =
+      exception < 0 ? { text: this.#messageKind(), origin: null } : this.#exceptionKind(exception, level);
+    const seen = this.#evidence.unexplained[level].counterOf(text, origin);
     if (seen === null) return;
     if (seen.count === 0) this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isOfOtherClient);
     this.#count(seen, 0);
   }
 
-  /** The class of the exception at `index`, with its response code and its first frame. */
-  #siteOf(index: number): string {
+  /** The start of the log message without its numbers, at most up to column `end`. */
+  #messageKind(end = Infinity): string {
+    return this.#lines[0]!.slice(this.#headerLength, Math.min(end, this.#headerLength + 120))
+      .replaceAll(/\d+/g, '0')
+      .slice(0, 60);
+  }
+
+  #exceptionKind(index: number, level: Level): { text: string; origin: Origin } {
     const line = this.#lines[index]!;
-    const frame = index + 1 < this.#length ? /^\s*at \S+/.exec(this.#lines[index + 1]!) : null;
-    return [exceptionLine.exec(line)![1], responseText.exec(line)?.[0], frame?.[0]].join('\n');
+    const name = exceptionLine.exec(line)![1]!;
+    const start = line.indexOf(name);
+    const frame = index + 1 < this.#length ? /^\s*at \S+/.exec(this.#lines[index + 1]!)?.[0] : undefined;
+    const message = this.#messageKind(index === 0 ? start : Infinity);
+    // At level INFO only a repetition is reported, which a topic or an id in the message would hide.
+    const prefix = level === 'INFO' ? '' : message;
+    const site = [name, responseText.exec(line)?.[0], frame].join('\n');
+    return {
+      text: prefix + reasonKind(line.slice(start)).slice(0, 80),
+      origin: { site, message: frame === undefined ? message : prefix },
+    };
   }
 
   /** The index of its line, or -1. */

@@ -23,6 +23,8 @@ const ofLab = /^(\d\d:\d\d:\d\d\.\d{3}) (DEBUG|INFO|WARN|ERROR) \S+ /;
 /** Matches a log level anywhere, for an application's logger or a line pasted without its timestamp. */
 const anyLevel =
   /(?:^|[\s[|])(DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)(?:ING)?(?:[\s\]:|]|$)|\blevel=(debug|info|warn|error|fatal)(?:ing)?\b/;
+/** A level in such a line is part of the exception's text. */
+const beginsWithException = /^\s*(?:Caused by: )?[a-z][\w.$]*(?:Exception|Error|Throwable): /;
 const anyTime = new RegExp(dateTime);
 /** `thread - `, or `[thread] logger : ` with the optional process id of Spring Boot's layout. */
 const afterLevel = /^\s*(?:\S+ - |(?:\d+ --- )?(?:\[[^\]]*\] +)+\S+ +[-:] )?/;
@@ -46,7 +48,7 @@ export function anyHeader(line: string): Header | null {
   if (prefixed !== null) return prefixed;
   const start = line.slice(0, headerMax);
   const level = anyLevel.exec(start);
-  if (level === null) return null;
+  if (level === null || beginsWithException.test(start)) return null;
   const time = anyTime.exec(start)?.[0] ?? null;
   const end = level.index + level[0].length;
   const length = end + afterLevel.exec(line.slice(end, end + headerMax))![0].length;

@@ -16,7 +16,7 @@ export interface Occurrences {
   /** Lines of the earliest entry. */
   places: readonly QuotedLine[];
   /** True if the entries have one exception with different texts. */
-  readonly varies?: boolean;
+  varies?: boolean;
 }
 
 const quotedMax = 600;

@@ -3,8 +3,8 @@ import { detachedCopy, type Occurrences } from './quote.ts';
 const kindsMax = 500;
 
 /** What identifies an exception, whatever its own text. */
-interface Origin {
-  /** Where it was thrown. */
+export interface Origin {
+  /** Its class, response code and first frame. */
   readonly site: string;
   /** The start of the log message. */
   readonly message: string;
@@ -12,6 +12,8 @@ interface Origin {
 
 interface Kind {
   readonly seen: Occurrences;
+  /** The text of the first entry. */
+  readonly text: string;
   /** Equal for entries with the same `Origin`, and null without an exception. */
   readonly family: string | null;
 }
@@ -30,15 +32,20 @@ export class UnexplainedEntries {
     return this.#kinds.size;
   }
 
-  /** The counter for an entry, or null if there are too many kinds. Exceptions have room that other entries cannot use up. */
+  /** The counter for an entry, or null if there are too many kinds. After each `kindsMax` kinds, exceptions are told apart less exactly. */
   counterOf(text: string, origin: Origin | null): Occurrences | null {
-    const key = this.size < kindsMax || this.#kinds.has(text) ? text : origin?.site;
+    const family = origin && origin.message + origin.site;
+    const keys = origin === null ? [text] : [text, family!, origin.site];
+    const key = keys.find((one, i) => this.size < (i + 1) * kindsMax || this.#kinds.has(one));
     if (key === undefined) return null;
-    if (!this.#kinds.has(key) && this.size < 2 * kindsMax) {
-      const seen = { count: 0, atMs: null, lastMs: null, places: [], varies: key !== text };
-      this.#kinds.set(detachedCopy(key), { seen, family: origin && detachedCopy(origin.message + origin.site) });
+    let kind = this.#kinds.get(key);
+    if (kind === undefined) {
+      const seen = { count: 0, atMs: null, lastMs: null, places: [] };
+      kind = { seen, text: detachedCopy(text), family: family && detachedCopy(family) };
+      this.#kinds.set(detachedCopy(key), kind);
     }
-    return this.#kinds.get(key)?.seen ?? null;
+    kind.seen.varies ||= text !== kind.text;
+    return kind.seen;
   }
 
   /** Most frequent first. Exceptions of one origin whose texts never repeat are one kind, since each may quote another id or name. */

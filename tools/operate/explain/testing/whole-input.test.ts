@@ -128,7 +128,27 @@ test('errors with different messages stay apart, and a flood of them leaves room
   const errors = (length: number) =>
     logOf(...Array.from({ length }, (_, i) => `10:00:00 ERROR ${idOf(i)} failed: java.io.IOException: odd`));
   assert.deepEqual(await repeatsIn(errors(4)), []);
-  assert.equal((await repeatsIn(errors(1100) + thrown('ERROR', 'fatal').repeat(3))).at(-1), 3);
+  assert.equal((await repeatsIn(errors(1600) + thrown('ERROR', 'fatal').repeat(3))).at(-1), 3);
+});
+
+test('after a flood, an error from the same place is quoted, and is not said to vary', async () => {
+  const flood = Array.from({ length: 600 }, (_, i) => thrown('ERROR', 'odd').replace('error', idOf(i)));
+  const text = await textOf(flood.join('') + thrown('ERROR', 'fatal').repeat(3));
+  assert.match(text, /3 times.*Exception: fatal/);
+  assert.doesNotMatch(text, /varying/);
+});
+
+test('an exception on the line of its message repeats if either of the two does', async () => {
+  const line = (level: string, message: string, text: string) =>
+    logOf(`10:00:00 ${level} ${message}: java.io.IOException: ${text}`);
+  const withIds = Array.from({ length: 30 }, (_, i) => line('WARN', 'put failed', `no ${idOf(i)}`));
+  assert.deepEqual(await repeatsIn(withIds.join('')), [30]);
+  assert.deepEqual(await repeatsIn(line('INFO', 'load', 'odd') + line('INFO', 'flush', 'odd')), [2]);
+  assert.deepEqual(await repeatsIn(line('INFO', 'load', 'odd') + line('INFO', 'flush', 'other')), []);
+});
+
+test('a level in the text of an exception does not begin an entry', async () => {
+  assert.match(await textOf(thrown('INFO', 'ERROR in index').repeat(3)), /3 times.*StateException: ERROR in index/);
 });
 
 test('base classes and nested classes are exceptions too', async () => {
