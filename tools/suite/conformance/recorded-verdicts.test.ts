@@ -46,6 +46,7 @@ const lostIn: Readonly<Record<string, number>> = {
   'sent-back-message-not-replicated': 1,
   'slave-acknowledges-unflushed-data': 87,
   'slave-reports-log-it-lacks': 1198,
+  'slave-stays-with-former-master': 0,
   'timer-messages-dropped-after-three-tries': 27,
   'timer-progress-overtakes-log': 4,
   'timer-stuck-after-truncation': 1,

@@ -27,9 +27,11 @@ for (const name of recordingFiles().keys())
     test(`the logs of ${name} have no trace of a loss`, async () => {
       assert.deepEqual(await tracesIn(brokerLogs(name)), []);
     });
-  else if (lossTraces().some(({ issue, steps }) => issue === name && steps.length > 0))
-    test(`${name} is recognized in the logs of its recorded run`, async () => {
-      assert.ok((await tracesIn(brokerLogs(name))).includes(name));
+
+for (const { issue, steps } of lossTraces())
+  if (steps.length > 0)
+    test(`${issue} is recognized in the logs of its recorded run`, async () => {
+      assert.ok((await tracesIn(brokerLogs(issue))).includes(issue));
     });
 
 test('the steps of a trace count only in one broker, in order, in time, and on an affected release', async () => {
