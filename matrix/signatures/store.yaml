@@ -798,3 +798,20 @@
       pattern: 'NumberFormatException'
   issue: timer-stuck-after-truncation
   confirm: The exception repeats, this broker was replaced as master earlier, and its due timer messages are not delivered.
+
+- id: transaction-check-cannot-write
+  impact: degraded
+  fragments:
+    - { text: 'PutBackToHalfQueueReturnResult write failed', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.1' }
+  cause: The broker cannot check an open transaction, because its store refuses to write the half message again.
+  candidates:
+    - id: demoted
+      cause: >-
+        It was replaced as master during a check, which delays its change to slave by up to a minute (known issue
+        transaction-check-blocks-demotion).
+      check: The lines begin at "Begin to change to slave" in broker.log, and end within a minute.
+      remedy: Wait until the broker is back in the SyncStateSet before you stop the new master.
+    - id: not-writable
+      cause: The store refuses other writes too, as with a full disk or too few in-sync replicas.
+      check: Read store.log at the same time.
+      remedy: Fix the cause that it gives. The broker then checks the transaction again.

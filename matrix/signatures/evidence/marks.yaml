@@ -150,8 +150,9 @@
       releases: '>=4.9.7 <=5.5.1'
       pattern: 'Diff: 20\b'
 
-- id: queue-skips
+- id: queue-skips-or-drops
   fragments:
+    - { text: 'consume queue repeatedly, expectLogicOffset', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
     - { text: '[BUG]logic queue order maybe wrong', class: [ConsumeQueue], releases: '>=4.9.7 <=5.5.1' }
 
 - id: epoch-not-recorded

@@ -125,7 +125,7 @@
   steps:
     - { mark: truncated }
     - { mark: store-opened }
-    - { mark: queue-skips }
+    - { mark: queue-skips-or-drops }
 
 - issue: waiting-sends-acknowledged-after-truncation
   text: >-
@@ -160,4 +160,4 @@
   text: It reports a cause instead, if the master's store log has the timer's NumberFormatException.
 
 - issue: transaction-check-blocks-demotion
-  text: Look for a repeated "PutBackToHalfQueueReturnResult write failed" after "Begin to change to slave".
+  text: It names it as a possible cause of the failed writes in `transaction.log`.

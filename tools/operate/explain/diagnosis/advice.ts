@@ -1,10 +1,9 @@
 // Adds a remedy to a cause, taken from its candidates, the doctor's rules or the known issues. The doctor is imported lazily, because
 // loading its rules takes longer than reading a small log.
-import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { RepairScope } from '../../../model/procedures/instructions.ts';
 import { type Remedy, withProcedures } from '../../../model/procedures/references.ts';
 import type { RootCause } from './causes.ts';
-import type { LogLineSignature } from './signatures.ts';
+import { issueOf, type LogLineSignature } from './signatures.ts';
 import { isOverruledByResponse, type Symptom } from './symptom.ts';
 
 export interface Diagnosis extends RootCause, Remedy {
@@ -17,10 +16,6 @@ export interface CauseOption extends Remedy {
   readonly id: string;
   readonly text: string;
   readonly check: string;
-}
-
-export function issueOf({ issue }: LogLineSignature): KnownIssue | undefined {
-  return issue === undefined ? undefined : knownIssues().find(({ id }) => id === issue);
 }
 
 export function causeText({ signature, verdict }: Symptom): string {
@@ -42,9 +37,15 @@ const answered = {
   confirm: 'Read the log of that server at the same time.',
 };
 
+const contradicted = (setting: string) => ({
+  remedy: `The input has ${setting}, with which this bug does not apply. It applies only if the value was different at the time.`,
+  confirm: 'Check whether the setting was changed, in a file or with mqadmin.',
+});
+
 export async function withAdvice(cause: RootCause, { mode, release }: RepairScope): Promise<Diagnosis> {
-  const { signature, verdict, findings, certainty } = cause;
+  const { signature, verdict, findings, certainty, contradictedBy } = cause;
   if (isOverruledByResponse(cause)) return { ...cause, ...answered, procedures: [], options: [] };
+  if (contradictedBy !== null) return { ...cause, ...contradicted(contradictedBy), procedures: [], options: [] };
   const { values } = verdict;
   const scope = { mode: signature.mode ?? mode, release };
   const options = verdict.candidates.map(({ id, cause: text, check, remedy, procedures }) =>

@@ -3,10 +3,10 @@ import type { LogEvidence } from '../input/evidence.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { settlingMs } from '../timeline/disturbances.ts';
 import type { LogTimeline } from '../timeline/timeline.ts';
-import { verdictOn } from './candidates.ts';
+import { settingAgainst, verdictOn } from './candidates.ts';
 import { uncheckedMatch } from './coverage.ts';
 import { Courses } from './course.ts';
-import { impacts } from './signatures.ts';
+import { issueOf, impacts } from './signatures.ts';
 import { isOverruledByResponse, type Symptom, tableSymptom } from './symptom.ts';
 
 /**
@@ -60,13 +60,16 @@ function symptomsOf(evidence: LogEvidence, timeline: LogTimeline, { servers, sco
   const hasMore =
     formats.size > 0 || unexplained.ERROR.size > 0 || [...matches.keys()].some(({ lastResort }) => !lastResort);
   const courses = new Courses(evidence);
+  const known = { marks, servers, scope };
   return [...matches]
     .filter(([signature]) => hasLoss || signature.onlyAfterLoss !== true)
     .filter(([signature]) => !hasMore || signature.lastResort !== true)
     .map(([signature, { all }]) => {
       const match = courses.matchOf(signature, all);
-      const verdict = verdictOn(signature, match, { marks, servers, scope });
-      return { signature, match, verdict, unchecked: uncheckedMatch(signature, match, verdict, scope.release) };
+      const verdict = verdictOn(signature, match, known);
+      const unchecked = uncheckedMatch(signature, match, verdict, scope.release);
+      const issue = issueOf(signature);
+      return { signature, match, verdict, unchecked, contradictedBy: issue ? settingAgainst(issue, known) : null };
     });
 }
 
@@ -151,6 +154,7 @@ function certaintyOf(symptom: Symptom, findings: readonly Finding[]): Certainty 
   const { signature, match, verdict } = symptom;
   if (isHarmless(symptom)) return 'harmless';
   if (match.course === 'ended') return 'ended';
+  if (symptom.contradictedBy !== null) return 'possible';
   if (isConfirmed(symptom, findings) && match.course !== 'settling') return 'likely';
   if (symptom.unchecked !== null || signature.impact === 'notice' || isOverruledByResponse(symptom)) return 'possible';
   const hasOneReason =
@@ -162,6 +166,7 @@ function certaintyOf(symptom: Symptom, findings: readonly Finding[]): Certainty 
 function byLikelihood(a: RootCause, b: RootCause): number {
   const keysOf = (root: RootCause) => [
     Number(root.certainty === 'ended'),
+    Number(root.contradictedBy !== null),
     Number(root.match.course === 'settling'),
     Number(!isConfirmed(root, root.findings)),
     Number(root.signature.impact === 'notice'),

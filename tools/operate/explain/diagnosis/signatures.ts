@@ -11,6 +11,7 @@ import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { roles } from '../../../model/deployment/role.ts';
 import { brokerModes, procedureReferences } from '../../../model/procedures/procedure.ts';
+import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 
 /** The impact of a fault, worst first. A `notice` needs no action. */
 export const impacts = ['start', 'data', 'outage', 'degraded', 'notice'] as const;
@@ -170,4 +171,8 @@ export function differenceOf([a, b]: Comparison, values: Readonly<Record<string,
 /** The `entry` expressions in the conditions of a signature's candidates. */
 export function entryPatternsOf(owner: LogLineSignature): string[] {
   return [...new Set(conditionsOf(owner).flatMap(({ entry }) => entry ?? []))];
+}
+
+export function issueOf({ issue }: LogLineSignature): KnownIssue | undefined {
+  return issue === undefined ? undefined : knownIssues().find(({ id }) => id === issue);
 }

@@ -11,6 +11,8 @@ export interface Symptom {
   readonly verdict: Verdict;
   /** Set if the signature was not checked on the release or client that wrote the line. */
   readonly unchecked: Unchecked | null;
+  /** A setting of the input that rules out the signature's known issue, unless it was made after the line. */
+  readonly contradictedBy: string | null;
 }
 
 /**
@@ -58,5 +60,6 @@ export function tableSymptom({ finding: { rule, caseName, severity, text, about 
     },
     verdict: { candidates: [], shown: null, establishedBy: null, ruledOut: [], values: {} },
     unchecked: null,
+    contradictedBy: null,
   };
 }

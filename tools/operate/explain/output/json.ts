@@ -1,4 +1,5 @@
-import { causeText, filledIn, issueOf } from '../diagnosis/advice.ts';
+import { causeText, filledIn } from '../diagnosis/advice.ts';
+import { issueOf } from '../diagnosis/signatures.ts';
 import type { Symptom } from '../diagnosis/symptom.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { Incident } from '../explain.ts';

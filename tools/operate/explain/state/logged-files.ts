@@ -15,9 +15,7 @@ const anchors: Partial<Record<Role, readonly string[]>> = {
   namesrv: ['kvConfigPath', 'listenPort'],
   controller: ['controllerDLegerGroup'],
 };
-/** Brokers do not list the settings of ACL 2.0. */
-const neverListed = ['authenticationEnabled', 'authorizationEnabled'];
-/** If more keys than this are missing, the log is an excerpt, and all missing keys count as unknown. */
+/** If those classes lack more keys than this, the log is an excerpt. */
 const missingMax = 12;
 /**
  * A placeholder line number for the start of a file. It must differ from real lines and from the placeholder for
@@ -61,10 +59,9 @@ function factsOf(file: RunningFile, { fields }: LoggedSettings, brokerName: stri
   const hasController = fields.get('enableControllerInNamesrv')?.value === 'true';
   const needed = [...anchors[file.role]!, ...(hasController ? anchors.controller! : [])];
   const classes = new Set(needed.map((key) => keys.get(key)?.configClass));
-  const missing = [...keys.values()]
-    .filter(({ key, configClass }) => classes.has(configClass) || neverListed.includes(key))
-    .filter(({ key }) => !lines.has(keyOfField(key)));
-  const isPartial = missing.length > missingMax;
+  // A missing key is unknown. Servers never log some classes, such as those of ACL 2.0 and jRaft.
+  const missing = [...keys.values()].filter(({ key }) => !lines.has(keyOfField(key)));
+  const isPartial = missing.filter(({ configClass }) => classes.has(configClass)).length > missingMax;
   if (!isPartial) for (const { key } of missing) pairs.push({ key, value: '', line: begins - 1, isUnresolved: true });
   return { ...facts, pairs, host: null, begins, isPartial };
 }

@@ -4,9 +4,8 @@ import { keysOfRole } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 import { tracedMarks } from '../../../model/known-issues/traces.ts';
 import { rules } from '../../doctor/rules/index.ts';
-import { issueOf } from '../diagnosis/advice.ts';
 import { Matcher } from '../diagnosis/matcher.ts';
-import { entryPatternsOf, marks, signatures } from '../diagnosis/signatures.ts';
+import { issueOf, entryPatternsOf, marks, signatures } from '../diagnosis/signatures.ts';
 import { undecidable } from '../state/examine.ts';
 
 const all = signatures();

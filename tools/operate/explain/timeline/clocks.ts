@@ -18,10 +18,8 @@ const roundingMs = 1500;
  */
 export function detectClockSkews({ facts }: LogEvidence): ClockSkew[] {
   const turnOf = ({ words }: LogEvent) => `${words.group} ${words.epoch} ${words.address}`;
-  const elections = Map.groupBy(
-    facts.filter(({ what }) => what === 'elected').sort((a, b) => a.atMs - b.atMs),
-    turnOf,
-  );
+  const sorted = (name: LogEvent['what']) => facts.filter(({ what }) => what === name).sort((a, b) => a.atMs - b.atMs);
+  const [elections, leaders] = [Map.groupBy(sorted('elected'), turnOf), sorted('leads')];
   const apartMs = new Map<string, number[]>();
   for (const fact of facts) {
     const { what, source, atMs } = fact;
@@ -32,12 +30,27 @@ export function detectClockSkews({ facts }: LogEvidence): ClockSkew[] {
       .flat()
       .sort((a, b) => Math.abs(atMs - a.atMs) - Math.abs(atMs - b.atMs));
     if (election === undefined || election.source === source) continue;
+    if (leaderThatCommitted(leaders, election, fact) !== undefined) continue;
     if (!apartMs.has(source)) apartMs.set(source, []);
     apartMs.get(source)!.push(atMs - election.atMs);
   }
   return [...apartMs]
     .map(([source, each]) => ({ source, aheadMs: mostLikely(each) }))
     .filter(({ aheadMs }) => aheadMs > usualMs || aheadMs < -roundingMs);
+}
+
+/**
+ * A controller logs an election before it is committed. If it has just lost its majority, only the next leader commits it.
+ * Returns the start of that leader, if it explains why the broker's `turn` to master came late.
+ */
+export function leaderThatCommitted(
+  leaders: readonly LogEvent[],
+  election: LogEvent,
+  turn: LogEvent,
+): LogEvent | undefined {
+  const leader = lastUpTo(leaders, turn.atMs + roundingMs);
+  if (leader === undefined || turn.atMs - election.atMs <= usualMs) return undefined;
+  return turn.atMs - leader.atMs <= usualMs ? leader : undefined;
 }
 
 /**

@@ -23,13 +23,20 @@ const stoppingMs = 60_000;
 /**
  * Returns the controllers' last loss of contact with a broker in the interval, or null if there was none or the broker
  * had reconnected by `toMs`. A loss just before `toMs` counts in any case, because the controllers act on it at once.
+ * @param decidedBy the log source of the controller that acted. What it saw takes precedence, because others may have been cut off.
  */
-export function disconnectOf(logs: ClusterLogs, broker: LoggedBroker, fromMs: number, toMs: number): Disconnect | null {
+export function disconnectOf(
+  logs: ClusterLogs,
+  broker: LoggedBroker,
+  fromMs: number,
+  toMs: number,
+  decidedBy?: string,
+): Disconnect | null {
   const { group, id } = broker;
   if (id === null) return null;
   const of = { group, id };
   const heard = logs.lastOfEach('heard', of, toMs);
-  const last = (['silent', 'closed'] as const)
+  const losses = (['silent', 'closed'] as const)
     .flatMap((what) => logs.lastOfEach(what, of, toMs + relatedEventsMs))
     .filter(({ atMs }) => atMs >= fromMs)
     .filter(
@@ -37,21 +44,25 @@ export function disconnectOf(logs: ClusterLogs, broker: LoggedBroker, fromMs: nu
         missed.atMs >= toMs - relatedEventsMs ||
         !heard.some((again) => again.source === missed.source && isBefore(missed, again)),
     )
-    .sort((a, b) => a.atMs - b.atMs)
-    .at(-1);
+    .sort((a, b) => a.atMs - b.atMs);
+  const last = losses.findLast(({ source }) => source === decidedBy) ?? losses.at(-1);
   if (last === undefined) return null;
   return last.what === 'silent' ? silent(logs, broker, last) : closedConnectionReason(logs, broker, last);
 }
 
-/** Returns the brokers of a group with which the controllers lost contact just before `atMs`. */
-export function brokersLostAt(logs: ClusterLogs, group: string, atMs: number): (LoggedBroker & Disconnect)[] {
+/** Returns the brokers of a group with which the controllers lost contact just before an attempted election. */
+export function brokersLostAt(
+  logs: ClusterLogs,
+  group: string,
+  { atMs, source }: LogEvent,
+): (LoggedBroker & Disconnect)[] {
   const losses = [...logs.of('silent', { group }), ...logs.of('closed', { group })];
   const ids = new Set(
     losses.filter((one) => one.atMs >= atMs - relatedEventsMs && one.atMs <= atMs).map(({ words }) => words.id!),
   );
   return [...ids].flatMap((id) => {
     const broker = logs.withId(group, id);
-    const disconnect = disconnectOf(logs, broker, atMs - relatedEventsMs, atMs);
+    const disconnect = disconnectOf(logs, broker, atMs - relatedEventsMs, atMs, source);
     return disconnect === null ? [] : [{ ...broker, ...disconnect }];
   });
 }

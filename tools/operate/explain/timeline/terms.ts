@@ -1,3 +1,4 @@
+import { leaderThatCommitted } from './clocks.ts';
 import { type ClusterLogs, clockTimeText, type LoggedEvent } from './cluster-logs.ts';
 import { brokersLostAt, disconnectOf, isBefore, relatedEventsMs } from './disconnects.ts';
 import type { EventName } from './event-lines.ts';
@@ -65,9 +66,16 @@ export function masterTermsOf(logs: ClusterLogs, group: string): LoggedMasterTer
     const turn = isElection ? firstFrom(turnsByEpoch.get(epoch) ?? [], atMs - relatedEventsMs) : undefined;
     const places = [...reason.places, place, ...(turn === undefined ? [] : [turn.place])];
     const id = isElection ? words.id! : (logs.byAddress(words.address!)?.id ?? null);
-    terms.push({ master: words.address!, id, epoch, atMs, ...reason, places });
+    const term = { master: words.address!, id, epoch, atMs, ...reason, places };
+    const leader = turn && leaderThatCommitted(logs.of('leads'), fact, turn);
+    terms.push(leader === undefined ? term : delayedUntil(leader, term));
   }
   return terms.length === 0 ? masterBefore(logs, group, Infinity) : terms;
+}
+
+function delayedUntil({ atMs, words, place }: LogEvent, term: LoggedMasterTerm): LoggedMasterTerm {
+  const why = `${term.why}; the election of ${clockTimeText(term.atMs)} took effect only when controller ${words.controller} became leader`;
+  return { ...term, atMs, why, places: term.places.toSpliced(-1, 0, place) };
 }
 
 /** Returns the events in which a DLedger member became leader, adding its address, which the log line lacks. */
@@ -99,7 +107,7 @@ function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Log
 function preludeOf(logs: ClusterLogs, group: string, election: LogEvent) {
   const failed = logs.of('unelected', { group }).filter((fact) => isBefore(fact, election));
   const attempt = failed[0] ?? election;
-  const lost = brokersLostAt(logs, group, attempt.atMs).filter(({ id }) => mayHaveTriggered(logs, id!, attempt));
+  const lost = brokersLostAt(logs, group, attempt).filter(({ id }) => mayHaveTriggered(logs, id!, attempt));
   return { failed, atMs: attempt.atMs, lost };
 }
 
@@ -172,11 +180,13 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
   const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + relatedEventsMs, (fact) =>
     isBefore(fact, election),
   );
-  const neededMs = gone?.atMs ?? atMs;
+  const { atMs: neededMs, source } = gone ?? election;
   const former = logs.byAddress(last.master) ?? (last.id === null ? undefined : logs.withId(group, last.id));
   const asKnown = former && { ...former, id: last.id ?? former.id };
   const disconnect =
-    asKnown === undefined ? null : disconnectOf(logs, asKnown, Math.max(sinceMs, neededMs - electionMs), neededMs);
+    asKnown === undefined
+      ? null
+      : disconnectOf(logs, asKnown, Math.max(sinceMs, neededMs - electionMs), neededMs, source);
   if (disconnect !== null) {
     const { cause, reason, places } = disconnect;
     const why = `${last.master} ${reason}`;
