@@ -264,3 +264,10 @@
 - id: queue-drops
   fragments:
     - { text: 'consume queue repeatedly, expectLogicOffset', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
+
+- id: setting-changed
+  fragments:
+    - text: 'Replace, key: '
+      class: [Configuration]
+      releases: '>=4.9.3 <=5.5.1'
+      pattern: 'Replace, key: (?<address>\w+)'

@@ -121,10 +121,11 @@
     - { mark: truncation-undone }
 
 - issue: truncated-queue-entries-come-back
-  text: A broker truncated its log and restarted, and a consume queue was then out of step. Consumers of this broker can miss messages.
+  text: >-
+    A broker truncated its log, and a consume queue was later out of step. Consumers of this broker can miss messages. Recovery after a
+    crash can leave the same lines.
   steps:
     - { mark: truncated }
-    - { mark: store-opened }
     - { mark: queue-skips-or-drops }
 
 - issue: waiting-sends-acknowledged-after-truncation

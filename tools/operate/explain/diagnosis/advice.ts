@@ -38,8 +38,8 @@ const answered = {
 };
 
 const contradicted = (setting: string) => ({
-  remedy: `The input has ${setting}, with which this bug does not apply. It applies only if the value was different at the time.`,
-  confirm: 'Check whether the setting was changed, in a file or with mqadmin.',
+  remedy: `The server started with ${setting}, with which this bug does not apply.`,
+  confirm: 'Check that the setting was not changed in a period that these logs lack.',
 });
 
 export async function withAdvice(cause: RootCause, { mode, release }: RepairScope): Promise<Diagnosis> {

@@ -1,6 +1,5 @@
 // Weighs the possible causes of a symptom against the rest of the input.
 import { satisfies } from 'semver';
-import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import { isProcessOf } from '../input/writers.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -58,14 +57,6 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
     ruledOut,
     values,
   };
-}
-
-/** A switch, as `key=value`, with which no server of the input can have the issue; null if there is none. */
-export function settingAgainst({ role, hits }: KnownIssue, known: Known): string | null {
-  for (const [key, needed] of Object.entries(hits.settings))
-    if (typeof needed === 'boolean' && allMatch(settingValues(`${role}.${key}`, known), String(!needed)))
-      return `${key}=${!needed}`;
-  return null;
 }
 
 /** The values of a key such as `broker.brokerRole` on the servers for which the input shows it. */

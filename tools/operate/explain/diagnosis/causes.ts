@@ -3,10 +3,11 @@ import type { LogEvidence } from '../input/evidence.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { settlingMs } from '../timeline/disturbances.ts';
 import type { LogTimeline } from '../timeline/timeline.ts';
-import { settingAgainst, verdictOn } from './candidates.ts';
+import { verdictOn } from './candidates.ts';
 import { uncheckedMatch } from './coverage.ts';
 import { Courses } from './course.ts';
-import { issueOf, impacts } from './signatures.ts';
+import { settingAgainst } from './issue-settings.ts';
+import { impacts } from './signatures.ts';
 import { isOverruledByResponse, type Symptom, tableSymptom } from './symptom.ts';
 
 /**
@@ -60,16 +61,14 @@ function symptomsOf(evidence: LogEvidence, timeline: LogTimeline, { servers, sco
   const hasMore =
     formats.size > 0 || unexplained.ERROR.size > 0 || [...matches.keys()].some(({ lastResort }) => !lastResort);
   const courses = new Courses(evidence);
-  const known = { marks, servers, scope };
   return [...matches]
     .filter(([signature]) => hasLoss || signature.onlyAfterLoss !== true)
     .filter(([signature]) => !hasMore || signature.lastResort !== true)
     .map(([signature, { all }]) => {
       const match = courses.matchOf(signature, all);
-      const verdict = verdictOn(signature, match, known);
+      const verdict = verdictOn(signature, match, { marks, servers, scope });
       const unchecked = uncheckedMatch(signature, match, verdict, scope.release);
-      const issue = issueOf(signature);
-      return { signature, match, verdict, unchecked, contradictedBy: issue ? settingAgainst(issue, known) : null };
+      return { signature, match, verdict, unchecked, contradictedBy: settingAgainst(signature, all, evidence) };
     });
 }
 

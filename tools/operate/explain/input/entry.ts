@@ -204,7 +204,8 @@ export class LogEntry {
     const site = [name, responseText.exec(line)?.[0], frame].join('\n');
     return {
       text: prefix + reasonKind(line.slice(start)).slice(0, 80),
-      origin: { site, message: frame === undefined ? message : prefix },
+      // Of an exception on one line, only the message shows where it arose.
+      origin: { site, message: index === 0 && frame === undefined ? message : prefix },
     };
   }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { caseText, explainFiles, verdicts } from './text.fixture.ts';
+import { caseText, explainFiles, logOf, verdicts } from './text.fixture.ts';
 
 test('the reason for an election is what the electing controller saw', async () => {
   assert.match(await caseText('isolated-site'), /at 10:10:37 \S+ took over because \S+ sent no heartbeat/);
@@ -27,13 +27,18 @@ test('a transaction check that cannot write names the blocked change of role', a
   assert.match(await caseText('check-blocks-demotion', '5.3.3'), /^Symptom: .*transaction-check-blocks-demotion/);
 });
 
-test('a known issue is likely only if the settings allow it on some broker', async () => {
+test('a known issue is not likely if the broker that wrote the line had a setting against it at the time', async () => {
   const log = readFileSync(path.join(import.meta.dirname, 'cases/timer-stuck/store.log'));
-  const conf = (skips: boolean) => `brokerName=a\ntimerSkipUnknownError=${skips}\n`;
-  const files = { 'store.log': log, 'broker-a.conf': conf(true) };
-  const skipping = await explainFiles(files, '5.5.1');
+  const beside = (file: string, text: string) => explainFiles({ 'a/store.log': log, [file]: text }, '5.5.1');
+  const start = logOf('10:00:00 INFO timerSkipUnknownError=true');
+  const skipping = await beside('a/broker.log', start);
   assert.deepEqual(verdicts(skipping), ['timer-stuck: possible']);
-  assert.match(skipping.causes[0]!.remedy, /^The input has timerSkipUnknownError=true/);
-  const mixed = await explainFiles({ ...files, 'broker-b.conf': conf(false) }, '5.5.1');
-  assert.deepEqual(verdicts(mixed), ['timer-stuck: likely']);
+  assert.match(skipping.causes[0]!.remedy, /^The server started with timerSkipUnknownError=true/);
+  for (const [file, text] of [
+    ['b/broker.log', start],
+    ['broker-b.conf', 'brokerName=b\ntimerSkipUnknownError=true\n'],
+    ['a/broker.log', start.replace('2026', '2027')],
+    ['a/broker.log', start + logOf('11:00:00 INFO Replace, key: timerSkipUnknownError, value: true -> false')],
+  ] as const)
+    assert.deepEqual(verdicts(await beside(file, text)), ['timer-stuck: likely'], text);
 });

@@ -4,8 +4,9 @@ import { keysOfRole } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 import { tracedMarks } from '../../../model/known-issues/traces.ts';
 import { rules } from '../../doctor/rules/index.ts';
+import { settingChanged } from '../diagnosis/issue-settings.ts';
 import { Matcher } from '../diagnosis/matcher.ts';
-import { issueOf, entryPatternsOf, marks, signatures } from '../diagnosis/signatures.ts';
+import { entryPatternsOf, issueOf, marks, signatures } from '../diagnosis/signatures.ts';
 import { undecidable } from '../state/examine.ts';
 
 const all = signatures();
@@ -35,7 +36,10 @@ test('conditions refer to existing marks and settings, and every mark is used', 
     ...all.flatMap(({ until = [] }) => until),
     ...conditions.flatMap(({ seen, anywhere }) => seen ?? anywhere ?? []),
   ];
-  assert.deepEqual(new Set([...named, 'started', ...tracedMarks()]), markIds.add('truncated').add('truncation-undone'));
+  assert.deepEqual(
+    new Set([...named, 'started', settingChanged, ...tracedMarks()]),
+    markIds.add('truncated').add('truncation-undone'),
+  );
   for (const name of conditions.flatMap(({ settings = {}, same = [] }) => Object.keys(settings).concat(same))) {
     const [role, key] = name.split('.') as [Role, string];
     assert.ok(key in keysOfRole[role], name);

@@ -147,6 +147,11 @@ test('an exception on the line of its message repeats if either of the two does'
   assert.deepEqual(await repeatsIn(line('INFO', 'load', 'odd') + line('INFO', 'flush', 'other')), []);
 });
 
+test('an exception without frames repeats even if its text and the line above it vary', async () => {
+  const entries = ['a', 'b', 'c'].map((id) => logOf(`10:00:00 INFO sync ${id}`, `java.io.IOException: no ${id}`));
+  assert.deepEqual(await repeatsIn(entries.join('')), [3]);
+});
+
 test('a level in the text of an exception does not begin an entry', async () => {
   assert.match(await textOf(thrown('INFO', 'ERROR in index').repeat(3)), /3 times.*StateException: ERROR in index/);
 });

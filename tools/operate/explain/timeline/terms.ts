@@ -74,7 +74,7 @@ export function masterTermsOf(logs: ClusterLogs, group: string): LoggedMasterTer
 }
 
 function delayedUntil({ atMs, words, place }: LogEvent, term: LoggedMasterTerm): LoggedMasterTerm {
-  const why = `${term.why}; the election of ${clockTimeText(term.atMs)} took effect only when controller ${words.controller} became leader`;
+  const why = `${term.why}; the election of ${clockTimeText(term.atMs)} took effect only when controller ${words.controller} became leader, unless the broker's clock is ahead`;
   return { ...term, atMs, why, places: term.places.toSpliced(-1, 0, place) };
 }
 

@@ -1,0 +1,28 @@
+import type { Episode } from '../input/episodes.ts';
+import type { LogEvidence } from '../input/evidence.ts';
+import { issueOf, type LogLineSignature } from './signatures.ts';
+
+/** The mark of a change at run time. Its `address` is the key. */
+export const settingChanged = 'setting-changed';
+
+/**
+ * A switch, as `key=value`, that rules out the signature's known issue; null if there is none. Only a value that each writer of the line
+ * logged earlier counts, because a configuration file may belong to another server or time.
+ */
+export function settingAgainst(
+  signature: LogLineSignature,
+  episodes: readonly Episode[],
+  { settings, marks }: LogEvidence,
+): string | null {
+  const changes = [...(marks.get(settingChanged)?.values() ?? [])];
+  const valueIn = ({ process, atMs }: Episode, key: string) => {
+    const start = settings.get(process);
+    const isEarlier = (start?.atMs ?? Infinity) <= (atMs ?? -Infinity);
+    const isChanged = changes.some((one) => one.process === process && one.values.address === key);
+    return isEarlier && !isChanged ? start!.fields.get(key)?.value.trim() : undefined;
+  };
+  for (const [key, needed] of Object.entries(issueOf(signature)?.hits.settings ?? {}))
+    if (typeof needed === 'boolean' && episodes.every((one) => valueIn(one, key) === String(!needed)))
+      return `${key}=${!needed}`;
+  return null;
+}
