@@ -3,7 +3,6 @@ import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
 import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
-import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import { ConditionFailure, Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
 import { brokerIntervalMs } from '../../assertions/intervals.ts';
@@ -16,13 +15,13 @@ import { keyOf } from '../../check/contents.ts';
 import type { SendAttempt, Violation } from '../../check/ledger.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { defaultsOf } from '../../settings/overridden-settings.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { Allowance } from '../../verdict/allowance.ts';
 import { noteAcknowledged } from '../../verdict/evidence-file.ts';
 import { judgePresence } from '../../verdict/presence.ts';
 import { type DirectKind, directKinds, type DirectMessage, DirectSender, initOf } from './direct-sender.ts';
+import { levelDelayMs } from './level-delay.ts';
 
 export interface MessageBatch {
   readonly count: number;
@@ -220,10 +219,8 @@ export class DirectMessages implements MessageSource {
     return this.#latest;
   }
 
-  /** A broker that has too few levels uses its last. */
   #delayMsAt(server: PlannedServer): number {
-    const levels = this.#trial.cluster.configOf(server).messageDelayLevel ?? defaultsOf('broker').messageDelayLevel;
-    return parseDelayLevels(String(levels)).slice(0, Number(directKinds.delayed.properties.DELAY)).at(-1)!;
+    return levelDelayMs(this.#trial, server, Number(directKinds.delayed.properties.DELAY));
   }
 
   async #keyAt(server: PlannedServer, offset: number): Promise<string> {

@@ -14,11 +14,12 @@ import { provideTopic } from '../../traffic/provide-topic.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../verdict/evidence-file.ts';
+import { levelDelayMs } from './level-delay.ts';
 
 const consumerGroup = 'GID_switchlab_sent_back';
 const retryTopic = `%RETRY%${consumerGroup}`;
-/** The level and the default delay of a first retry by Apache's consumers. */
-const firstRetry = { level: 3, delayMs: 10_000 };
+/** The delay level of a first retry by Apache's consumers. */
+const firstRetryLevel = 3;
 
 /** A consumer that fails on the direct messages one by one, and sends each back to its broker for a retry. */
 export class SentBackMessages implements MessageSource {
@@ -36,7 +37,7 @@ export class SentBackMessages implements MessageSource {
     await this.#subscribe(server);
     const message = (await this.#read(server, singleQueueTopic))[this.#consumed++];
     if (message === undefined) throw new ScenarioError(`${server.name} has no further direct message to send back.`);
-    const failed = { consumerGroup, physicalOffset: message.physicalOffset, delayLevel: firstRetry.level };
+    const failed = { consumerGroup, physicalOffset: message.physicalOffset, delayLevel: firstRetryLevel };
     try {
       await this.#trial.operator.sendBack(addressOf(server), failed);
     } catch (thrown) {
@@ -68,7 +69,11 @@ export class SentBackMessages implements MessageSource {
       `${server.name} redelivers the messages that were sent back`,
       async () => (found = (await this.#read(server, retryTopic)).map(retryKeyOf)),
       (keys) => this.#accepted.every(({ key }) => keys.includes(key)),
-      { ...deadline, deadlineMs: deadline.deadlineMs + firstRetry.delayMs, pollMs: 500 },
+      {
+        ...deadline,
+        deadlineMs: deadline.deadlineMs + levelDelayMs(this.#trial, server, firstRetryLevel),
+        pollMs: 500,
+      },
     );
     const expected = [{ kind: 'retry', sent: this.#accepted } as const];
     return await checkArrival(this.#trial.options.evidenceFolder, expected, wait, () => found);
