@@ -67,7 +67,8 @@ export class Matcher {
       );
       const marks = same.filter(({ owner }) => !isSignature(owner));
       const hit = { text, signatures: signatures.sort((a, b) => order(a) - order(b)), marks };
-      return Array.from({ length: stride }, (_, offset) => ({ hit, offset, hash: hashAt(bytesOf(text), offset) }));
+      const bytes = bytesOf(text);
+      return Array.from({ length: stride }, (_, offset) => ({ hit, offset, hash: hashAt(bytes, offset) }));
     });
     this.#samples = Map.groupBy(samples, ({ hash }) => hash);
     for (const { hash } of samples) this.#filter[hash >> 3]! |= 1 << (hash & 7);
