@@ -1,4 +1,5 @@
 # A pair with SQL92 filters and message recall, both of which RocketMQ disables by default.
+# Without allAckInSyncStateSet, `clients --failover` could miss messages that the slave had not copied.
 namesrvs:
   - { release: new, controller: true }
 brokers:
@@ -6,4 +7,4 @@ brokers:
     release: new
     roles: elected
     replicas: 2
-    config: { enablePropertyFilter: true, recallMessageEnable: true }
+    config: { enablePropertyFilter: true, recallMessageEnable: true, allAckInSyncStateSet: true }
