@@ -175,3 +175,9 @@ test('up explains an unknown topology or a missing --guest, and exits with 3', a
   assert.match(guest.stderr, /--guest/);
   assert.ok(!existsSync(state) || readdirSync(state).length === 0);
 });
+
+test('hit offers no fault of the network', onlyInFullRun, async (t) => {
+  const { cluster } = await user(t);
+  for (const { all } of [await cluster('hit', '--help'), await cluster('hit', 'master', 'earthquake')])
+    assert.deepEqual([all.includes('slow-disk'), all.includes('slow-network')], [true, false], all);
+});

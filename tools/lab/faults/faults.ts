@@ -164,11 +164,12 @@ export async function clearAllFaults(server: FaultyServer): Promise<void> {
   for (const name of faultNames) await faults[name].mend(server);
 }
 
-export function faultNamed(name: string): FaultName {
+/** @param offered the faults that an error lists */
+export function faultNamed(name: string, offered: readonly FaultName[] = faultNames): FaultName {
   const found = allFaultNames.find((one) => one === name);
   if (found !== undefined) return found;
   throw new SetupError(
-    `There is no fault "${name}".${didYouMean(name, allFaultNames) || ` Use one of ${faultNames.join(', ')}, or a fault at a failpoint.`}`,
+    `There is no fault "${name}".${didYouMean(name, allFaultNames) || ` Use one of ${offered.join(', ')}, or a fault at a failpoint.`}`,
   );
 }
 
