@@ -40,7 +40,7 @@ const program = createProgram('clients')
   .addHelpText(
     'after',
     () => `\nFeatures:\n${featureLines().join('\n')}
-\nWith --failover, messages can be missing unless the brokers have allAckInSyncStateSet=true, as in the topology every-feature.
+\nUse --failover with allAckInSyncStateSet=true, as in the topology every-feature. Without it, a failover may lose messages by design.
 \nExit codes: 0 every feature works, 1 a feature does not work.`,
   )
   .action((features: string[], options: Options) => runWithExitCode(() => run(features, options)));
