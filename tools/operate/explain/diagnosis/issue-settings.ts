@@ -7,7 +7,7 @@ export const settingChanged = 'setting-changed';
 
 /**
  * A switch, as `key=value`, that rules out the signature's known issue; null if there is none. Only a value that each writer of the line
- * logged earlier counts, because a configuration file may belong to another server or time.
+ * logged at its latest start counts, and only for later lines. A configuration file may belong to another server or time.
  */
 export function settingAgainst(
   signature: LogLineSignature,
@@ -17,9 +17,11 @@ export function settingAgainst(
   const changes = [...(marks.get(settingChanged)?.values() ?? [])];
   const valueIn = ({ process, atMs }: Episode, key: string) => {
     const start = settings.get(process);
-    const isEarlier = (start?.atMs ?? Infinity) <= (atMs ?? -Infinity);
-    const isChanged = changes.some((one) => one.process === process && one.values.address === key);
-    return isEarlier && !isChanged ? start!.fields.get(key)?.value.trim() : undefined;
+    const startMs = start?.atMs ?? Infinity;
+    const isChanged = changes.some(
+      (one) => one.process === process && one.values.address === key && (one.atMs ?? Infinity) >= startMs,
+    );
+    return startMs <= (atMs ?? -Infinity) && !isChanged ? start!.fields.get(key)?.value.trim() : undefined;
   };
   for (const [key, needed] of Object.entries(issueOf(signature)?.hits.settings ?? {}))
     if (typeof needed === 'boolean' && episodes.every((one) => valueIn(one, key) === String(!needed)))

@@ -27,11 +27,12 @@ test('a transaction check that cannot write names the blocked change of role', a
   assert.match(await caseText('check-blocks-demotion', '5.3.3'), /^Symptom: .*transaction-check-blocks-demotion/);
 });
 
-test('a known issue is not likely if the broker that wrote the line had a setting against it at the time', async () => {
+test('a known issue is not likely if the broker that wrote the line last started with a setting against it', async () => {
   const log = readFileSync(path.join(import.meta.dirname, 'cases/timer-stuck/store.log'));
   const beside = (file: string, text: string) => explainFiles({ 'a/store.log': log, [file]: text }, '5.5.1');
   const start = logOf('10:00:00 INFO timerSkipUnknownError=true');
-  const skipping = await beside('a/broker.log', start);
+  const earlierChange = logOf('09:00:00 INFO Replace, key: timerSkipUnknownError, value: false -> true');
+  const skipping = await beside('a/broker.log', earlierChange + start);
   assert.deepEqual(verdicts(skipping), ['timer-stuck: possible']);
   assert.match(skipping.causes[0]!.remedy, /^The server started with timerSkipUnknownError=true/);
   for (const [file, text] of [

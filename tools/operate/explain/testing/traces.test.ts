@@ -73,6 +73,13 @@ test('a crash after a truncation counts only if the log has its former length ag
   assert.deepEqual([await endingAt(900), await endingAt(700)], [['truncated-messages-come-back'], []]);
 });
 
+test('queue entries can come back after a second truncation, without a restart', async () => {
+  const again = [logEnd('10:05:00', 800), '10:05:00 INFO truncateOffset is 700'];
+  const dropped = '10:05:01 WARN Build consume queue repeatedly, expectLogicOffset: 60 currentLogicOffset: 160';
+  const after = (...lines: string[]) => tracesIn({ 'store.log': logOf(...lines, dropped) });
+  assert.deepEqual([await after(...truncation, ...again), await after()], [['truncated-queue-entries-come-back'], []]);
+});
+
 test('a slave may connect in the second in which its master is promoted', async () => {
   const roles = logOf('10:00:00 INFO Begin to change to slave', '10:00:09 INFO Begin to change to master');
   const lines = ['10:00:09 INFO Change ha to master success', '10:00:09 INFO HAService receive new connection'];
