@@ -814,4 +814,4 @@
     - id: not-writable
       cause: The store refuses other writes too, as with a full disk or too few in-sync replicas.
       check: Read store.log at the same time.
-      remedy: Fix the cause that it gives. The broker then checks the transaction again.
+      remedy: Fix the error in store.log. The broker then checks the transaction again.

@@ -161,4 +161,4 @@
   text: It reports a cause instead, if the master's store log has the timer's NumberFormatException.
 
 - issue: transaction-check-blocks-demotion
-  text: It names it as a possible cause of the failed writes in `transaction.log`.
+  text: 'If `transaction.log` has "PutBackToHalfQueueReturnResult write failed", this issue is listed as a possible cause.'

@@ -204,7 +204,7 @@ export class LogEntry {
     const site = [name, responseText.exec(line)?.[0], frame].join('\n');
     return {
       text: prefix + reasonKind(line.slice(start)).slice(0, 80),
-      // Of an exception on one line, only the message shows where it arose.
+      // A one-line entry has no stack frame, so its message stands in for the throw site.
       origin: { site, message: index === 0 && frame === undefined ? message : prefix },
     };
   }

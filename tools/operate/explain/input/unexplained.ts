@@ -32,7 +32,10 @@ export class UnexplainedEntries {
     return this.#kinds.size;
   }
 
-  /** The counter for an entry, or null if there are too many kinds. After each `kindsMax` kinds, exceptions are told apart less exactly. */
+  /**
+   * The counter for an entry, or null if the table is full. To bound memory, new exceptions are grouped by text at first, by origin
+   * after `kindsMax` kinds, and by site alone after twice as many.
+   */
   counterOf(text: string, origin: Origin | null): Occurrences | null {
     const family = origin && origin.message + origin.site;
     const keys = origin === null ? [text] : [text, family!, origin.site];

@@ -15,7 +15,7 @@ const anchors: Partial<Record<Role, readonly string[]>> = {
   namesrv: ['kvConfigPath', 'listenPort'],
   controller: ['controllerDLegerGroup'],
 };
-/** If those classes lack more keys than this, the log is an excerpt. */
+/** If the classes of `anchors` lack more keys than this, the log is an excerpt. */
 const missingMax = 12;
 /**
  * A placeholder line number for the start of a file. It must differ from real lines and from the placeholder for

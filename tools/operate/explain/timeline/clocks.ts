@@ -41,7 +41,7 @@ export function detectClockSkews({ facts }: LogEvidence): ClockSkew[] {
 
 /**
  * A controller logs an election before it is committed. If it has just lost its majority, only the next leader commits it.
- * Returns the start of that leader, if it can explain why the broker's `turn` to master came late.
+ * Returns that change of leader, if it can explain why the broker became master (`turn`) long after the election.
  */
 export function leaderThatCommitted(
   leaders: readonly LogEvent[],
