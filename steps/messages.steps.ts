@@ -22,7 +22,7 @@ import {
 } from '../tools/lab/assertions/roles/group.ts';
 import { awaitTopicOnReplicas } from '../tools/lab/assertions/replication/replica-logs.ts';
 import { awaitLeaveSet } from '../tools/lab/assertions/roles/sync-state-set.ts';
-import type { OutcomeKind } from '../tools/lab/check/ledger.ts';
+import type { OutcomeKind } from '../tools/lab/judge/history/ledger.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { assertDeliveredWereFlushed, assertUnflushed } from '../tools/lab/assertions/messages/flushed-messages.ts';
 import { after, afterFault, afterLostMaster, afterTraffic } from './support/after.ts';

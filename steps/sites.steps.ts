@@ -14,7 +14,7 @@ import {
   assertSiteCannotWrite,
   awaitSiteWrites,
 } from '../tools/lab/assertions/messages/site-writes.ts';
-import { allClientKinds, type ClientKind } from '../tools/lab/check/client-kinds.ts';
+import { allClientKinds, type ClientKind } from '../tools/lab/judge/invariants/client-kinds.ts';
 import { readTopology } from '../tools/lab/settings/topology.ts';
 import { ClientProbes } from '../tools/lab/stock-clients/probes/client-probes.ts';
 import { withOwnTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';

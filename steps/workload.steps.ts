@@ -20,7 +20,7 @@ import type { Failpoint } from '../tools/lab/faults/failpoint.ts';
 import { readTopology } from '../tools/lab/settings/topology.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { WorkloadCheck } from '../tools/lab/assertions/messages/workload-check.ts';
-import { parseLeftOut } from '../tools/lab/workload/kinds.ts';
+import { parseLeftOut } from '../tools/lab/traffic/workload/kinds.ts';
 import { after } from './support/after.ts';
 import { faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';

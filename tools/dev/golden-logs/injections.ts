@@ -1,4 +1,4 @@
-import type { Timed } from '../../lab/run/timeline.ts';
+import type { Timed } from '../../lab/judge/history/events.ts';
 
 /** An entry of golden/scenarios/injected.json. */
 export interface GoldenScenario {

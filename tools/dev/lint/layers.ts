@@ -10,14 +10,8 @@ const operate = within('tools/operate');
 const base = ['tools/base', ...server('base')];
 /** The lab and the operator's commands use the server's wire formats and clients, never its roles. */
 const clients = server('config remoting message client');
-const belowCluster = lab('check run settings machine network targets access faults');
-const belowTrial = [
-  ...base,
-  ...clients,
-  ...model('cluster known-issues'),
-  ...belowCluster,
-  ...lab('cluster traffic verdict workload'),
-];
+const belowCluster = lab('judge run settings machine network targets access faults');
+const belowTrial = [...base, ...clients, ...model('cluster known-issues'), ...belowCluster, ...lab('cluster traffic')];
 const wholeLab = [
   ...belowTrial,
   ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients'),
@@ -51,8 +45,13 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/model/known-issues': [...base, ...model('procedures')],
   'tools/model/deployment': [...base, ...server('config tls access'), ...model('cluster')],
 
-  'tools/lab/check': [...base, ...server('message')],
-  'tools/lab/run': [...base, ...lab('check')],
+  'tools/lab/judge': [
+    ...base,
+    ...server('message filter store'),
+    ...model('known-issues'),
+    ...lab('faults settings traffic'),
+  ],
+  'tools/lab/run': [...base, ...lab('judge')],
   'tools/lab/settings': [...base, ...server('config')],
   'tools/lab/machine': [...base, ...server('remoting'), ...lab('run')],
   'tools/lab/network': [...base, ...server('remoting'), ...lab('run machine')],
@@ -62,9 +61,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/faults': [...base, ...lab('settings machine network targets')],
   'tools/lab/cluster': [...base, ...clients, ...model('cluster'), ...belowCluster],
   'tools/lab/local-cluster': [...base, ...clients, ...model('cluster'), ...belowCluster, ...lab('cluster')],
-  'tools/lab/traffic': [...base, ...clients, ...lab('check machine')],
-  'tools/lab/verdict': [...base, ...server('message'), ...lab('check run faults cluster traffic')],
-  'tools/lab/workload': [...base, ...clients, ...model('known-issues'), ...lab('check traffic verdict')],
+  'tools/lab/traffic': [...base, ...clients, ...model('known-issues'), ...lab('judge machine')],
   'tools/lab/trial': belowTrial,
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],
@@ -108,7 +105,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
     ...operate('convert doctor explain watch upgrade'),
   ],
   'tools/dev/ci': [...base, ...lab('machine'), ...suite('report')],
-  'tools/dev/golden-logs': [...base, ...lab('run targets'), ...suite('report conformance')],
+  'tools/dev/golden-logs': [...base, ...lab('judge run targets'), ...suite('report conformance')],
   'tools/dev/keys': [...base, ...server('config'), ...lab('machine targets'), ...operate('doctor')],
   'tools/dev/lint': [],
   'tools/dev/package': [...base, ...lab('machine targets')],

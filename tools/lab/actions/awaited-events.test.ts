@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Timed } from '../run/timeline.ts';
 import type { Trial } from '../trial/trial.ts';
 import { awaitEvent, hasEventOccurred } from './awaited-events.ts';
+import type { Timed } from '../judge/history/events.ts';
 
 const group = 'broker-a';
 const record = (atMs: number, master: string | null, ...inSync: string[]): Timed => ({

@@ -1,8 +1,8 @@
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
-import type { RecordEvent, RouteEvent, Timed } from '../run/timeline.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
+import type { Timed, RouteEvent, RecordEvent } from '../judge/history/events.ts';
 
 /** Whether an event occurred between two consecutive reports of the same server. */
 type Between<E> = (before: E, after: E) => boolean;

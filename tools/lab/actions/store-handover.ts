@@ -6,7 +6,8 @@ import { LedgerCheck } from '../assertions/messages/ledger-check.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
-import { checkPresence, keysOf } from '../verdict/presence.ts';
+import { keysOf } from '../judge/presence.ts';
+import { checkPresence } from '../run/history-file.ts';
 
 export class StoreHandover {
   readonly #trial: Trial;

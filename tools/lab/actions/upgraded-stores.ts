@@ -8,8 +8,8 @@ import { reserveBrokerPort } from '../machine/ports.ts';
 import { copyTree, filesOfTree } from '../machine/sparse-copy.ts';
 import { settingsForFile } from '../settings/server-keys.ts';
 import type { Trial } from '../trial/trial.ts';
-import { partsFor } from '../workload/kinds.ts';
-import { Workload } from '../workload/workload.ts';
+import { partsFor } from '../traffic/workload/kinds.ts';
+import { Workload } from '../traffic/workload/workload.ts';
 
 /** Enough to fill several small log files. */
 const bursts = 40;

@@ -3,7 +3,6 @@ import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
-import type { Timed } from '../run/timeline.ts';
 import { reusedBrokerIds } from './broker-ids.ts';
 import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from './elected-sets.ts';
 import { DiscardedLogDetector } from './kept-logs.ts';
@@ -12,6 +11,7 @@ import { routeGaps, routeGapViolations } from './route-gaps.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { wrongRoutes } from './listed-routes.ts';
+import type { Timed } from '../judge/history/events.ts';
 
 const group = 'broker-a';
 const [first, second] = ['broker-a-0', 'broker-a-1'] as const;

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { SurvivingCopies } from '../assertions/messages/surviving-copies.ts';
-import { isLoss, isSafetyViolation } from '../check/checks.ts';
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { isLoss, isSafetyViolation } from '../judge/checks.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { faultFreePeriodsOf } from '../assertions/messages/fault-free-periods.ts';
 import { whyCopyIsRefused } from '../assertions/metadata/copy-permission.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';

@@ -1,6 +1,6 @@
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
-import { type Violation, violationsOf } from '../check/ledger.ts';
-import type { RecordEvent, Timed } from '../run/timeline.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
+import type { Timed, RecordEvent } from '../judge/history/events.ts';
 
 /**
  * Finds broker ids that the controllers assigned to two brokers of a group. The first broker could return with the same

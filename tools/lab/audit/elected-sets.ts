@@ -1,5 +1,5 @@
-import { type Violation, occurrencesOf, violation } from '../check/ledger.ts';
-import type { RecordEvent, Timed } from '../run/timeline.ts';
+import { type Violation, occurrencesOf, violation } from '../judge/history/ledger.ts';
+import type { Timed, RecordEvent } from '../judge/history/events.ts';
 
 /** The observer sees a change of the SyncStateSet within this time. */
 const heardMs = 5_000;

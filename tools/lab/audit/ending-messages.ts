@@ -1,5 +1,5 @@
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
-import type { Violation } from '../check/ledger.ts';
+import type { Violation } from '../judge/history/ledger.ts';
 import type { MessageSource } from '../trial/message-source.ts';
 
 /** Keeps track of the messages of endings, because a wait of an ending may fail before it has checked or reported them. */

@@ -4,7 +4,7 @@ import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
-import { contentsOf } from '../check/contents.ts';
+import { contentsOf } from '../judge/history/contents.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import { checkPhysicalOffsets } from './found-by-id.ts';
 

@@ -2,8 +2,8 @@ import type { Operator } from '../../../reference-impl/client/operator.ts';
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
-import { keyOf } from '../check/contents.ts';
-import { type Delivery, groupBy, type Violation, violationsOf } from '../check/ledger.ts';
+import { keyOf } from '../judge/history/contents.ts';
+import { type Delivery, groupBy, type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { isReadable } from '../assertions/messages/found-by-key.ts';
 import type { Trial } from '../trial/trial.ts';
 

@@ -1,6 +1,6 @@
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
-import { keyOf } from '../check/contents.ts';
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { keyOf } from '../judge/history/contents.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 import { hadClockJump } from './clock-jump.ts';
 

@@ -1,6 +1,6 @@
-import { isLoss } from '../check/checks.ts';
-import { isLogged, readProcesses, settingsApply } from './issue-evidence.ts';
-import type { Violation } from '../check/ledger.ts';
+import { isLoss } from '../judge/checks.ts';
+import { isLogged, settingsApply } from '../judge/credit/issue-evidence.ts';
+import type { Violation } from '../judge/history/ledger.ts';
 import {
   type AuditFinding,
   type EndingTrigger,
@@ -12,6 +12,7 @@ import { runRules } from '../faults/rule-files.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
 import type { Ending } from '../settings/endings.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
+import { readProcesses } from './process-files.ts';
 
 export interface KnownFindingsOptions {
   /** The target of each broker, before and after an upgrade. */

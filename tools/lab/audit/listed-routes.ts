@@ -1,4 +1,4 @@
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { staleRoutes } from '../assertions/roles/stale-routes.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';

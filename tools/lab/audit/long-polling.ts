@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 
 /** No other check sends to this queue. */

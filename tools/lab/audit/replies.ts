@@ -3,7 +3,7 @@ import { producerHeartbeat } from '../../../reference-impl/client/heartbeat.ts';
 import { sendRequest } from '../../../reference-impl/client/send-request.ts';
 import { createRemotingClient } from '../../../reference-impl/remoting/client.ts';
 import { RequestCode, ResponseCode } from '../../../reference-impl/remoting/codes.ts';
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Trial } from '../trial/trial.ts';

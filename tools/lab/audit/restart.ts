@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { BrokerEpochs, EpochEntry } from '../../../reference-impl/client/broker-calls.ts';
-import type { Violation } from '../check/ledger.ts';
+import type { Violation } from '../judge/history/ledger.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
 import { assertLogsConverge, awaitCaughtUp } from '../assertions/replication/replica-logs.ts';

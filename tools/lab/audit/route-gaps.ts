@@ -1,7 +1,7 @@
 import { starvation } from '../../base/waiting/starvation.ts';
-import { type Violation, occurrencesOf } from '../check/ledger.ts';
+import { type Violation, occurrencesOf } from '../judge/history/ledger.ts';
 import { faultOf } from '../cluster/master-switches.ts';
-import type { RouteEvent, Timed } from '../run/timeline.ts';
+import type { Timed, RouteEvent } from '../judge/history/events.ts';
 
 export interface RouteGap {
   readonly namesrv: string;

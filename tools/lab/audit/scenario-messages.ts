@@ -2,12 +2,11 @@ import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { LedgerCheck, type LedgerResult } from '../assertions/messages/ledger-check.ts';
 import { newestMaster, readMaster, storedKeys } from '../assertions/messages/master-read.ts';
 import { groupEvidence, ledgerEvidence, readUntilComplete } from '../assertions/messages/message-evidence.ts';
-import { logEnds } from '../assertions/replication/log-files.ts';
-import { type Allowance, granted, type GroupEvidence } from '../verdict/allowance.ts';
+import { logEnds, logStartsMayDiffer } from '../assertions/replication/log-files.ts';
+import { type Allowance, granted, type GroupEvidence } from '../judge/allowance.ts';
 import type { Trial } from '../trial/trial.ts';
-import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
-import { checkPresence } from '../verdict/presence.ts';
-import { countMissing } from '../verdict/stored.ts';
+import { countMissing } from '../judge/stored.ts';
+import { checkPresence } from '../run/history-file.ts';
 
 type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 

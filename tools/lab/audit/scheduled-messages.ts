@@ -1,10 +1,9 @@
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import { checkArrival } from '../assertions/messages/arrival.ts';
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import { noteAcknowledged } from '../verdict/evidence-file.ts';
-import { checkPresence } from '../verdict/presence.ts';
+import { noteAcknowledged, checkPresence } from '../run/history-file.ts';
 import { hadClockJump } from './clock-jump.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { canCheck } from './declared-capabilities.ts';

@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import { decodeFrame } from '../../../reference-impl/remoting/frame.ts';
 import { FrameSplitter } from '../../../reference-impl/remoting/frame-splitter.ts';
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';

@@ -1,12 +1,12 @@
 import { newestMaster, standingOf } from '../assertions/messages/master-read.ts';
-import type { SendAttempt, Violation } from '../check/ledger.ts';
+import type { SendAttempt, Violation } from '../judge/history/ledger.ts';
 import { groupEvidence } from '../assertions/messages/message-evidence.ts';
-import { noteAcknowledged } from '../verdict/evidence-file.ts';
+import { noteAcknowledged, checkPresence } from '../run/history-file.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { type BackgroundLoop, atFixedRate } from '../traffic/loops.ts';
 import type { Trial } from '../trial/trial.ts';
-import { checkPresence, judgePresence, keysOf, type PresenceInput } from '../verdict/presence.ts';
+import { judgePresence, keysOf, type PresenceInput } from '../judge/presence.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { EndingMessages } from './ending-messages.ts';
 

@@ -1,5 +1,5 @@
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 
 interface StoredQueue {

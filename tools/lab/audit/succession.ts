@@ -1,5 +1,5 @@
 import type { Operator } from '../../../reference-impl/client/operator.ts';
-import type { Violation } from '../check/ledger.ts';
+import type { Violation } from '../judge/history/ledger.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { deadDetectionRangeMs } from '../assertions/intervals.ts';
 import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Timed } from '../run/timeline.ts';
 import { firstUnlisting } from './master-listing.ts';
+import type { Timed } from '../judge/history/events.ts';
 
 const route = (atMs: number, master: string | null, group = 'a'): Timed => ({
   atMs,

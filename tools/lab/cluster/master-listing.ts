@@ -1,4 +1,4 @@
-import type { RouteEvent, Timed } from '../run/timeline.ts';
+import type { Timed, RouteEvent } from '../judge/history/events.ts';
 
 /** The first route since `sinceMs` in which a NameServer that had listed `broker` as master no longer did. */
 export function firstUnlisting(history: readonly Timed[], broker: string, sinceMs: number): RouteEvent | undefined {

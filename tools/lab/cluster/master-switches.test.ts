@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Timed, TimelineEvent } from '../run/timeline.ts';
 import { unexpectedFailovers } from './master-switches.ts';
+import type { TimelineEvent, Timed } from '../judge/history/events.ts';
 
 const group = 'broker-a';
 const record = (place: number, masterEpoch: number): TimelineEvent => ({

@@ -1,11 +1,11 @@
 import {
-  type FaultEvent,
   isProcessFault,
+  type Timed,
+  type RecordEvent,
+  type FaultEvent,
   type LinkEvent,
   type ProcessEvent,
-  type RecordEvent,
-  type Timed,
-} from '../run/timeline.ts';
+} from '../judge/history/events.ts';
 
 export interface MasterSwitch {
   readonly group: string;

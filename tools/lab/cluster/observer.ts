@@ -7,12 +7,12 @@ import { NotYet } from '../../base/errors.ts';
 import type { Source } from '../../model/cluster/conditions/conditions.ts';
 import { type Listing, listingOf, newestRecords } from '../../model/cluster/groups.ts';
 import type { Snapshot } from '../../model/cluster/snapshot.ts';
-import type { MasterObservation } from '../check/ledger.ts';
-import type { RouteEvent, Timed } from '../run/timeline.ts';
+import type { MasterObservation } from '../judge/history/ledger.ts';
 import type { Role } from '../settings/role.ts';
 import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { Poller, type PollerOptions } from './poller.ts';
 import { takeSnapshot } from './take-snapshot.ts';
+import type { Timed, RouteEvent } from '../judge/history/events.ts';
 
 export type GroupView = Omit<Listing, 'brokers'>;
 

@@ -11,9 +11,9 @@ import type { TopicRouteData } from '../../../reference-impl/remoting/commands/n
 import { starvation } from '../../base/waiting/starvation.ts';
 import { listingOf } from '../../model/cluster/groups.ts';
 import { signingAs } from '../access/account.ts';
-import type { TimelineEvent } from '../run/timeline.ts';
 import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { SharedRequest } from './shared-request.ts';
+import type { TimelineEvent } from '../judge/history/events.ts';
 
 export type PollerOptions = Omit<BaseClientOptions, 'namesrvAddrs' | 'addressBook'>;
 

@@ -1,8 +1,8 @@
 // <evidence folder>/outage.json holds an `Outage`. It is written after the outage is measured, and again after losses are counted.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { ClientKind, ClientRecord } from '../check/client-kinds.ts';
-import type { WriteRecord } from '../check/writes.ts';
+import type { ClientKind, ClientRecord } from '../judge/invariants/client-kinds.ts';
+import type { WriteRecord } from '../judge/invariants/writes.ts';
 
 export interface Outage {
   /** How long the writes were observed after the fault. */

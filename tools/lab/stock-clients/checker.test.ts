@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt, Delivery } from '../check/ledger.ts';
+import type { SendAttempt, Delivery } from '../judge/history/ledger.ts';
 import { type ClientRun, checkClientRun, duplicateCount } from './checker.ts';
 
 function sent(n: number, outcome: SendAttempt['outcome'] = 'SEND_OK'): SendAttempt {

@@ -1,11 +1,11 @@
-import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../check/ledger.ts';
+import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../judge/history/ledger.ts';
 import {
   exactlyOnce,
   noAcknowledgedLoss,
   nothingInvented,
   oneMessagePerOffset,
   orderWithinQueue,
-} from '../check/messages.ts';
+} from '../judge/invariants/messages.ts';
 
 /** The sends of a stock producer and the deliveries of a stock consumer on one topic, and the topic's final content. */
 export interface ClientRun {

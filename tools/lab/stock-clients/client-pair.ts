@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { SendAttempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../judge/history/ledger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { createLedger, type Ledger } from '../traffic/ledger-files.ts';
 import { ConditionFailure } from '../../base/errors.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt, Delivery } from '../check/ledger.ts';
+import type { SendAttempt, Delivery } from '../judge/history/ledger.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { recoveryTimes } from './recovery-times.ts';
 

@@ -1,4 +1,4 @@
-import type { SendAttempt, Delivery } from '../check/ledger.ts';
+import type { SendAttempt, Delivery } from '../judge/history/ledger.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 
 export interface FailoverLedger {

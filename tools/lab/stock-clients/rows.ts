@@ -1,6 +1,6 @@
 // The stock programs add fields to their events, from which the lab builds complete ledger rows.
 import { z } from 'zod';
-import type { SendAttempt, Delivery, OutcomeKind } from '../check/ledger.ts';
+import type { SendAttempt, Delivery, OutcomeKind } from '../judge/history/ledger.ts';
 import type { ProgramEvent } from './protocol.ts';
 
 /** A gRPC client is not told its queue or offset. */

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { checkTopic } from '../assertions/messages/topic-check.ts';
-import { isLoss } from '../check/checks.ts';
-import type { Violation } from '../check/ledger.ts';
+import { isLoss } from '../judge/checks.ts';
+import type { Violation } from '../judge/history/ledger.ts';
 import { faultText, type InjectedFault } from '../cluster/fault-list.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { isStoredElsewhere } from '../assertions/roles/masters.ts';
@@ -11,13 +11,14 @@ import type { MessageSource } from '../trial/message-source.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import { assertNoViolations } from '../run/violations.ts';
-import { checkPresence, keysOf } from '../verdict/presence.ts';
+import { keysOf } from '../judge/presence.ts';
 import { ClientPair } from './client-pair.ts';
 import { checkClientRun, duplicateCount } from './checker.ts';
 import { recoveryTimes } from './recovery-times.ts';
 import type { StockClient } from './client-program.ts';
 import { prepareStockClient } from './stock-client.ts';
 import { createStockTopic, stockTopic } from './stock-topic.ts';
+import { checkPresence } from '../run/history-file.ts';
 
 const messages = 10_000;
 /**

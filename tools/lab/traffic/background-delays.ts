@@ -1,9 +1,9 @@
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { PropertyName } from '../../../reference-impl/message/properties.ts';
-import { contentsOf } from '../check/contents.ts';
-import type { SendReceipt } from '../check/ledger.ts';
-import type { TimerStep } from '../check/timers.ts';
+import { contentsOf } from '../judge/history/contents.ts';
+import type { SendReceipt } from '../judge/history/ledger.ts';
+import type { TimerStep } from '../judge/invariants/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';

@@ -4,8 +4,8 @@ import type { BaseClientOptions } from '../../../reference-impl/client/operator.
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
-import { contentsOf } from '../check/contents.ts';
-import type { SendAttempt } from '../check/ledger.ts';
+import { contentsOf } from '../judge/history/contents.ts';
+import type { SendAttempt } from '../judge/history/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
 
 export interface BackgroundProducerOptions {

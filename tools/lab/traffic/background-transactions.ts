@@ -1,8 +1,8 @@
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { createTransactionProducer } from '../../../reference-impl/client/transaction-producer.ts';
-import { contentsOf, keyOf } from '../check/contents.ts';
-import type { TransactionDecision, TransactionStep } from '../check/transactions.ts';
+import { contentsOf, keyOf } from '../judge/history/contents.ts';
+import type { TransactionDecision, TransactionStep } from '../judge/invariants/transactions.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';

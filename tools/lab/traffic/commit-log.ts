@@ -11,7 +11,7 @@ import {
   propertiesLengthPosition,
   recordSizeAt,
 } from '../../../reference-impl/message/record.ts';
-import { keyOf } from '../check/contents.ts';
+import { keyOf } from '../judge/history/contents.ts';
 
 /** The size and magic code at the start of a record. */
 const headBytes = 8;

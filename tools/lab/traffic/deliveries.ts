@@ -1,7 +1,8 @@
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
-import { alterationOf, keyOf } from '../check/contents.ts';
-import type { Delivery } from '../check/ledger.ts';
-import type { TimedDelivery } from '../check/timers.ts';
+import { alterationOf, keyOf } from '../judge/history/contents.ts';
+import type { Delivery } from '../judge/history/ledger.ts';
+import type { TimedDelivery } from '../judge/invariants/timers.ts';
+import type { BornDelivery } from '../judge/invariants/early-transaction-checks.ts';
 
 export interface ReadFrom {
   readonly consumer: string;
@@ -27,4 +28,8 @@ export function deliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
     readMs: Date.now(),
     ...alterationOf(key, message),
   };
+}
+
+export function bornDeliveryOf(message: StoredMessage, from: ReadFrom): BornDelivery {
+  return { ...timedDeliveryOf(message, from), bornMs: message.bornTimestamp };
 }

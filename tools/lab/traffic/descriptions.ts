@@ -1,5 +1,5 @@
 // Describes the messages that a failed wait observed, as the clause after "Expected that …, but".
-import { type SendAttempt, groupBy } from '../check/ledger.ts';
+import { type SendAttempt, groupBy } from '../judge/history/ledger.ts';
 import { listText } from '../../base/text/list.ts';
 
 /** For example, `the last 20 sends were refused with code 2 (in-sync replicas not enough)`. */

@@ -2,7 +2,7 @@ import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import { brokerAddress } from '../../../reference-impl/client/queues.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
-import type { Delivery } from '../check/ledger.ts';
+import type { Delivery } from '../judge/history/ledger.ts';
 import { deliveryOf } from './deliveries.ts';
 
 /**

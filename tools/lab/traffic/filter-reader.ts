@@ -1,6 +1,6 @@
-import type { FilteredDeliveries } from '../check/filtered.ts';
-import type { Filter } from '../check/filters.ts';
-import { type Delivery, queueName } from '../check/ledger.ts';
+import type { FilteredDeliveries } from '../judge/invariants/filtered.ts';
+import type { Filter } from '../judge/invariants/filters.ts';
+import { type Delivery, queueName } from '../judge/history/ledger.ts';
 import type { VisitedBroker } from './broker-visits.ts';
 import { deliveryOf } from './deliveries.ts';
 import type { ConsumerQueueLocks } from './queue-locks.ts';

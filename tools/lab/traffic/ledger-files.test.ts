@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { correctRun } from '../check/correct-run.fixture.ts';
+import { correctRun } from '../judge/invariants/correct-run.fixture.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';

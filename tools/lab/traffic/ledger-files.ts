@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SendAttempt, Delivery, ConsumerProgress } from '../check/ledger.ts';
-import { Tally } from '../check/tally.ts';
+import type { SendAttempt, Delivery, ConsumerProgress } from '../judge/history/ledger.ts';
+import { Tally } from '../judge/invariants/tally.ts';
 import { LineFile } from './line-file.ts';
 
 /** The ledger of one scenario while it runs: rows in memory for the checkers, and as JSON lines in the evidence folder. */

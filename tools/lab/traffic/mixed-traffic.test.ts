@@ -5,7 +5,7 @@ import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
-import { checkHistory } from '../check/checker.ts';
+import { checkHistory } from '../judge/invariants/checker.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { until } from '../../base/waiting/until.ts';
 import { visitBrokers } from './broker-visits.ts';

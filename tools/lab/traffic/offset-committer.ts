@@ -1,6 +1,6 @@
 import type { Consumer, PollResult } from '../../../reference-impl/client/consumer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
-import type { ConsumerProgress } from '../check/ledger.ts';
+import type { ConsumerProgress } from '../judge/history/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
 
 export interface OffsetCommitterOptions {

@@ -1,7 +1,7 @@
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import type { Producer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
-import type { AnsweredStep } from '../check/revoked.ts';
+import type { AnsweredStep } from '../judge/invariants/revoked.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { LineFile } from './line-file.ts';
 import type { PendingOptions } from './pending-options.ts';

@@ -1,4 +1,4 @@
-import type { PendingHistory } from '../check/pending.ts';
+import type { PendingHistory } from '../judge/invariants/pending.ts';
 
 /** Repeats a request to the master at `address`. Throws if it is rejected or gets no response. */
 export type RepeatableRequest = (address: string) => Promise<unknown>;

@@ -7,7 +7,7 @@ import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts'
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
-import { checkPending, waitingKeys } from '../check/pending.ts';
+import { checkPending, waitingKeys } from '../judge/invariants/pending.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { until } from '../../base/waiting/until.ts';
 import { startBackgroundPop } from './background-pop.ts';

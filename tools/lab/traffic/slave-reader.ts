@@ -1,4 +1,4 @@
-import type { Delivery } from '../check/ledger.ts';
+import type { Delivery } from '../judge/history/ledger.ts';
 import type { VisitedBroker } from './broker-visits.ts';
 import { deliveryOf } from './deliveries.ts';
 

@@ -3,12 +3,12 @@ import { type Release, releases } from '../../../reference-impl/base/release.ts'
 import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
 import type { deliveryWait } from '../../base/retry-rule.ts';
-import { sendsText } from '../check/checker.ts';
-import type { FilteredDeliveries } from '../check/filtered.ts';
-import { type Filter, sqlFilter, tagFilter } from '../check/filters.ts';
-import type { Delivery, SendAttempt } from '../check/ledger.ts';
-import { overwrittenKeys } from '../check/overwritten.ts';
-import { conclusiveStreak } from '../check/sends.ts';
+import { sendsText } from '../judge/invariants/checker.ts';
+import type { FilteredDeliveries } from '../judge/invariants/filtered.ts';
+import { type Filter, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
+import type { Delivery, SendAttempt } from '../judge/history/ledger.ts';
+import { overwrittenKeys } from '../judge/invariants/overwritten.ts';
+import { conclusiveStreak } from '../judge/invariants/sends.ts';
 import { type Deadline, until } from '../../base/waiting/until.ts';
 import {
   type BackgroundConsumer,

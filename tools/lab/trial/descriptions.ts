@@ -1,6 +1,6 @@
 // Describes the servers that a failed wait observed, by name, as the clause after "Expected that …, but".
 import type { ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
-import { groupBy } from '../check/ledger.ts';
+import { groupBy } from '../judge/history/ledger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { GroupView } from '../cluster/observer.ts';
 

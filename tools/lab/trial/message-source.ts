@@ -1,4 +1,4 @@
-import type { Violation } from '../check/ledger.ts';
+import type { Violation } from '../judge/history/ledger.ts';
 
 /** State of a trial that sends messages of its own. The final audit checks those that no step has checked. */
 export interface MessageSource {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../judge/history/ledger.ts';
 import type { PlanAction } from './action.ts';
 import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
 import type { ScriptStep } from './script.ts';

@@ -1,4 +1,4 @@
-import type { SendAttempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../judge/history/ledger.ts';
 import type { Masters, ScriptStep } from './script.ts';
 
 export interface StepTime {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { type Violation, violationsOf } from '../check/ledger.ts';
+import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { DiscardedLogDetector, type LogOwner } from '../audit/kept-logs.ts';
 import { KnownFindings } from '../audit/known-findings.ts';
 import { OperatorChanges } from '../audit/changes/operator-changes.ts';

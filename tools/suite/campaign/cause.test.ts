@@ -5,8 +5,8 @@ import { fingerprint, causeOf } from './cause.ts';
 import { scenario } from './draft.fixture.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import type { FailureDetails } from '../../base/failure.ts';
-import type { SendAttempt, Delivery, Violation } from '../../lab/check/ledger.ts';
-import { noAcknowledgedLoss, nothingInvented } from '../../lab/check/messages.ts';
+import type { SendAttempt, Delivery, Violation } from '../../lab/judge/history/ledger.ts';
+import { noAcknowledgedLoss, nothingInvented } from '../../lab/judge/invariants/messages.ts';
 import { reportedViolation } from '../report/evidence.ts';
 
 const causeOfLoss = (violations: readonly Violation[]) =>

@@ -1,6 +1,6 @@
 import type { FailureDetails, FailureFields } from '../../base/failure.ts';
 import { isArtificial } from '../../lab/actions/faults/store-damage.ts';
-import { isLoss, violationsIn } from '../../lab/check/checks.ts';
+import { isLoss, violationsIn } from '../../lab/judge/checks.ts';
 import { decisiveViolation } from '../report/text/reason.ts';
 import { detailsOf, violationParts } from '../report/failure-details.ts';
 import { capitalized, withFullStop } from '../report/text/plain-failure.ts';

@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { selectScenarios } from '../conformance/select-scenarios.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import type { Timed } from '../../lab/run/timeline.ts';
 import { beginMs, report, scenario, schedule } from './draft.fixture.ts';
 import { writeBugReportDraft } from './draft.ts';
+import type { Timed } from '../../lab/judge/history/events.ts';
 
 test('a violation is written as a runnable scenario and a bug report, with secrets masked and Markdown escaped', async () => {
   await using run = await temporaryFolder();

@@ -1,8 +1,8 @@
 import { faultNamed, faults } from '../../lab/faults/faults.ts';
-import type { Timed } from '../../lab/run/timeline.ts';
 import type { FailurePoint } from '../report/failure.ts';
 import { lanesOf, spanOf } from '../report/lanes.ts';
 import type { ScenarioResult } from '../report/types.ts';
+import type { Timed } from '../../lab/judge/history/events.ts';
 
 export interface RunEvent {
   readonly atMs: number;

@@ -2,7 +2,7 @@
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
-import { isLoss } from '../../lab/check/checks.ts';
+import { isLoss } from '../../lab/judge/checks.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { hardwareText } from '../conformance/provenance.ts';
 import { type Journal, readJournal } from '../conformance/resume/journal.ts';

@@ -1,6 +1,6 @@
 import { type Random, seededRandom } from '../../../reference-impl/base/random.ts';
 import { counted } from '../../base/text/units.ts';
-import type { WorkloadPart } from '../../lab/workload/kinds.ts';
+import type { WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
 import type { Shard } from '../report/types.ts';
 import { caseIdsOf } from './action.ts';
 import type { FaultCase } from './enumerations.ts';

@@ -1,5 +1,5 @@
 import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
-import type { WorkloadPart } from '../../lab/workload/kinds.ts';
+import type { WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
 import { type Action, stepText } from './action.ts';
 
 /** A generated test case: a cluster and a sequence of actions. Actions are triggered by events, not by the clock. */

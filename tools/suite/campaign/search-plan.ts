@@ -1,12 +1,12 @@
 // Chooses the cluster and the enumerated cases of the next schedule.
 import type { Random } from '../../../reference-impl/base/random.ts';
 import { everyHour } from '../../lab/assertions/replication/log-expiry.ts';
-import type { WorkloadPart } from '../../lab/workload/kinds.ts';
+import type { WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import type { FaultCase } from './enumerations.ts';
 import type { JournalEntry } from './journal.ts';
 import type { Schedule } from './schedule.ts';
-import { unbatchedTransactions } from '../../lab/workload/kinds.ts';
+import { unbatchedTransactions } from '../../lab/traffic/workload/kinds.ts';
 
 type History = readonly Pick<JournalEntry, 'cases' | 'knownIssues'>[];
 

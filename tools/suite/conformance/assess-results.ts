@@ -7,7 +7,6 @@ import type { Targets } from '../../lab/targets/targets.ts';
 import { inheritedRelease } from '../../lab/targets/target.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
 import { roles } from '../../lab/settings/role.ts';
-import { readProcesses } from '../../lab/audit/issue-evidence.ts';
 import { cluesOf } from '../report/clues.ts';
 import { readEvidence, withEvidence } from '../report/evidence.ts';
 import {
@@ -17,6 +16,7 @@ import {
   type TargetRelease,
 } from '../report/known-issues.ts';
 import type { ScenarioResult } from '../report/types.ts';
+import { readProcesses } from '../../lab/audit/process-files.ts';
 
 /** Controllers were introduced in 5.0.0, so an older release only runs alongside the one under test. */
 const runsBeside = (version: string) => !gte(version, '5.0.0');

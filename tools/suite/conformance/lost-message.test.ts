@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
+import type { ProcessEvidence } from '../../lab/judge/credit/issue-evidence.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { readLines } from '../report/evidence.ts';
 import { fixtureReport } from '../report/fixture/run.ts';

@@ -1,7 +1,7 @@
 // Advice for groups without controllers: those with fixed roles, and DLedger groups.
 import { isOn } from '../../base/input/settings-file.ts';
 import { counted } from '../../base/text/units.ts';
-import type { ClientKind } from '../../lab/check/client-kinds.ts';
+import type { ClientKind } from '../../lab/judge/invariants/client-kinds.ts';
 import { acknowledgesAlone } from '../../lab/settings/fixed-roles.ts';
 import type { FailureCase } from './cases.ts';
 import { type ClientCell, isHarmed } from './client-cells.ts';

@@ -1,6 +1,6 @@
 // The second table of a run with `--cluster`: what each failure does to each kind of stock client.
 import { secondsText } from '../../base/text/units.ts';
-import { allClientKinds, clientGapMs, type ClientKind, clientKinds } from '../../lab/check/client-kinds.ts';
+import { allClientKinds, clientGapMs, type ClientKind, clientKinds } from '../../lab/judge/invariants/client-kinds.ts';
 import type { ClientOutage, Outage } from '../../lab/run/outage.ts';
 
 export interface ClientCell extends Pick<ClientOutage, 'kind' | 'afterwards'> {

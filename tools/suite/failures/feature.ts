@@ -1,4 +1,4 @@
-import { workloadParts } from '../../lab/workload/kinds.ts';
+import { workloadParts } from '../../lab/traffic/workload/kinds.ts';
 import type { FailureCase } from './cases.ts';
 import { clientsOf, type GroupTraffic } from './traffic.ts';
 

@@ -1,6 +1,6 @@
 import { oneLine } from '../../base/text/one-line.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
-import { gapMs } from '../../lab/check/writes.ts';
+import { gapMs } from '../../lab/judge/invariants/writes.ts';
 import type { Doubt, Interruption, ProgramMessages, ProgramResult } from '../../lab/run/program-result.ts';
 import { detailsOf } from '../report/failure-details.ts';
 import type { ScenarioResult, TableView, Verdict } from '../report/types.ts';

@@ -9,7 +9,7 @@ import type { ProgramEvidence } from '../../lab/stock-clients/program/verdict/ev
 import { consumingInterruption } from '../../lab/stock-clients/program/verdict/interruptions.ts';
 import type { OldPlace, OldProgramEvidence } from '../../lab/stock-clients/program/verdict/old-evidence.ts';
 import { judgeProgram, type SavedProgramEvidence } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
-import { checksFile, readChecks, saved } from '../../lab/verdict/evidence-file.ts';
+import { checksFile, readChecks, saved } from '../../lab/run/history-file.ts';
 import { exitCodeOf } from '../conformance/exit-code.ts';
 import { readRecording, replay, restore } from '../conformance/fixture/recording.ts';
 import { reportedViolation } from '../report/evidence.ts';

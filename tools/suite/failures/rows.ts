@@ -1,4 +1,4 @@
-import type { ClientKind } from '../../lab/check/client-kinds.ts';
+import type { ClientKind } from '../../lab/judge/invariants/client-kinds.ts';
 import type { KindCount, Outage } from '../../lab/run/outage.ts';
 import { knownIssues, workaroundText } from '../../model/known-issues/known-issue.ts';
 import { lossOf, mayHaveLost } from '../report/loss.ts';

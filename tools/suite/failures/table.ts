@@ -1,7 +1,7 @@
 import { listText } from '../../base/text/list.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
-import { clientKinds } from '../../lab/check/client-kinds.ts';
-import { gapMs } from '../../lab/check/writes.ts';
+import { clientKinds } from '../../lab/judge/invariants/client-kinds.ts';
+import { gapMs } from '../../lab/judge/invariants/writes.ts';
 import type { TableView } from '../report/types.ts';
 import { cellText, isHarmed, isKnown, kindsIn, titlesOf } from './client-cells.ts';
 import type { FailureRow } from './rows.ts';

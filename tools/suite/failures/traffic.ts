@@ -1,14 +1,14 @@
 // Chooses the clients and messages with which a user's cluster is tested.
 import { Inconclusive, Unsupported } from '../../base/errors.ts';
 import { oneLine } from '../../base/text/one-line.ts';
-import { allClientKinds, type ClientKind, proxyClientKinds } from '../../lab/check/client-kinds.ts';
+import { allClientKinds, type ClientKind, proxyClientKinds } from '../../lab/judge/invariants/client-kinds.ts';
 import type { Topology, TopologyGroup } from '../../lab/settings/topology.ts';
 import { grpcVersion } from '../../lab/stock-clients/feature-run.ts';
 import { prepareProbeProgram } from '../../lab/stock-clients/probes/probe-program.ts';
 import { assertNamespaces } from '../../lab/stock-clients/proxy/namespace.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
-import { choiceNotes, chooseParts } from '../../lab/workload/choose-parts.ts';
-import { parseLeftOut, unbatchedTransactions, type WorkloadPart } from '../../lab/workload/kinds.ts';
+import { choiceNotes, chooseParts } from '../../lab/traffic/workload/choose-parts.ts';
+import { parseLeftOut, unbatchedTransactions, type WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
 import type { FailureCase } from './cases.ts';
 
 const clientParts = ['proxy', 'stock-clients'] as const;

@@ -1,15 +1,15 @@
 // Says where to look for the cause of a failure. Clues never change a verdict.
 import { secondsText } from '../../base/text/units.ts';
-import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';
-import { isLoss } from '../../lab/check/checks.ts';
+import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/judge/credit/issue-evidence.ts';
+import { isLoss } from '../../lab/judge/checks.ts';
 import { type FaultName, faults } from '../../lab/faults/faults.ts';
-import { isProcessFault, type Timed } from '../../lab/run/timeline.ts';
 import type { KnownIssue } from '../../model/known-issues/known-issue.ts';
 import { type FailurePart, failureParts, matchesPart, matchesViolation } from '../../model/known-issues/signature.ts';
 import { creditsOf, namesScenario } from './credit.ts';
 import { detailsOf } from './failure-details.ts';
 import { failedStep } from './text/reason.ts';
 import type { ScenarioResult } from './types.ts';
+import { isProcessFault, type Timed } from '../../lab/judge/history/events.ts';
 
 interface ClueSources {
   readonly timeline: readonly Timed[];

@@ -3,12 +3,12 @@
 import { valid } from 'semver';
 import { failureParts, type FailurePart, matchesPart } from '../../model/known-issues/signature.ts';
 import { type KnownIssue, type IssueSymptom, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
-import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';
-import { isLoss, isSafetyViolation } from '../../lab/check/checks.ts';
+import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/judge/credit/issue-evidence.ts';
+import { isLoss, isSafetyViolation } from '../../lab/judge/checks.ts';
 import { formerTextsOf, currentStepsOf } from '../../lab/settings/former-steps.ts';
 import { failedSteps } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';
-import { type LostMessage, lostMessagesOf, lostThrough, wasDeliveredIn } from './lost-messages.ts';
+import { type LostMessage, lostMessagesOf, lostThrough, wasDeliveredIn } from '../../lab/judge/credit/lost-messages.ts';
 import { refersTo } from './scenarios/scenario-ids.ts';
 import type { ScenarioResult, StepCredit, StepResult } from './types.ts';
 import { wasOverloaded } from './verdict-of-error.ts';

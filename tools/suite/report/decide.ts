@@ -1,6 +1,6 @@
 // Combines the failures of a scenario's steps and hooks into one verdict: `fail` outranks `inconclusive`, which
 // outranks `unsupported`.
-import { isLoss, isSafetyFailure, violationsIn } from '../../lab/check/checks.ts';
+import { isLoss, isSafetyFailure, violationsIn } from '../../lab/judge/checks.ts';
 import { detailsOf, detailsOfStep } from './failure-details.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 import { serverExitOf } from './verdict-of-error.ts';

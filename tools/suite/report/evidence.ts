@@ -1,14 +1,15 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { type SendAttempt, exampleRows, type Violation } from '../../lab/check/ledger.ts';
+import { type SendAttempt, exampleRows, type Violation } from '../../lab/judge/history/ledger.ts';
 import type { OverriddenSetting } from '../../lab/settings/overridden-settings.ts';
 import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { type ClientRecovery, recoveryFile } from '../../lab/run/recovery.ts';
-import { parseStoredEvent, type Timed } from '../../lab/run/timeline.ts';
+import { parseStoredEvent } from '../../lab/run/timeline.ts';
 import { violationsFile } from '../../lab/run/violations.ts';
 import { readMessageRecord, withMessageVerdict } from './message-verdict.ts';
 import { withOldExit } from './old-formats.ts';
 import type { LedgerSummary, ScenarioResult } from './types.ts';
+import type { Timed } from '../../lab/judge/history/events.ts';
 
 /**
  * The contents of a scenario's evidence folder. Missing files read as empty, because a scenario may stop before writing

@@ -1,4 +1,4 @@
-import type { SendAttempt, Violation } from '../../lab/check/ledger.ts';
+import type { SendAttempt, Violation } from '../../lab/judge/history/ledger.ts';
 import type { ScenarioEvidence } from './evidence.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 

@@ -1,5 +1,5 @@
 import type { FailureDetails } from '../../base/failure.ts';
-import { isLoss } from '../../lab/check/checks.ts';
+import { isLoss } from '../../lab/judge/checks.ts';
 import { failureParts } from '../../model/known-issues/signature.ts';
 import { failedSteps, isExplained, numberedSteps } from './decide.ts';
 import { detailsOf, detailsOfStep } from './failure-details.ts';

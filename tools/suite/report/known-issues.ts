@@ -1,6 +1,6 @@
 import { lte, satisfies } from 'semver';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
-import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
+import type { ProcessEvidence } from '../../lab/judge/credit/issue-evidence.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { creditsOf, namesScenario } from './credit.ts';
 import { failedSteps, failureFieldsOf, isExplained, worstVerdict } from './decide.ts';

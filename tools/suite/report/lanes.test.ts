@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Timed } from '../../lab/run/timeline.ts';
 import { lanesOf, spanOf } from './lanes.ts';
 import { withOldExit } from './old-formats.ts';
 import { sendDensity } from './send-density.ts';
 import type { ScenarioResult } from './types.ts';
+import type { Timed } from '../../lab/judge/history/events.ts';
 
 const step = (text: string, endedMs: number, status = 'PASSED') => ({
   kind: 'Action',

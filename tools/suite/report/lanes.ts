@@ -1,11 +1,5 @@
-import {
-  type LinkEvent,
-  type ProcessEvent,
-  type RecordEvent,
-  type RouteEvent,
-  type Timed,
-} from '../../lab/run/timeline.ts';
 import type { ScenarioResult } from './types.ts';
+import type { Timed, RouteEvent, RecordEvent, LinkEvent, ProcessEvent } from '../../lab/judge/history/events.ts';
 
 /** A time range, as Unix time in ms. */
 export interface TimeSpan {

@@ -2,7 +2,7 @@
 import { deliveryWait } from '../../base/retry-rule.ts';
 import { counted } from '../../base/text/units.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { isSafetyViolation, lossKindOf, violationsIn } from '../../lab/check/checks.ts';
+import { isSafetyViolation, lossKindOf, violationsIn } from '../../lab/judge/checks.ts';
 import { type Ending, endingNames } from '../../lab/settings/endings.ts';
 import { failedSteps, numberedSteps } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';

@@ -1,14 +1,14 @@
 // Judges the saved message checks of a scenario again, so that its verdict depends on the evidence and not only on what its steps threw.
 import type { FailureDetails } from '../../base/failure.ts';
-import { isLoss, violationsIn } from '../../lab/check/checks.ts';
-import type { Violation } from '../../lab/check/ledger.ts';
+import { isLoss, violationsIn } from '../../lab/judge/checks.ts';
+import type { Violation } from '../../lab/judge/history/ledger.ts';
 import { violationFailure } from '../../lab/run/violations.ts';
 import { judgeProgram, type SavedProgramEvidence } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
-import { accountOf, addsUp, type Judgement, type MessageAccount } from '../../lab/verdict/account.ts';
-import { readAcknowledged, readChecks } from '../../lab/verdict/evidence-file.ts';
-import { judgePending, type PendingEvidence } from '../../lab/verdict/pending.ts';
-import { judgePresence, type PresenceEvidence } from '../../lab/verdict/presence.ts';
-import { judgeStored, type StoredEvidence } from '../../lab/verdict/stored.ts';
+import { accountOf, addsUp, type Judgement, type MessageAccount } from '../../lab/judge/account.ts';
+import { readAcknowledged, readChecks } from '../../lab/run/history-file.ts';
+import { judgePending, type PendingEvidence } from '../../lab/judge/pending.ts';
+import { judgePresence, type PresenceEvidence } from '../../lab/judge/presence.ts';
+import { judgeStored, type StoredEvidence } from '../../lab/judge/stored.ts';
 import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';
 import { accountText } from './text/message-account.ts';

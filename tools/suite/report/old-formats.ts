@@ -2,7 +2,7 @@
 // wording. The patterns describe stored data, so they never change with today's messages.
 import { type FailureDetails, failoverText } from '../../base/failure.ts';
 import type { FaultName } from '../../lab/faults/faults.ts';
-import type { Timed } from '../../lab/run/timeline.ts';
+import type { Timed } from '../../lab/judge/history/events.ts';
 
 const errorClass = /^([A-Z]\w*(?:Error|Failure|Exit)|Error|Inconclusive|Unsupported|NotYet): /;
 const stackFrames = /\n\s+at [^]*$/;

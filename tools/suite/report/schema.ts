@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { lossEvents } from '../../lab/verdict/account.ts';
+import { lossEvents } from '../../lab/judge/account.ts';
 import { gateConditions, publishedChanges, reportSchema, verdicts } from './verdicts.ts';
-import { lossKinds } from '../../lab/check/checks.ts';
+import { lossKinds } from '../../lab/judge/checks.ts';
 import { endingChoices, endingNames } from '../../lab/settings/endings.ts';
 import { count, failureDetails, ms } from './failure-schema.ts';
 

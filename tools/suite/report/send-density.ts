@@ -1,4 +1,4 @@
-import type { SendAttempt } from '../../lab/check/ledger.ts';
+import type { SendAttempt } from '../../lab/judge/history/ledger.ts';
 import type { TimeSpan } from './lanes.ts';
 
 export const sendCategories = ['acknowledged', 'warned', 'refused', 'unknown'] as const;

@@ -1,5 +1,5 @@
 import type { FailureDetails } from '../../base/failure.ts';
-import { isSafetyFailure } from '../../lab/check/checks.ts';
+import { isSafetyFailure } from '../../lab/judge/checks.ts';
 import { overloaded, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
 
 /**

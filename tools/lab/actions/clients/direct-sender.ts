@@ -17,7 +17,7 @@ import { endTransaction } from '../../../../reference-impl/remoting/commands/pro
 import type { RemotingClient } from '../../../../reference-impl/remoting/types.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { singleQueueTopic as topic } from '../../assertions/replication/copied-queue.ts';
-import { contentsOf } from '../../check/contents.ts';
+import { contentsOf } from '../../judge/history/contents.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { pendingIntervals } from '../../traffic/pending-options.ts';

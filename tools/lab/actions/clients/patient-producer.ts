@@ -1,6 +1,6 @@
 import { until } from '../../../base/waiting/until.ts';
 import { ScenarioError } from '../../../base/errors.ts';
-import { conclusiveStreak } from '../../check/sends.ts';
+import { conclusiveStreak } from '../../judge/invariants/sends.ts';
 import type { BackgroundProducer } from '../../traffic/background-producer.ts';
 import type { Trial } from '../../trial/trial.ts';
 

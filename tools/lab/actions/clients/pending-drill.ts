@@ -1,10 +1,10 @@
 import path from 'node:path';
 import type { Release } from '../../../../reference-impl/base/release.ts';
 import type { BaseClientOptions, Operator } from '../../../../reference-impl/client/operator.ts';
-import type { Violation } from '../../check/ledger.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { checkPending, waitingKeys } from '../../check/pending.ts';
+import { checkPending, waitingKeys } from '../../judge/invariants/pending.ts';
 import { timedDeliveryOf } from '../../traffic/deliveries.ts';
 import { drainAs, type DrainedBroker } from '../../traffic/drain.ts';
 import { pendingKinds } from '../../traffic/pending-kinds.ts';

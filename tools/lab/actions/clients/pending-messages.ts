@@ -1,8 +1,8 @@
 import { checkPendingTraffic } from '../../assertions/messages/pending-check.ts';
 import { logFolder } from '../../assertions/replication/replica-logs.ts';
-import { isLoss } from '../../check/checks.ts';
-import type { Violation } from '../../check/ledger.ts';
-import { wantedTimers } from '../../check/timers.ts';
+import { isLoss } from '../../judge/checks.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
+import { wantedTimers } from '../../judge/invariants/timers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import { brokerIntervalMs } from '../../assertions/intervals.ts';

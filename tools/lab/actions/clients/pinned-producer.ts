@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { addressBook } from '../../../../reference-impl/base/address.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
-import { masterTerms } from '../../cluster/master-terms.ts';
-import type { SendAttempt } from '../../check/ledger.ts';
-import { allEndWith, conclusiveStreak, sentSince } from '../../check/sends.ts';
+import { masterTerms } from '../../judge/history/master-terms.ts';
+import type { SendAttempt } from '../../judge/history/ledger.ts';
+import { allEndWith, conclusiveStreak, sentSince } from '../../judge/invariants/sends.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';

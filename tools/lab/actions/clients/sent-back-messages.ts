@@ -6,14 +6,14 @@ import { until } from '../../../base/waiting/until.ts';
 import { checkArrival } from '../../assertions/messages/arrival.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
 import { singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
-import { keyOf } from '../../check/contents.ts';
-import type { Violation } from '../../check/ledger.ts';
+import { keyOf } from '../../judge/history/contents.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { provideTopic } from '../../traffic/provide-topic.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { noteAcknowledged } from '../../verdict/evidence-file.ts';
+import { noteAcknowledged } from '../../run/history-file.ts';
 import { levelDelayMs } from './level-delay.ts';
 
 const consumerGroup = 'GID_switchlab_sent_back';

@@ -1,9 +1,9 @@
 import { seededRandom } from '../../../../reference-impl/base/random.ts';
 import type { Release } from '../../../../reference-impl/base/release.ts';
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
-import type { Delivery, Violation } from '../../check/ledger.ts';
-import { checkHistory } from '../../check/checker.ts';
-import { EvidenceRounds } from '../../check/rounds.ts';
+import type { Delivery, Violation } from '../../judge/history/ledger.ts';
+import { checkHistory } from '../../judge/invariants/checker.ts';
+import { EvidenceRounds } from '../../judge/invariants/rounds.ts';
 import { Cluster, type ClusterOptions } from '../../cluster/cluster.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';

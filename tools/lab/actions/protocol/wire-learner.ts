@@ -9,7 +9,7 @@ import { connect, type Socket } from 'node:net';
 import { once } from 'node:events';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import type { HaStatus } from '../../../../reference-impl/client/broker-calls.ts';
-import { confirmOffsetMonotone } from '../../check/replicas.ts';
+import { confirmOffsetMonotone } from '../../judge/invariants/replicas.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import { assertBrokerIds } from '../../targets/support.ts';

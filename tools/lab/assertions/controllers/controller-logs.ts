@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { type Violation, violationsOf } from '../../check/ledger.ts';
+import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { committedLogOf, firstConflict, firstDifference, raftLogOf } from './raft-logs.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
-import { isSafetyViolation } from '../../check/checks.ts';
+import { isSafetyViolation } from '../../judge/checks.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { conflictingControllers, divergentControllers } from './controller-logs.ts';
 import { firstDifference, type RaftEntry, readRaftLog } from './raft-logs.ts';

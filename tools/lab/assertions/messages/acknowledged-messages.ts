@@ -1,12 +1,17 @@
-import { type LossWindow, replicationLagMs, tailLossWindow, uncleanElectionWindow } from '../../check/checker.ts';
+import {
+  type LossWindow,
+  replicationLagMs,
+  tailLossWindow,
+  uncleanElectionWindow,
+} from '../../judge/invariants/checker.ts';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../verdict/allowance.ts';
+import type { Allowance } from '../../judge/allowance.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { allowedLossWindows } from './loss-windows.ts';
 import { reportLostMasters } from '../roles/lost-masters.ts';
-import { masterTerms } from '../../cluster/master-terms.ts';
+import { masterTerms } from '../../judge/history/master-terms.ts';
 
 /**
  * Asserts that every acknowledged message was delivered and is on every in-sync replica, once, at its offset and in

@@ -1,7 +1,8 @@
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
-import type { Violation } from '../../check/ledger.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { checkPresence, keysOf, type PresenceEvidence } from '../../verdict/presence.ts';
+import { keysOf, type PresenceEvidence } from '../../judge/presence.ts';
+import { checkPresence } from '../../run/history-file.ts';
 
 /**
  * Checks messages that must have arrived when a wait ends, and returns their loss. If none is missing or nothing could be read, an error of the wait is thrown.

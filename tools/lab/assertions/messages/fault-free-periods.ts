@@ -1,7 +1,7 @@
-import type { FaultFreePeriod } from '../../check/consumer-offsets.ts';
+import type { FaultFreePeriod } from '../../judge/invariants/consumer-offsets.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
-import { isProcessFault, type Timed } from '../../run/timeline.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { isProcessFault, type Timed } from '../../judge/history/events.ts';
 
 /** The periods in which all started brokers of a trial's group were running, listed and connected to each other. */
 export function faultFreePeriodsOf({ cluster, group }: Trial): FaultFreePeriod[] {

@@ -4,7 +4,7 @@ import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { drainAs } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { noteAcknowledged } from '../../verdict/evidence-file.ts';
+import { noteAcknowledged } from '../../run/history-file.ts';
 import { createSingleQueue, sendAndReplicate, singleQueueTopic } from '../replication/copied-queue.ts';
 import { checkArrival } from './arrival.ts';
 

@@ -5,7 +5,7 @@ import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import { temporaryFolder } from '../../../../reference-impl/store/store.fixture.ts';
-import { correctRun } from '../../check/correct-run.fixture.ts';
+import { correctRun } from '../../judge/invariants/correct-run.fixture.ts';
 import { readProfile } from '../../settings/profile.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { LedgerCheck } from './ledger-check.ts';

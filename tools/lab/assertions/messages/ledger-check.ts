@@ -1,9 +1,9 @@
-import type { CheckResult } from '../../check/checker.ts';
+import type { CheckResult } from '../../judge/invariants/checker.ts';
 import type { Inconclusive } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../verdict/allowance.ts';
-import { saved } from '../../verdict/evidence-file.ts';
-import { countMissing, judgeStored, type StoredEvidence, vanishedDeliveries } from '../../verdict/stored.ts';
+import type { Allowance } from '../../judge/allowance.ts';
+import { saved } from '../../run/history-file.ts';
+import { countMissing, judgeStored, type StoredEvidence, vanishedDeliveries } from '../../judge/stored.ts';
 import { fullEvidence, groupEvidence, type Reading, readUntilComplete } from './message-evidence.ts';
 
 export interface LedgerResult extends CheckResult {

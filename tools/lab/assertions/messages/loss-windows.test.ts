@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Settings } from '../../../base/input/settings-file.ts';
-import type { Timed } from '../../run/timeline.ts';
 import { lossWindows } from './loss-windows.ts';
+import type { Timed } from '../../judge/history/events.ts';
 
 const [first, second] = ['broker-a-0', 'broker-a-1'] as const;
 const allAck = { allAckInSyncStateSet: true };

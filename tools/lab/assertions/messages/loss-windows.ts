@@ -2,12 +2,12 @@
 // replaced as master or lost unflushed data, and covers only the messages that this broker acknowledged.
 import { starvation } from '../../../base/waiting/starvation.ts';
 import { type FaultName, faults } from '../../faults/faults.ts';
-import type { Timed } from '../../run/timeline.ts';
 import { isOn, type Settings } from '../../../base/input/settings-file.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../verdict/allowance.ts';
+import type { Allowance } from '../../judge/allowance.ts';
 import { syncRemovalRangeMs } from '../intervals.ts';
-import { type MasterTerm, masterTerms } from '../../cluster/master-terms.ts';
+import { type MasterTerm, masterTerms } from '../../judge/history/master-terms.ts';
+import type { Timed } from '../../judge/history/events.ts';
 
 /** With ASYNC_FLUSH, a message is on the disk at most this long after its acknowledgement (flushCommitLogThoroughInterval). */
 const flushedAfterMs = 10_000;

@@ -3,13 +3,13 @@ import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { ignoreUnlessLabBug, NotYet } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
-import { masterTerms } from '../../cluster/master-terms.ts';
+import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { keysOf } from '../../verdict/presence.ts';
-import type { MasterAnswer } from '../../verdict/stored.ts';
+import { keysOf } from '../../judge/presence.ts';
+import type { MasterAnswer } from '../../judge/stored.ts';
 import { logFolder } from '../replication/replica-logs.ts';
 
 /**

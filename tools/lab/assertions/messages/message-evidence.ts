@@ -2,10 +2,10 @@ import { MASTER_ID } from '../../../../reference-impl/remoting/bodies/broker-dat
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { acknowledgedOf } from '../../check/checker.ts';
+import { acknowledgedOf } from '../../judge/invariants/checker.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance, GroupEvidence } from '../../verdict/allowance.ts';
-import { countMissing, type StoredEvidence, type StoredInput } from '../../verdict/stored.ts';
+import type { Allowance, GroupEvidence } from '../../judge/allowance.ts';
+import { countMissing, type StoredEvidence, type StoredInput } from '../../judge/stored.ts';
 import { inSyncReplicaLogs } from '../replication/member-logs.ts';
 import { faultFreePeriodsOf } from './fault-free-periods.ts';
 import { allowedLossWindows, lossWindowsUnderLoad } from './loss-windows.ts';

@@ -1,6 +1,6 @@
 // How long a group needs to react to a fault, by the way in which it gets its master.
 import { isOn } from '../../../base/input/settings-file.ts';
-import { steadyMs } from '../../check/writes.ts';
+import { steadyMs } from '../../judge/invariants/writes.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { brokerIntervalMs, scanIntervalMs } from '../intervals.ts';
 

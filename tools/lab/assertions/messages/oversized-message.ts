@@ -1,10 +1,9 @@
 import { BrokenPromise } from '../../../base/errors.ts';
-import { contentsOf } from '../../check/contents.ts';
+import { contentsOf } from '../../judge/history/contents.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
-import { noteAcknowledged } from '../../verdict/evidence-file.ts';
-import { checkPresence } from '../../verdict/presence.ts';
+import { noteAcknowledged, checkPresence } from '../../run/history-file.ts';
 import { storedKeys } from './master-read.ts';
 
 export async function assertOversizedMessageRefused(trial: Trial, server: PlannedServer): Promise<void> {

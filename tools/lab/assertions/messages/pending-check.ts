@@ -4,14 +4,14 @@ import { until } from '../../../base/waiting/until.ts';
 import { drainAs } from '../../traffic/drain.ts';
 import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Judgement } from '../../verdict/account.ts';
-import { bornDeliveryOf } from '../../verdict/early-transaction-checks.ts';
-import { saved } from '../../verdict/evidence-file.ts';
-import { judgePending, type PendingEvidence, type PendingInput } from '../../verdict/pending.ts';
+import type { Judgement } from '../../judge/account.ts';
+import { saved } from '../../run/history-file.ts';
+import { judgePending, type PendingEvidence, type PendingInput } from '../../judge/pending.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { newestMaster } from './master-read.ts';
 import { groupEvidence } from './message-evidence.ts';
 import { RevocableResponses } from './revocable-responses.ts';
+import { bornDeliveryOf } from '../../traffic/deliveries.ts';
 
 interface Waits {
   /** The condition, for the text of a timeout. */

@@ -1,8 +1,8 @@
-import { arrivalMs, replicationLagMs } from '../../check/checker.ts';
+import { arrivalMs, replicationLagMs } from '../../judge/invariants/checker.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../verdict/allowance.ts';
+import type { Allowance } from '../../judge/allowance.ts';
 import { awaitCaughtUp } from '../replication/replica-logs.ts';
 import { allowedLossWindows } from './loss-windows.ts';
 

@@ -1,5 +1,5 @@
-import type { SendAttempt, OutcomeKind } from '../../check/ledger.ts';
-import { allEndWith, conclusiveStreak, sentSince } from '../../check/sends.ts';
+import type { SendAttempt, OutcomeKind } from '../../judge/history/ledger.ts';
+import { allEndWith, conclusiveStreak, sentSince } from '../../judge/invariants/sends.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { jitterMs, slowFlushMs } from '../../faults/faults.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';

@@ -1,15 +1,15 @@
 import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
-import type { SendAttempt } from '../../check/ledger.ts';
-import { conclusiveStreak } from '../../check/sends.ts';
+import type { SendAttempt } from '../../judge/history/ledger.ts';
+import { conclusiveStreak } from '../../judge/invariants/sends.ts';
 import { clientsName } from '../../cluster/plan-links.ts';
 import { faults } from '../../faults/faults.ts';
-import type { Timed } from '../../run/timeline.ts';
 import { describeSends } from '../../traffic/descriptions.ts';
 import { siteArea } from '../../trial/areas.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { isStoredElsewhere } from '../roles/masters.ts';
+import type { Timed } from '../../judge/history/events.ts';
 
 /** The sends of the clients in a site, or of all clients. */
 export function sendsFrom(trial: Trial, site: string | null): readonly SendAttempt[] {

@@ -1,8 +1,8 @@
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { FaultName } from '../../faults/faults.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { SurvivingCopy } from '../../verdict/allowance.ts';
-import { physicalOffsetOf } from '../../verdict/stored.ts';
+import type { SurvivingCopy } from '../../judge/allowance.ts';
+import { physicalOffsetOf } from '../../judge/stored.ts';
 import { acknowledgesEarly } from './loss-windows.ts';
 import { storedKeys } from './master-read.ts';
 

@@ -1,10 +1,11 @@
 import { ConditionFailure, ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import type { SendAttempt, Violation } from '../../check/ledger.ts';
+import type { SendAttempt, Violation } from '../../judge/history/ledger.ts';
 import { drain } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { checkPresence, judgePresence, keysOf, type PresenceInput } from '../../verdict/presence.ts';
+import { judgePresence, keysOf, type PresenceInput } from '../../judge/presence.ts';
 import { groupEvidence } from './message-evidence.ts';
+import { checkPresence } from '../../run/history-file.ts';
 
 /**
  * Checks that the masters of a topic have its acknowledged messages. Call it after the senders have stopped.

@@ -2,30 +2,27 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ConditionFailure, ignoreUnlessLabBug, Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
 import type { FailureFields } from '../../../base/failure.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { type Violation, violationsOf } from '../../check/ledger.ts';
+import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { KindCount } from '../../run/outage.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { granted } from '../../verdict/allowance.ts';
-import { checkPresence, keysOf } from '../../verdict/presence.ts';
-import { partsFor, type WorkloadPart } from '../../workload/kinds.ts';
-import type { WorkloadSend } from '../../workload/senders.ts';
-import { readQueues, type ServedQueue } from '../../workload/served-queues.ts';
-import {
-  inUntruncatedQueues,
-  WorkloadAccount,
-  type WorkloadReading,
-  wronglyServed,
-} from '../../workload/workload-account.ts';
-import { Workload } from '../../workload/workload.ts';
+import { granted } from '../../judge/allowance.ts';
+import { keysOf } from '../../judge/presence.ts';
+import { partsFor, type WorkloadPart } from '../../traffic/workload/kinds.ts';
+import type { WorkloadSend } from '../../traffic/workload/senders.ts';
+import { readQueues } from '../../traffic/workload/served-queues.ts';
+import { inUntruncatedQueues, WorkloadAccount, type WorkloadReading, wronglyServed } from '../../judge/workload.ts';
+import { Workload } from '../../traffic/workload/workload.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { LogExpiry } from '../replication/log-expiry.ts';
 import { newestMaster, standingOf } from './master-read.ts';
 import { groupEvidence } from './message-evidence.ts';
 import { WrittenDeliveries } from './written-deliveries.ts';
+import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
+import { checkPresence } from '../../run/history-file.ts';
 
 /** The production workload on the group of a trial, and the checks of its messages. */
 export class WorkloadCheck implements MessageSource, AsyncDisposable {

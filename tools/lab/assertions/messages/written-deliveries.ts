@@ -3,7 +3,7 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import { type BackgroundLoop, startLoop } from '../../traffic/loops.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { messageKinds } from '../../workload/kinds.ts';
+import { messageKinds } from '../../traffic/workload/kinds.ts';
 import { logFolder } from '../replication/replica-logs.ts';
 
 const topics = [messageKinds.timer.topic, messageKinds.delayed.topic];

@@ -1,5 +1,5 @@
-import { groupBy, queueName } from '../../check/ledger.ts';
-import { offsetCopyMs, checkConsumerOffsets, hasRequiredOffsets } from '../../check/consumer-offsets.ts';
+import { groupBy, queueName } from '../../judge/history/ledger.ts';
+import { offsetCopyMs, checkConsumerOffsets, hasRequiredOffsets } from '../../judge/invariants/consumer-offsets.ts';
 import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';

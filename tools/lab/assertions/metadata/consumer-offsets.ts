@@ -1,5 +1,5 @@
 import type { ConsumerOffsets } from '../../../../reference-impl/client/offset-calls.ts';
-import { offsetCopyMs } from '../../check/consumer-offsets.ts';
+import { offsetCopyMs } from '../../judge/invariants/consumer-offsets.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';
 import { listText } from '../../../base/text/list.ts';
 import { until } from '../../../base/waiting/until.ts';

@@ -1,7 +1,7 @@
 import { utimesSync } from 'node:fs';
 import { segmentFiles } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { longTimerMs } from '../../workload/senders.ts';
+import { longTimerMs } from '../../traffic/workload/senders.ts';
 import { logFolder } from './replica-logs.ts';
 
 /** With this `deleteWhen`, brokers delete expired files at any time of day. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { correctRun } from '../../check/correct-run.fixture.ts';
-import type { ReplicaLog } from '../../check/ledger.ts';
+import { correctRun } from '../../judge/invariants/correct-run.fixture.ts';
+import type { ReplicaLog } from '../../judge/history/ledger.ts';
 import { firstPhysicalOffset, caughtUpLogs } from './member-logs.ts';
 
 test('caughtUpLogs waits until each replica has the acknowledged messages or has left the set', async () => {

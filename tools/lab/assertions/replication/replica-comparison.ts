@@ -4,7 +4,7 @@ import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { NotYet, ScenarioError } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
-import type { Violation } from '../../check/ledger.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
@@ -14,8 +14,9 @@ import {
   queueDifferences,
   type ReplicaDifference,
   type StoredLog,
-} from '../../workload/replica-differences.ts';
-import { readQueues, type ServedQueue } from '../../workload/served-queues.ts';
+  type ServedQueue,
+} from '../../judge/invariants/replica-differences.ts';
+import { readQueues } from '../../traffic/workload/served-queues.ts';
 import { overloadOf, WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
 import { LogExpiry } from './log-expiry.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { BrokerEpochs, EpochEntry } from '../../../../reference-impl/client/broker-calls.ts';
-import type { Violation } from '../../check/ledger.ts';
-import { epochsEqual } from '../../check/replicas.ts';
-import { masterTerms } from '../../cluster/master-terms.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
+import { epochsEqual } from '../../judge/invariants/replicas.ts';
+import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { BrokenPromise, ConditionFailure } from '../../../base/errors.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';

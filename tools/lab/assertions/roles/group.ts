@@ -1,4 +1,4 @@
-import { replicationLagMs } from '../../check/checker.ts';
+import { replicationLagMs } from '../../judge/invariants/checker.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { DLedgerCode } from '../../../../reference-impl/remoting/codes.ts';

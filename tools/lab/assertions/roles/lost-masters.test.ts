@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt } from '../../check/ledger.ts';
+import type { SendAttempt } from '../../judge/history/ledger.ts';
 import type { InjectedFault } from '../../cluster/fault-list.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { lostMasters } from './lost-masters.ts';

@@ -1,9 +1,9 @@
-import type { SendAttempt } from '../../check/ledger.ts';
-import { sentSince } from '../../check/sends.ts';
+import type { SendAttempt } from '../../judge/history/ledger.ts';
+import { sentSince } from '../../judge/invariants/sends.ts';
 import type { InjectedFault } from '../../cluster/fault-list.ts';
 import { faults } from '../../faults/faults.ts';
-import { isProcessFault, type Timed } from '../../run/timeline.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { isProcessFault, type Timed } from '../../judge/history/events.ts';
 
 /** The downtime and data loss caused by one master failure. */
 export interface LostMaster {

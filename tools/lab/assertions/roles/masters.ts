@@ -1,9 +1,9 @@
-import { groupBy } from '../../check/ledger.ts';
-import type { SendAttempt, MasterObservation, Violation } from '../../check/ledger.ts';
-import { masterEpochMonotone, oneMasterPerEpoch } from '../../check/replicas.ts';
+import { groupBy } from '../../judge/history/ledger.ts';
+import type { SendAttempt, MasterObservation, Violation } from '../../judge/history/ledger.ts';
+import { masterEpochMonotone, oneMasterPerEpoch } from '../../judge/invariants/replicas.ts';
 import { hostText } from '../../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
-import { conclusiveStreak } from '../../check/sends.ts';
+import { conclusiveStreak } from '../../judge/invariants/sends.ts';
 import { firstUnlisting } from '../../cluster/master-listing.ts';
 import type { GroupView } from '../../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';

@@ -1,5 +1,5 @@
-import type { Violation } from '../../check/ledger.ts';
-import { type ExpectedBroker, staleEntries } from '../../check/routes.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
+import { type ExpectedBroker, staleEntries } from '../../judge/invariants/routes.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';

@@ -1,4 +1,4 @@
-import { isSafetyFailure } from '../../check/checks.ts';
+import { isSafetyFailure } from '../../judge/checks.ts';
 import { type MasterSwitch, unexpectedFailovers } from '../../cluster/master-switches.ts';
 import { ConditionFailure, Inconclusive, NotYet } from '../../../base/errors.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';

@@ -1,8 +1,8 @@
 import { consumerHeartbeat } from '../../../../reference-impl/client/heartbeat.ts';
 import { pull } from '../../../../reference-impl/client/pull.ts';
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
-import { keyOf, rankOf } from '../../check/contents.ts';
-import { type Violation, violationsOf } from '../../check/ledger.ts';
+import { keyOf, rankOf } from '../../judge/history/contents.ts';
+import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import type { Trial } from '../../trial/trial.ts';

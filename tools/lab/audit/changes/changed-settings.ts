@@ -1,4 +1,4 @@
-import { type Violation, violationsOf } from '../../check/ledger.ts';
+import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /** Keys that no scenario depends on, with harmless values. */

@@ -1,4 +1,4 @@
-import type { Violation } from '../../check/ledger.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
 import { whyCopyIsRefused } from '../../assertions/metadata/copy-permission.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';

@@ -1,8 +1,7 @@
-import type { Violation } from '../../check/ledger.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
 import { faultFreePeriods } from '../../assertions/messages/fault-free-periods.ts';
 import type { Observer } from '../../cluster/observer.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import type { RecordEvent, Timed } from '../../run/timeline.ts';
 import {
   type OperatorAction,
   metadataEntries,
@@ -12,6 +11,7 @@ import {
   operatorScript,
 } from './changed-entries.ts';
 import { flushedByMs } from '../offset-flush.ts';
+import type { Timed, RecordEvent } from '../../judge/history/events.ts';
 
 /**
  * Slaves copy metadata tables at least once a minute: `SlaveSynchronize` runs every few seconds and copies when its

@@ -20,14 +20,14 @@ import {
   proxyClientKinds,
   repeatedCount,
   skippedKeys,
-} from '../../check/client-kinds.ts';
-import type { SendAttempt, Violation } from '../../check/ledger.ts';
+} from '../../judge/invariants/client-kinds.ts';
+import type { SendAttempt, Violation } from '../../judge/history/ledger.ts';
 import type { ClientOutage } from '../../run/outage.ts';
 import { drain } from '../../traffic/drain.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { noteAcknowledged } from '../../verdict/evidence-file.ts';
-import { checkPresence, keysOf } from '../../verdict/presence.ts';
+import { noteAcknowledged, checkPresence } from '../../run/history-file.ts';
+import { keysOf } from '../../judge/presence.ts';
 import { type ClientProgram, startProgram } from '../client-program.ts';
 import { namesrvAddressesForClient } from '../namesrv-access.ts';
 import { programEnvironment, type ProgramEvent, protocolReader } from '../protocol.ts';

@@ -2,7 +2,7 @@
 // a backlog, and timer messages of which one is due every second.
 import pMap from 'p-map';
 import { until } from '../../../base/waiting/until.ts';
-import { type ClientKind, clientKinds } from '../../check/client-kinds.ts';
+import { type ClientKind, clientKinds } from '../../judge/invariants/client-kinds.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';
 import { provideTopic } from '../../traffic/provide-topic.ts';
 import { setPopMode } from '../../assertions/metadata/request-mode.ts';

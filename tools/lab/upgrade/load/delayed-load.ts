@@ -1,6 +1,6 @@
 import path from 'node:path';
-import { type SendReceipt, type Violation, violationsOf } from '../../check/ledger.ts';
-import { wantedTimers } from '../../check/timers.ts';
+import { type SendReceipt, type Violation, violationsOf } from '../../judge/history/ledger.ts';
+import { wantedTimers } from '../../judge/invariants/timers.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { type BackgroundDelays, startBackgroundDelays } from '../../traffic/background-delays.ts';
 import { demonstratesHarm, drainsStores, type UpgradePlan } from '../plan-file.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt, OutcomeKind } from '../../check/ledger.ts';
+import type { SendAttempt, OutcomeKind } from '../../judge/history/ledger.ts';
 import { NotYet } from '../../../base/errors.ts';
 import { downtimes } from './load.ts';
 import type { SiteMember } from '../site.ts';

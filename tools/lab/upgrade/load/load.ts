@@ -1,4 +1,4 @@
-import type { SendAttempt } from '../../check/ledger.ts';
+import type { SendAttempt } from '../../judge/history/ledger.ts';
 
 /** A topic and consumer group whose lag shows whether everything was consumed. */
 export interface LoadConsumer {

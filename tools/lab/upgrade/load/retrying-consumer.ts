@@ -1,7 +1,7 @@
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import { brokerAddress } from '../../../../reference-impl/client/queues.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
-import { keyOf } from '../../check/contents.ts';
+import { keyOf } from '../../judge/history/contents.ts';
 import { type BackgroundLoop, startLoop } from '../../traffic/loops.ts';
 import type { Site } from '../site.ts';
 import { delayedConsumers, delayedTopic, retryingGroup } from './load-topic.ts';

@@ -1,5 +1,5 @@
-import type { Delivery, ReplicaLog, Violation } from '../../check/ledger.ts';
-import { acknowledgedInEverySyncReplica } from '../../check/replicas.ts';
+import type { Delivery, ReplicaLog, Violation } from '../../judge/history/ledger.ts';
+import { acknowledgedInEverySyncReplica } from '../../judge/invariants/replicas.ts';
 
 export interface InSyncLogs {
   /** The acknowledged messages that the masters return. */

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Delivery, ReplicaLog } from '../../check/ledger.ts';
+import type { Delivery, ReplicaLog } from '../../judge/history/ledger.ts';
 import { firstPhysicalOffset, caughtUpLogs } from '../../assertions/replication/member-logs.ts';
 import type { Deadline } from '../../../base/waiting/until.ts';
 import { keysInCommitLog, segmentFiles } from '../../traffic/commit-log.ts';

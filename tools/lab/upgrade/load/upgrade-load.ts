@@ -1,21 +1,27 @@
 import type { Release } from '../../../../reference-impl/base/release.ts';
-import { type SendAttempt, type SendReceipt, type Delivery, type Violation, violation } from '../../check/ledger.ts';
-import { deliveredMessagesKept } from '../../check/delivered.ts';
+import {
+  type SendAttempt,
+  type SendReceipt,
+  type Delivery,
+  type Violation,
+  violation,
+} from '../../judge/history/ledger.ts';
+import { deliveredMessagesKept } from '../../judge/invariants/delivered.ts';
 import {
   unboundedLossWindow,
   acknowledgedOf,
   checkHistory,
   type CheckResult as LedgerCheck,
   sendsText,
-} from '../../check/checker.ts';
-import { storedWithoutResponse } from '../../check/messages.ts';
+} from '../../judge/invariants/checker.ts';
+import { storedWithoutResponse } from '../../judge/invariants/messages.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Ledger } from '../../traffic/ledger-files.ts';
 import { readerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { withOrigins } from '../../verdict/loss-context.ts';
-import { keysOf } from '../../verdict/presence.ts';
+import { withOrigins } from '../../judge/loss-context.ts';
+import { keysOf } from '../../judge/presence.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
 import type { UpgradePlan } from '../plan-file.ts';

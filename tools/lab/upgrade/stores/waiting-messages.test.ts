@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
-import { groupBy } from '../../check/ledger.ts';
+import { groupBy } from '../../judge/history/ledger.ts';
 import { waitingMessagesIn, type WaitingKind } from './waiting-messages.ts';
 
 const golden = new URL('../../../../golden/', import.meta.url);

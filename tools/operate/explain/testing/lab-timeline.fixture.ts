@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { parseStoredEvent, type RecordEvent, type Timed } from '../../../lab/run/timeline.ts';
+import { parseStoredEvent } from '../../../lab/run/timeline.ts';
 import type { ElectionCause, LoggedMasterTerm } from '../timeline/terms.ts';
 import type { Incident } from '../explain.ts';
+import type { Timed, RecordEvent } from '../../../lab/judge/history/events.ts';
 
 interface SeenMaster {
   readonly group: string;

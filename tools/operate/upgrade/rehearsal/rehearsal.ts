@@ -10,10 +10,10 @@ import { createLoadTopic, topic } from '../../../lab/upgrade/load/load-topic.ts'
 import { type PlanEvent, PlanRunner, type PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import { ProductionLoad } from '../../../lab/upgrade/load/production-load.ts';
 import { demonstratesHarm, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { unbatchedTransactions, type WorkloadPart } from '../../../lab/workload/kinds.ts';
+import { unbatchedTransactions, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
 import { type Masters, type ScriptStep, scriptOf } from '../../../lab/upgrade/script.ts';
 import { isRunning, processOf, type Site } from '../../../lab/upgrade/site.ts';
-import type { Violation } from '../../../lab/check/ledger.ts';
+import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import { UpgradeAudit } from '../../../lab/upgrade/upgrade-audit.ts';
 import { lostCount, type MessageCheck, UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import {

@@ -36,7 +36,7 @@ import { siteAccessOf } from '../site/access/site-access.ts';
 import { withNewImages } from '../platforms/images.ts';
 import { releaseQuestionsOf } from './release-questions.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
-import { parseLeftOut } from '../../../lab/workload/kinds.ts';
+import { parseLeftOut } from '../../../lab/traffic/workload/kinds.ts';
 
 export interface RehearseArguments {
   readonly goal?: string;

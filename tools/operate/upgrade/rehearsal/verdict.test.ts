@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt } from '../../../lab/check/ledger.ts';
+import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';

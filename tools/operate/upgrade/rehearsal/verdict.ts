@@ -2,7 +2,7 @@ import { t, translatedCount } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
-import { choiceNotes } from '../../../lab/workload/choose-parts.ts';
+import { choiceNotes } from '../../../lab/traffic/workload/choose-parts.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
 import { outagesOf } from '../runbook/outages.ts';
 import { durationRangeText } from '../runbook/manual-duration.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../lab/check/ledger.ts';
+import { groupBy } from '../../../lab/judge/history/ledger.ts';
 import { closedLogEnd } from '../../../lab/upgrade/stores/closed-store.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';

@@ -3,7 +3,6 @@ import { test } from 'node:test';
 import { lostTopicsNote } from '../../../lab/actions/faults/failover-check.ts';
 import { outageNote } from '../../../lab/assertions/messages/outage-meter.ts';
 import { spoiledMeasurement } from '../../../lab/run/outage.ts';
-import type { Timed } from '../../../lab/run/timeline.ts';
 import { type EventName, lackingEvents } from '../../../model/known-issues/failovers.ts';
 import { scenarioWith } from '../../conformance/scenario.fixture.ts';
 import type { ScenarioResult, StepResult } from '../../report/types.ts';
@@ -11,6 +10,7 @@ import { failoversOf } from './journal.ts';
 import { lineOf } from './measure.ts';
 import { measurementsOf } from './measurements.ts';
 import { failoverScenario, planEvents } from './plan.ts';
+import type { Timed } from '../../../lab/judge/history/events.ts';
 
 const line = { layout: 'pair', hasTypedTopics: true } as const;
 const site = 'site east isolated, master in east';

@@ -2,7 +2,6 @@
 import { lostTopicsNote } from '../../../lab/actions/faults/failover-check.ts';
 import { outageNote } from '../../../lab/assertions/messages/outage-meter.ts';
 import { spoiledMeasurement } from '../../../lab/run/outage.ts';
-import type { Timed } from '../../../lab/run/timeline.ts';
 import type { Failover } from '../../../model/known-issues/failovers.ts';
 import { failureParts } from '../../../model/known-issues/signature.ts';
 import { failedSteps } from '../../report/decide.ts';
@@ -10,6 +9,7 @@ import { detailsOfStep } from '../../report/failure-details.ts';
 import { lossOf } from '../../report/loss.ts';
 import type { Observation, ScenarioResult } from '../../report/types.ts';
 import type { PlannedEvent, TableLine } from './plan.ts';
+import type { Timed } from '../../../lab/judge/history/events.ts';
 
 export type Measurement = Pick<
   Failover,

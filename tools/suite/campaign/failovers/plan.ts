@@ -3,7 +3,7 @@ import path from 'node:path';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { failoverCheckStep } from '../../../lab/actions/faults/failover-check.ts';
 import { recoveryCheckStep } from '../../../lab/actions/faults/recovery-check.ts';
-import { unbatchedTransactions } from '../../../lab/workload/kinds.ts';
+import { unbatchedTransactions } from '../../../lab/traffic/workload/kinds.ts';
 import { type EventName, type Layout, layoutFile } from '../../../model/known-issues/failovers.ts';
 
 export interface TableLine {

@@ -1,5 +1,5 @@
 import { secondsText } from '../../../base/text/units.ts';
-import type { SendAttempt } from '../../../lab/check/ledger.ts';
+import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
 import type { FailurePoint } from '../failure.ts';
 import { type LogExcerpt, logExcerpt } from '../log-excerpt.ts';

@@ -1,11 +1,11 @@
-import type { SendAttempt } from '../../../lab/check/ledger.ts';
-import type { Timed } from '../../../lab/run/timeline.ts';
+import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import type { FailurePoint } from '../failure.ts';
 import { type Bar, type Lane, lanesOf, type Mark, type TimeSpan, spanOf } from '../lanes.ts';
 import { sendDensity, type SendCategory, sendCategories } from '../send-density.ts';
 import type { ScenarioResult } from '../types.ts';
 import { counted, durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
+import type { Timed } from '../../../lab/judge/history/events.ts';
 
 const sendWords: Readonly<Record<SendCategory, string>> = {
   acknowledged: 'acknowledged',

@@ -1,4 +1,4 @@
-import type { Check } from '../../../lab/check/checks.ts';
+import type { Check } from '../../../lab/judge/checks.ts';
 
 /** What each check expects, and the symptom of its violation. Ordered by severity, the worst first. */
 export const checkDescriptions: Readonly<Record<Check, readonly [expected: string, symptom: string]>> = {

@@ -1,10 +1,5 @@
 import { counted } from '../../../base/text/units.ts';
-import {
-  type LossEvent,
-  type MessageAccount,
-  type MessageClass,
-  messageClasses,
-} from '../../../lab/verdict/account.ts';
+import { type LossEvent, type MessageAccount, type MessageClass, messageClasses } from '../../../lab/judge/account.ts';
 
 import type { ScenarioResult } from '../types.ts';
 

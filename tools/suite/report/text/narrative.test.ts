@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt } from '../../../lab/check/ledger.ts';
-import type { Timed } from '../../../lab/run/timeline.ts';
+import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import type { StepResult } from '../types.ts';
 import { narrativeOf } from './narrative.ts';
+import type { Timed } from '../../../lab/judge/history/events.ts';
 
 const scenario = { startedMs: 0, observations: [], steps: [{ kind: 'Outcome', endedMs: 30_000 }] as StepResult[] };
 const ok = (sentMs: number, answeredMs = sentMs) => ({ outcome: 'SEND_OK', sentMs, answeredMs }) as SendAttempt;

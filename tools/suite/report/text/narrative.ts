@@ -1,14 +1,14 @@
 // Tells what happened in a scenario, for runs that are small enough to read one by one.
 import { auditNotes } from '../../../lab/audit/notes.ts';
-import type { SendAttempt } from '../../../lab/check/ledger.ts';
-import { masterTerms } from '../../../lab/cluster/master-terms.ts';
+import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
+import { masterTerms } from '../../../lab/judge/history/master-terms.ts';
 import { type FaultName, faults } from '../../../lab/faults/faults.ts';
-import type { Timed } from '../../../lab/run/timeline.ts';
 import { type Ending, endings } from '../../../lab/settings/endings.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { accountText } from './message-account.ts';
+import type { Timed } from '../../../lab/judge/history/events.ts';
 
 const scenariosMost = 3;
 const eventsMost = 12;

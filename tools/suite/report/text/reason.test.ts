@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type SendAttempt, occurrencesOf, type Violation, violationsOf } from '../../../lab/check/ledger.ts';
+import { type SendAttempt, occurrencesOf, type Violation, violationsOf } from '../../../lab/judge/history/ledger.ts';
 import { inAuditPhase } from '../../../lab/audit/audit-phase.ts';
 import { ConditionFailure, failureDetails, NotYet, ProcessExit } from '../../../base/errors.ts';
 import { shortDeadline, failureOf, timeoutFailure, lapseFailure } from '../../../base/waiting/failed-wait.fixture.ts';

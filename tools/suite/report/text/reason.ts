@@ -1,5 +1,5 @@
 import { failedSteps, isPrecondition } from '../decide.ts';
-import { type Check, isSafetyViolation, violationsIn } from '../../../lab/check/checks.ts';
+import { type Check, isSafetyViolation, violationsIn } from '../../../lab/judge/checks.ts';
 import { checkDescriptions } from './check-descriptions.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { detailsOf, detailsOfStep, violationParts } from '../failure-details.ts';

@@ -5,7 +5,7 @@ import { ResponseCode } from '../../../../../reference-impl/remoting/codes.ts';
 import type { SendMessageHeader } from '../../../../../reference-impl/remoting/commands/produce/send-message.ts';
 import { languageName } from '../../../../../reference-impl/remoting/language.ts';
 import type { ExtFields, RemotingCommand } from '../../../../../reference-impl/remoting/types.ts';
-import type { OutcomeKind } from '../../../check/ledger.ts';
+import type { OutcomeKind } from '../../../judge/history/ledger.ts';
 import { fingerprintOf, MessageKeys } from './message-keys.ts';
 import { namesOf } from './message-names.ts';
 import type { Decision, SendResponse, TappedSend } from './traffic.ts';

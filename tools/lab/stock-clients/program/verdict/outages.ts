@@ -1,5 +1,5 @@
 import { secondsText } from '../../../../base/text/units.ts';
-import type { Violation } from '../../../check/ledger.ts';
+import type { Violation } from '../../../judge/history/ledger.ts';
 import type { Interruption, ProgramResult } from '../../../run/program-result.ts';
 import type { ProgramLimits } from './evidence.ts';
 

@@ -1,0 +1,24 @@
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { parseAllProperties } from '../../../reference-impl/config/properties.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
+import type { ProcessEvidence } from '../judge/credit/issue-evidence.ts';
+import { liveChangesFile } from '../run/evidence-folder.ts';
+
+/** @param folder the evidence folder of a scenario. Logs are read when they are first needed. */
+export function readProcesses(folder: string): ProcessEvidence[] {
+  const names = globSync('*.conf', { cwd: folder }).flatMap((file) => /^([^.]+)\.conf$/.exec(file)?.[1] ?? []);
+  const read = (file: string) => readFileSync(path.join(folder, file), 'utf8');
+  const settingsIn = (file: string): Settings =>
+    Object.fromEntries(parseAllProperties(read(file)).map(({ key, value }) => [key, value.trim()]));
+  return names.map((name) => {
+    const inFile = settingsIn(`${name}.conf`);
+    const live = existsSync(path.join(folder, liveChangesFile(name))) ? [settingsIn(liveChangesFile(name))] : [];
+    let logs: readonly string[] | undefined;
+    return {
+      name,
+      settings: [inFile, ...live.map((changes) => Object.assign({}, inFile, changes))],
+      logs: () => (logs ??= globSync([`${name}.log`, `${name}-logs/**/*.log`], { cwd: folder }).map(read)),
+    };
+  });
+}

@@ -1,0 +1,72 @@
+// Decides whether a scenario's evidence files support a known issue: the issue's settings were in effect, and the
+// broker that stored the affected messages wrote the issue's log line at that time.
+import type { ViolatedInvariant } from '../../../base/failure.ts';
+import { isOn, type Settings } from '../../../base/input/settings-file.ts';
+import type { KnownIssue, Mode } from '../../../model/known-issues/known-issue.ts';
+import { defaultsOf, roleOf } from '../../settings/overridden-settings.ts';
+import { timesOfLines } from './log-times.ts';
+
+/** The settings and logs that one process left in the evidence folder. */
+export interface ProcessEvidence {
+  readonly name: string;
+  /** The settings in its configuration file and, if an operator changed any, the settings after those changes. */
+  readonly settings: readonly Settings[];
+  readonly logs: () => readonly string[];
+}
+
+/** One violation or other part of a failure, which is matched against a known issue. */
+type Part = Pick<ViolatedInvariant, 'origins' | 'fields'>;
+
+/** How long before and after the first affected message an issue's line may be logged. */
+const [earlierMs, laterMs] = [1_000, 5_000];
+
+/**
+ * Whether the issue's mode and settings were in effect. If the failure names the brokers that stored the affected
+ * messages, all of them must have the settings. Otherwise one server is enough.
+ */
+export function settingsApply(
+  { role, hits }: Pick<KnownIssue, 'role' | 'hits'>,
+  { origins }: Part,
+  processes: readonly ProcessEvidence[],
+): boolean {
+  const brokers = processes.filter(({ name }) => roleOf(name) === 'broker');
+  // Skip the mode check for issues that occur during an upgrade, because the rewritten files show only the final mode.
+  const isInMode = (one: ProcessEvidence) => one.settings.flatMap(modesOf).some((mode) => hits.modes.includes(mode));
+  if (hits.during === undefined && !brokers.some(isInMode)) return false;
+  const has = (one: ProcessEvidence) => hasSettings(one, hits.settings);
+  // A controller may run inside a NameServer.
+  if (role !== 'broker') return processes.some((one) => !brokers.includes(one) && has(one));
+  if (origins === undefined) return brokers.some(has);
+  return origins.every(({ broker }) => brokers.some((one) => one.name === broker && has(one)));
+}
+
+/**
+ * Whether the logs contain an issue's line. If messages are affected, each broker that stored them must have logged it
+ * around the time of its first one. If a process exited, that process must have logged it. Otherwise any server's log
+ * counts.
+ */
+export function isLogged(pattern: string, part: Part, processes: readonly ProcessEvidence[]): boolean {
+  const logsOf = (name?: string) =>
+    processes.flatMap((one) => (name === undefined || one.name === name ? one.logs() : []));
+  if (part.origins === undefined) return logsOf(part.fields?.process).some((log) => new RegExp(pattern).test(log));
+  return part.origins.every(({ broker, fromMs }) =>
+    logsOf(broker)
+      .flatMap((log) => timesOfLines(pattern, log, fromMs))
+      .some(({ earliestMs, latestMs }) => latestMs >= fromMs - earlierMs && earliestMs <= fromMs + laterMs),
+  );
+}
+
+function modesOf({ enableControllerMode, enableDLegerCommitLog }: Settings): Mode[] {
+  if (isOn(enableControllerMode)) return ['controller'];
+  return isOn(enableDLegerCommitLog) ? ['dledger'] : ['fixed-roles', 'single'];
+}
+
+function hasSettings({ name, settings }: ProcessEvidence, wanted: KnownIssue['hits']['settings']): boolean {
+  return settings.some((given) =>
+    Object.entries(wanted).every(([key, value]) => {
+      if (value === 'set' || value === 'unset') return key in given === (value === 'set');
+      const actual = given[key] ?? defaultsOf(roleOf(name))[key] ?? false;
+      return typeof value === 'number' ? Number(actual) >= value : String(actual) === String(value);
+    }),
+  );
+}

@@ -1,0 +1,158 @@
+import { javaHashCode } from '../../../../reference-impl/base/bytes.ts';
+import { PropertyName, propertyOf, propertyPattern } from '../../../../reference-impl/message/properties.ts';
+import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
+import { type Alteration, groupBy, type Violation, violationsOf } from './ledger.ts';
+
+// The contents of a lab message are derived from its key and its `length` and `born` properties. Any reader can
+// therefore verify a message without a copy of what was sent.
+
+export interface Contents {
+  readonly body: Buffer;
+  /** The message's unique key, followed by a key that it shares with other messages. */
+  readonly keys: string;
+  readonly tags?: string;
+  readonly properties: Readonly<Record<string, string>>;
+  readonly bornTimestamp: number;
+}
+
+type Stored = Pick<StoredMessage, 'properties' | 'body' | 'bornTimestamp'>;
+
+const ownProperty = { length: 'length', born: 'born', colour: 'colour', rank: 'rank' } as const;
+const patterns = {
+  keys: propertyPattern(PropertyName.KEYS),
+  tags: propertyPattern(PropertyName.TAGS),
+  length: propertyPattern(ownProperty.length),
+  born: propertyPattern(ownProperty.born),
+  colour: propertyPattern(ownProperty.colour),
+  rank: propertyPattern(ownProperty.rank),
+};
+const tags = ['TagA', 'TagB', undefined] as const;
+/** Includes characters of two and three bytes in UTF-8. */
+const colours = ['red', 'grün 绿', undefined] as const;
+const ranks = 10;
+const orders = 50;
+/** The default body length is at least `least` bytes and less than `least + more`. */
+const lengths = { least: 64, more: 128 };
+
+/** @param length the body length in bytes; by default derived from the key */
+export function contentsOf(key: string, length?: number, bornTimestamp = Date.now()): Contents {
+  const number = numberOf(key);
+  const bytes = Math.max(length ?? lengths.least + (number % lengths.more), key.length);
+  const colour = colourOf(key);
+  return {
+    body: bodyOf(key, bytes),
+    keys: keysOf(key, number),
+    tags: tagOf(key),
+    properties: {
+      [ownProperty.length]: String(bytes),
+      [ownProperty.born]: String(bornTimestamp),
+      [ownProperty.rank]: String(rankOf(key)),
+      ...(colour === undefined ? {} : { [ownProperty.colour]: colour }),
+    },
+    bornTimestamp,
+  };
+}
+
+export function tagOf(key: string): string | undefined {
+  return tags[numberOf(key) % tags.length];
+}
+
+export function colourOf(key: string): string | undefined {
+  return colours[(numberOf(key) >>> 8) % colours.length];
+}
+
+export function rankOf(key: string): number {
+  return (numberOf(key) >>> 16) % ranks;
+}
+
+/**
+ * Returns a message's ledger key, or '' for a message that the lab did not send. The body begins with the key, so a
+ * message that lost its properties can still be identified.
+ */
+export function keyOf({ properties, body }: Pick<Stored, 'properties' | 'body'>): string {
+  const keys = propertyOf(properties, patterns.keys);
+  if (keys !== undefined) return firstWord(keys);
+  return /^[\w-]+-\d+(?= |$)/.exec(Buffer.from(body.subarray(0, 100)).toString('latin1'))?.[0] ?? '';
+}
+
+/** How a message with this key differs from what was sent. Empty if it does not. */
+export function alterationOf(key: string, message: Stored): Alteration {
+  const { properties, body, bornTimestamp } = message;
+  const number = numberOf(key);
+  const read = (name: keyof typeof patterns) => propertyOf(properties, patterns[name]);
+  const [length, born, colour, rank] = [read('length'), read('born'), read('colour'), read('rank')];
+  const found = [
+    difference('keys', keysOf(key, number), read('keys')),
+    difference('tags', tagOf(key), read('tags')),
+    length === undefined || born === undefined ? 'without their properties' : null,
+    difference('properties', colourOf(key), colour),
+    difference('properties', String(rankOf(key)), rank),
+    born === undefined || born === String(bornTimestamp) ? null : 'with a different born timestamp',
+    Number(length ?? body.length) === body.length && bodyOf(key, body.length).equals(body)
+      ? null
+      : 'with a different body',
+  ];
+  const words = new Set(found.filter((one) => one !== null));
+  if (words.size === 0) return {};
+  return { altered: [...words].join(', '), ...(read('keys') === undefined ? { lacksKeys: true } : {}) };
+}
+
+const sentAsText = { batch: 'batched messages', large: 'large messages', ordered: 'ordered messages' } as const;
+
+interface Sent {
+  readonly key: string;
+  readonly sentAs?: keyof typeof sentAsText;
+}
+
+interface Read extends Alteration {
+  readonly key: string;
+}
+
+/**
+ * Checks that messages arrive with the contents that were sent. Returns one violation per kind of alteration and way of
+ * sending, the most frequent first.
+ * @param sent only these messages are checked
+ * @param what names a special kind of message, such as `timer messages`
+ */
+export function contentsKept(sent: readonly Sent[], rows: readonly Read[], what?: string): Violation[] {
+  const altered = rows.filter((row) => row.altered !== undefined);
+  if (altered.length === 0) return [];
+  const kinds = new Map(sent.map(({ key, sentAs }) => [key, sentAs === undefined ? what : sentAsText[sentAs]]));
+  const own = new Map(altered.filter(({ key }) => kinds.has(key)).map((row) => [row.key, row]));
+  const groups = [...groupBy(own.values(), ({ key, altered }) => `${kinds.get(key) ?? 'messages'} arrived ${altered}`)];
+  return groups
+    .sort(([, a], [, b]) => b.length - a.length)
+    .flatMap(([how, group]) => {
+      const { key, lacksKeys } = group[0]!;
+      return violationsOf(
+        'contents',
+        group,
+        how,
+        lacksKeys && kinds.get(key) === undefined ? { id: 'keys-missing' } : {},
+      );
+    });
+}
+
+function difference(what: string, wanted: string | undefined, found: string | undefined): string | null {
+  if (found === wanted) return null;
+  return found === undefined ? `without their ${what}` : `with different ${what}`;
+}
+
+/** Keys that differ only in their last digits have adjacent hash codes, so the hash is mixed to spread them. */
+function numberOf(key: string): number {
+  const hash = Math.imul(javaHashCode(key), 0x9e3779b1);
+  return (hash ^ (hash >>> 15)) >>> 0;
+}
+
+function keysOf(key: string, number: number): string {
+  return `${key} order-${number % orders}`;
+}
+
+function bodyOf(key: string, length: number): Buffer {
+  return Buffer.alloc(length, `${key} `);
+}
+
+function firstWord(text: string): string {
+  const end = text.indexOf(' ');
+  return end === -1 ? text : text.slice(0, end);
+}

@@ -1,0 +1,86 @@
+/** An action or observation of the lab. Each is one line of `timeline.ndjson`, preceded by `atMs`. */
+export type TimelineEvent =
+  | FaultEvent
+  | ProcessEvent
+  | LinkEvent
+  | RouteEvent
+  | RecordEvent
+  | ClaimEvent
+  | RequestEvent;
+
+/** The lab is about to inject a fault into a server, or has cleared it. `fault` is a name from the table of faults. */
+export interface FaultEvent {
+  readonly kind: 'fault';
+  readonly server: string;
+  readonly fault: string;
+  readonly what: 'begins' | 'mended';
+}
+
+const ofProcesses: ReadonlySet<string> = new Set(['killed', 'terminated', 'paused', 'power-loss']);
+
+/**
+ * Whether the fault stops or pauses the process. Any step may start or resume it, so process events show when the fault
+ * is over.
+ */
+export function isProcessFault({ fault }: Pick<FaultEvent, 'fault'>): boolean {
+  return ofProcesses.has(fault);
+}
+
+/** `what` is `started`, `serves`, a signal name, or an exit such as `ended, exit code 0`. */
+export interface ProcessEvent {
+  readonly kind: 'process';
+  readonly process: string;
+  readonly what: string;
+  readonly isExit?: true;
+  /** For `started`: the Apache release that the server is or derives from, or else the name of its target. */
+  readonly release?: string;
+}
+
+/**
+ * `what` is `refused`, `blackholed`, `frozen`, `slowed`, `sliced` or `healed`. `link` names the connecting server and
+ * its destination.
+ */
+export interface LinkEvent {
+  readonly kind: 'link';
+  readonly link: readonly [from: string, to: string];
+  readonly what: string;
+}
+
+/** A NameServer's route for a group changed. Brokers are given by name. */
+export interface RouteEvent {
+  readonly kind: 'route';
+  readonly namesrv: string;
+  readonly group: string;
+  readonly master: string | null;
+  readonly slaves: readonly string[];
+}
+
+/** The leading controller's metadata for a group changed. Brokers are given by name. */
+export interface RecordEvent {
+  readonly kind: 'record';
+  readonly controller: string;
+  readonly group: string;
+  readonly master: string | null;
+  readonly masterEpoch: number;
+  readonly syncStateSetEpoch: number;
+  readonly inSync: readonly string[];
+  /** The broker id that the controller assigned to each replica. */
+  readonly ids?: Readonly<Record<string, number>>;
+}
+
+/** A broker reports itself as the master of its group for this epoch. */
+export interface ClaimEvent {
+  readonly kind: 'claim';
+  readonly broker: string;
+  readonly group: string;
+  readonly masterEpoch: number;
+}
+
+/** The lab sent an operator request that changes roles, such as `electMaster`. */
+export interface RequestEvent {
+  readonly kind: 'request';
+  readonly operator: string;
+  readonly group: string;
+}
+
+export type Timed<E extends TimelineEvent = TimelineEvent> = E & { readonly atMs: number };

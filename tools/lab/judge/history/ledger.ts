@@ -1,0 +1,211 @@
+import type { ViolatedInvariant } from '../../../base/failure.ts';
+import { type Check, isLoss } from '../checks.ts';
+
+/**
+ * The row types of a run's ledger: send attempts, deliveries, the contents of each replica's log, and observations of
+ * masters and epochs. Rows are plain data, stored as JSON lines in the evidence folder. All times are wall-clock ms on
+ * one machine.
+ */
+
+/** The outcome of one send attempt: a `SendStatus` name, `refused` or `unknown`. */
+export type OutcomeKind =
+  | 'SEND_OK'
+  /**
+   * This and the next two: stored by the master, but not as durably as requested. The message may or may not survive.
+   */
+  | 'FLUSH_DISK_TIMEOUT'
+  | 'FLUSH_SLAVE_TIMEOUT'
+  | 'SLAVE_NOT_AVAILABLE'
+  /** Rejected by the broker, or by the client before sending. The message must not be stored. */
+  | 'refused'
+  /** No response. The message may or may not be stored. */
+  | 'unknown';
+
+/** One attempt to send one message. Each retry is a separate row with the same key. */
+export interface SendAttempt {
+  readonly producer: string;
+  /** Unique per message: `<run>-<producer>-<n>`. */
+  readonly key: string;
+  readonly attemptNo: number;
+  readonly topic: string;
+  readonly brokerName: string;
+  /** The requested queue or, for a stored message, the queue in the broker's response. */
+  readonly queueId: number;
+  readonly sentMs: number;
+  readonly answeredMs: number;
+  readonly outcome: OutcomeKind;
+  /** The response code, a client error code (10001 and up), or null without a response. */
+  readonly code: number | null;
+  readonly remark: string | null;
+  /** Null unless the message was stored. */
+  readonly queueOffset: number | null;
+  /** Null unless the message was stored. */
+  readonly offsetMsgId: string | null;
+  /**
+   * Absent for ordinary single messages. `ordered`: sent to the producer's own queue, after the response to the
+   * previous one.
+   */
+  readonly sentAs?: 'batch' | 'large' | 'ordered';
+  /** Sent through the Proxy, which does not say which broker stored it. Only its time decides whether its loss is allowed. */
+  readonly isProxied?: true;
+}
+
+/** The part of a send that tells which broker stored its message, and when. */
+export type SendReceipt = Pick<SendAttempt, 'key' | 'brokerName' | 'sentMs' | 'answeredMs' | 'outcome' | 'offsetMsgId'>;
+
+/**
+ * How a received message differs from what was sent. The fields are absent if it does not, and in ledgers of earlier
+ * versions.
+ */
+export interface Alteration {
+  /** A phrase that follows `messages arrived`, such as `without their tags`. */
+  readonly altered?: string;
+  readonly lacksKeys?: true;
+}
+
+export interface Delivery extends Alteration {
+  readonly consumer: string;
+  readonly key: string;
+  readonly topic: string;
+  readonly brokerName: string;
+  /** The address of the broker that delivered the message. */
+  readonly address: string;
+  readonly queueId: number;
+  readonly queueOffset: number;
+  readonly physicalOffset: number;
+  readonly readMs: number;
+  /** Set if the broker was a slave when it delivered the message. */
+  readonly isFromSlave?: true;
+}
+
+/** A consumer group's offset in one queue, as one broker stores it. */
+export interface ConsumerProgress {
+  /** `found`: the offset that a broker had when the group first queried it. */
+  readonly what: 'found' | 'committed';
+  readonly consumerGroup: string;
+  readonly topic: string;
+  readonly brokerName: string;
+  readonly address: string;
+  readonly queueId: number;
+  /** Null if the broker has no offset for the group. */
+  readonly offset: number | null;
+  readonly atMs: number;
+}
+
+export interface ReplicaLog {
+  readonly brokerName: string;
+  /** The broker id assigned by the controllers. */
+  readonly brokerId: number;
+  readonly address: string;
+  /** The log's first physical offset. It can be later than the master's, if the replica did not copy from the start. */
+  readonly startOffset: number;
+  readonly keys: ReadonlySet<string>;
+  /** The replica's messages, if they were read by pulling them as a consumer. */
+  readonly given?: readonly Delivery[];
+}
+
+/** A report that a broker was the writable master in an epoch. */
+export interface MasterObservation {
+  readonly brokerName: string;
+  readonly masterEpoch: number;
+  readonly masterAddress: string;
+  readonly seenMs: number;
+  /** The origin of the report: a controller, a broker or a route. */
+  readonly source: string;
+}
+
+export interface ConfirmSample {
+  readonly address: string;
+  readonly masterEpoch: number;
+  readonly confirmOffset: number;
+}
+
+/** The epoch list of one replica, from `GET_BROKER_EPOCH_CACHE`. */
+export interface ReplicaEpochs {
+  readonly address: string;
+  readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
+  readonly maxOffset: number;
+}
+
+/** One violated invariant: `text` shows the first offending rows, `rows` holds them. */
+export interface Violation extends ViolatedInvariant {
+  readonly check: Check;
+  /** Keys of all affected messages, for losses and other violations that get `origins`. */
+  readonly keys?: readonly string[];
+  readonly text: string;
+  /** `text` without the rows. Absent if it shows none. */
+  readonly summary?: string;
+  /** `summary` without its count, if that is one: `messages are lost`. */
+  readonly singular?: string;
+  readonly rows: readonly object[];
+}
+
+export function queueName(row: {
+  readonly topic: string;
+  readonly brokerName: string;
+  readonly queueId: number;
+}): string {
+  return `${row.topic}/${row.brokerName}/${row.queueId}`;
+}
+
+/** The times of the first and the last of some deliveries. */
+export function deliverySpan(rows: readonly Delivery[]): [first: number, last: number] {
+  const times = rows.map(({ readMs }) => readMs).sort((a, b) => a - b);
+  return [times[0]!, times.at(-1)!];
+}
+
+export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const row of rows) {
+    const key = keyOf(row);
+    const group = groups.get(key);
+    if (group) group.push(row);
+    else groups.set(key, [row]);
+  }
+  return groups;
+}
+
+/** The fields by which a violation is classified and matched with known issues. */
+type Marks = Pick<Violation, 'id' | 'fields' | 'keys' | 'dependsOnTiming' | 'isOvertaken' | 'deliveredMs'>;
+
+export function exampleRows(rows: readonly object[]): string[] {
+  return rows.slice(0, 3).map((row) => JSON.stringify(row));
+}
+
+/** Creates a violation whose text shows the first three rows. Only the first twenty rows are kept. */
+export function violation(check: Check, what: string, rows: readonly object[], marks: Marks = {}): Violation {
+  const shown = exampleRows(rows);
+  const more = rows.length > 3 ? ` … and ${rows.length - 3} more` : '';
+  return { check, ...marks, text: `${what}: ${shown.join('; ')}${more}`, summary: what, rows: rows.slice(0, 20) };
+}
+
+/** A violation that begins with a count. @param what follows the count: `messages are missing` */
+export function countedViolation(
+  check: Check,
+  count: number,
+  what: string,
+  rows: readonly object[],
+  marks?: Marks,
+): Violation {
+  return {
+    ...violation(check, `${count} ${what}`, rows, marks),
+    ...(count === 1 ? { singular: what } : {}),
+    ...(isLoss({ check, id: marks?.id }) ? { count } : {}),
+  };
+}
+
+/** One violation that counts its rows, or none if there are no rows. */
+export function violationsOf(check: Check, rows: readonly object[], what: string, marks?: Marks): Violation[] {
+  return rows.length === 0 ? [] : [countedViolation(check, rows.length, what, rows, marks)];
+}
+
+/**
+ * One violation for an event that happened `count` times, or none. @param event a clause: `a NameServer left out a
+ * broker`
+ */
+export function occurrencesOf(check: Check, rows: readonly object[], event: string, count = rows.length): Violation[] {
+  if (count === 0) return [];
+  return [
+    { ...violation(check, `${count} times ${event}`, rows), ...(count === 1 ? { singular: `once ${event}` } : {}) },
+  ];
+}

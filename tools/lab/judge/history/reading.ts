@@ -1,0 +1,4 @@
+export interface SavedCheck {
+  readonly type: string;
+  readonly atMs: number;
+}

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { TimedDelivery } from './timers.ts';
+import { logDifference, queueDifferences } from './replica-differences.ts';
+
+/** Files of four bytes. An empty text is a file that does not exist. */
+const log = (...files: string[]) => ({
+  maxOffset: 4 * (files.length - 1) + files.at(-1)!.length,
+  segments: files
+    .map((text, i) => ({ startOffset: 4 * i, bytes: Buffer.from(text) }))
+    .filter(({ bytes }) => bytes.length > 0),
+});
+
+/** The commit log offset of each entry, or null for one that is not served. */
+const queue = (...places: (number | null)[]) => [
+  {
+    name: 'T/0',
+    minOffset: 0,
+    maxOffset: places.length,
+    messages: places
+      .map((physicalOffset, queueOffset) => ({ physicalOffset, queueOffset }))
+      .filter((row) => row.physicalOffset !== null) as TimedDelivery[],
+  },
+];
+
+test('a log may have grown or expired, but must otherwise equal the master’s', () => {
+  const idOf = (files: string[], expiredBelow = 0) =>
+    logDifference(log('abcd', 'ef'), log(...files), 7, expiredBelow)?.id;
+  assert.deepEqual(
+    [idOf(['abcd', 'ef']), idOf(['abcd', 'efg']), idOf(['', 'ef'], 4)],
+    [undefined, undefined, undefined],
+  );
+  assert.deepEqual(
+    [idOf(['']), idOf(['abcd', 'e']), idOf(['', 'ef']), idOf(['abcd', 'eX']), idOf(['aX'])],
+    ['behind', 'behind', 'gap', 'differs', 'differs'],
+  );
+});
+
+test('a queue may have what the master got meanwhile, and nothing else', () => {
+  const idOf = (places: (number | null)[], expiredBelow = 0) =>
+    queueDifferences(queue(10, 20), queue(...places), queue(10, 20, 30), expiredBelow)[0]?.id;
+  assert.deepEqual([idOf([10, 20]), idOf([10, 20, 30]), idOf([null, 20], 15)], [undefined, undefined, undefined]);
+  assert.deepEqual(
+    [idOf([10]), idOf([null, 20]), idOf([10, 21]), idOf([10, 20, 30, null])],
+    ['behind', 'gap', 'differs', 'extra'],
+  );
+  assert.equal(queueDifferences(queue(10, null), queue(10), queue(10, null), 0)[0]?.id, 'extra');
+  assert.equal(queueDifferences(queue(), [], queue(), 0)[0]?.check, 'replica-topics');
+});
+
+test('expired queues may end at different offsets, until the master reuses one', () => {
+  const idOf = (...places: number[]) => queueDifferences(queue(...places), queue(10, 20), queue(...places), 50)[0]?.id;
+  assert.deepEqual([idOf(), idOf(60)], [undefined, 'restarted']);
+});
+
+test('a replica that has reused the offsets of an expired queue is named, but not without an expiry', () => {
+  const master = [{ ...queue(60)[0]!, minOffset: 5, maxOffset: 6 }];
+  const idOf = (expiredBelow: number) => queueDifferences(master, queue(60), master, expiredBelow)[0]?.id;
+  assert.deepEqual([idOf(50), idOf(0)], ['restarted', 'extra']);
+  // Replicas expire their files separately, so the master may still have the earlier messages.
+  const messages = [...queue(10, 20)[0]!.messages, ...queue(60)[0]!.messages];
+  const whole = [{ ...queue(10, 20, 60)[0]!, messages }];
+  assert.equal(queueDifferences(whole, queue(60), whole, 50)[0]?.id, 'restarted');
+  assert.equal(queueDifferences(queue(60, 70), queue(60), queue(60, 70), 50)[0]?.id, 'behind');
+});
+
+test('a longer log is a difference, and one kind of difference does not hide another', () => {
+  assert.equal(logDifference(log('ab'), log('abcd'), 3, 0)?.id, 'extra');
+  const master = [...queue(10), { ...queue(20)[0]!, name: 'U/0' }];
+  assert.deepEqual(
+    queueDifferences(master, queue(null), master, 0).map(({ check, topics }) => `${check} ${topics}`),
+    ['replica-queues T', 'replica-topics U'],
+  );
+});
+
+test('an entry without a message is attributed to the broker that has it', () => {
+  const [whole, damaged] = [queue(10), queue(10, null)];
+  assert.equal(queueDifferences(damaged, whole, damaged, 0)[0]!.isOfMaster, true);
+  assert.equal(queueDifferences(whole, damaged, whole, 0)[0]!.isOfMaster, undefined);
+});

@@ -1,0 +1,113 @@
+// Compares what a replica stores with what its master had a moment earlier.
+import type { LogSegment } from '../../traffic/commit-log.ts';
+import type { TimedDelivery } from './timers.ts';
+
+/** One queue, as a broker serves it to consumers. */
+export interface ServedQueue {
+  /** `topic/queueId` */
+  readonly name: string;
+  readonly minOffset: number;
+  readonly maxOffset: number;
+  readonly messages: readonly TimedDelivery[];
+}
+
+export interface ReplicaDifference {
+  readonly check: 'replica-log' | 'replica-queues' | 'replica-topics';
+  /**
+   * `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: either has what the other
+   * cannot get. `restarted`: either reuses the offsets of expired messages.
+   */
+  readonly id: 'behind' | 'gap' | 'differs' | 'extra' | 'restarted';
+  /** Completes "the replica is in sync, but". */
+  readonly text: string;
+  /** The topics of all queues that differ. */
+  readonly topics?: string;
+  /** Set if the damage is the master's, whose log must then show the cause. */
+  readonly isOfMaster?: true;
+}
+
+export interface StoredLog {
+  readonly maxOffset: number;
+  readonly segments: readonly LogSegment[];
+}
+
+/**
+ * @param laterEnd the end of the master's log after the replica was read
+ * @param expiredBelow either replica may have deleted the files below this offset
+ */
+export function logDifference(
+  master: StoredLog,
+  replica: StoredLog,
+  laterEnd: number,
+  expiredBelow: number,
+): ReplicaDifference | null {
+  const check = 'replica-log';
+  const end = Math.min(master.maxOffset, replica.maxOffset);
+  for (const { startOffset, bytes } of master.segments) {
+    if (startOffset < expiredBelow || startOffset >= end) continue;
+    const own = replica.segments.find((segment) => segment.startOffset === startOffset)?.bytes;
+    if (own === undefined) return { check, id: 'gap', text: `lacks the log file at offset ${startOffset}` };
+    const wanted = bytes.subarray(0, end - startOffset);
+    if (wanted.equals(own.subarray(0, wanted.length))) continue;
+    const offset = startOffset + wanted.findIndex((byte, at) => byte !== own[at]);
+    return { check, id: 'differs', text: `its log differs from the master's at offset ${offset}` };
+  }
+  if (replica.maxOffset > laterEnd)
+    return { check, id: 'extra', text: `its log ends at ${replica.maxOffset}, beyond the master's at ${laterEnd}` };
+  return end === master.maxOffset
+    ? null
+    : { check, id: 'behind', text: `its log ends at ${end}, and the master's at ${master.maxOffset}` };
+}
+
+/**
+ * Returns the first difference of each kind.
+ * @param before the master's queues, read before the replica's
+ * @param after the same, read after the replica's
+ */
+export function queueDifferences(
+  before: readonly ServedQueue[],
+  replica: readonly ServedQueue[],
+  after: readonly ServedQueue[],
+  expiredBelow: number,
+): ReplicaDifference[] {
+  const differencesOf = (wanted: ServedQueue): ReplicaDifference[] => {
+    const { name, messages, maxOffset } = wanted;
+    const own = replica.find((queue) => queue.name === name);
+    if (own === undefined) return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}` }];
+    const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
+    const places = new Map(own.messages.map(({ queueOffset, physicalOffset }) => [queueOffset, physicalOffset]));
+    const kept = messages.filter(({ physicalOffset }) => physicalOffset >= expiredBelow);
+    const at = kept.find(({ queueOffset, physicalOffset }) => places.get(queueOffset) !== physicalOffset)?.queueOffset;
+    const ends = `its queue ${name} ends at ${own.maxOffset}, and the master's at ${masterEnd}`;
+    // A replica that rebuilds a queue cannot know where it ended if all its messages have expired.
+    const hasExpired =
+      servedEnd(own) >= own.maxOffset && own.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
+    // A broker appends an entry with offset 0 at any position, without the check that makes it drop other misplaced entries.
+    const isZeroMisplaced = kept[0]?.queueOffset === 0 && (wanted.minOffset > 0 || messages[0] !== kept[0]);
+    if (expiredBelow > 0 && isZeroMisplaced && own.maxOffset < maxOffset)
+      return [{ check: 'replica-queues', id: 'restarted', text: `has started ${name} again at offset 0` }];
+    const hasMasterExtra = Math.max(servedEnd(wanted), own.maxOffset) < maxOffset;
+    if (at === undefined && hasMasterExtra)
+      return [{ check: 'replica-queues', id: 'extra', text: ends, isOfMaster: true }];
+    if (at === undefined)
+      return own.maxOffset > masterEnd && !hasExpired ? [{ check: 'replica-queues', id: 'extra', text: ends }] : [];
+    if (at >= own.maxOffset) return [{ check: 'replica-queues', id: 'behind', text: ends }];
+    if (kept[0]!.queueOffset === 0 && hasExpired && expiredBelow > 0)
+      return [{ check: 'replica-queues', id: 'restarted', text: `ignores that ${name} has started again at offset 0` }];
+    return places.has(at)
+      ? [{ check: 'replica-queues', id: 'differs', text: `serves another message at offset ${at} of ${name}` }]
+      : [{ check: 'replica-queues', id: 'gap', text: `does not serve offset ${at} of ${name}` }];
+  };
+  const found = before.flatMap((queue) =>
+    differencesOf(queue).map((difference) => ({ difference, topic: queue.name.split('/')[0] })),
+  );
+  const kinds = Map.groupBy(found, ({ difference: { check, id, isOfMaster } }) => `${check} ${id} ${isOfMaster}`);
+  return Array.from(kinds.values(), (same) => ({
+    ...same[0]!.difference,
+    topics: [...new Set(same.map(({ topic }) => topic))].join(),
+  }));
+}
+
+function servedEnd({ messages, minOffset }: ServedQueue): number {
+  return (messages.at(-1)?.queueOffset ?? minOffset - 1) + 1;
+}

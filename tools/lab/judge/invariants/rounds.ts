@@ -1,0 +1,42 @@
+import type { MessageEvidence } from './checker.ts';
+import type { SendAttempt, Delivery } from '../history/ledger.ts';
+
+/**
+ * Splits a long run into rounds, so that the check after each fault need not scan the whole history. A round contains
+ * the new rows, all older rows of the same messages, and the previous round's attempts, which the order check needs.
+ */
+export class EvidenceRounds {
+  readonly #attempts = new Map<string, SendAttempt[]>();
+  readonly #readable = new Map<string, Delivery[]>();
+  #last: readonly SendAttempt[] = [];
+
+  /**
+   * @param attempts the attempts that completed since the last round
+   * @param readable the messages read since then; one whose attempt is still in flight is checked in that attempt's
+   * round
+   */
+  next(attempts: readonly SendAttempt[], readable: readonly Delivery[]): MessageEvidence {
+    for (const row of attempts) add(this.#attempts, row);
+    for (const row of readable) add(this.#readable, row);
+    const keys = new Set([...this.#last, ...attempts, ...readable].map(({ key }) => key));
+    this.#last = attempts;
+    const known = [...keys].filter((key) => this.#attempts.has(key));
+    return {
+      attempts: known.flatMap((key) => this.#attempts.get(key)!),
+      readable: known.flatMap((key) => this.#readable.get(key) ?? []),
+      deliveries: [],
+      givesOutSafely: false,
+      filtered: [],
+      replicas: [],
+      mayLose: [],
+      progress: [],
+      calm: [],
+    };
+  }
+}
+
+function add<R extends { readonly key: string }>(rows: Map<string, R[]>, row: R): void {
+  const same = rows.get(row.key);
+  if (same === undefined) rows.set(row.key, [row]);
+  else same.push(row);
+}

@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { TimedDelivery } from './invariants/timers.ts';
+import { accountOf } from './account.ts';
+import { judgePresence, keysOf } from './presence.ts';
+import { type MessageKind, parseLeftOut, partsFor } from '../traffic/workload/kinds.ts';
+import type { WorkloadSend } from '../traffic/workload/senders.ts';
+import { inUntruncatedQueues, WorkloadAccount, type WorkloadReading, wronglyServed } from './workload.ts';
+
+/** The message number `n` of its kind is sent at `n` seconds. */
+const sent = (kind: MessageKind, n: number, more: Partial<WorkloadSend> = {}) =>
+  ({
+    key: `${kind}-${n}`,
+    kind,
+    topic: kind,
+    brokerName: 'a',
+    address: 'a:1',
+    queueId: 0,
+    queueOffset: n,
+    sentMs: n * 1000,
+    answeredMs: n * 1000,
+    outcome: 'SEND_OK',
+    ...more,
+  }) as WorkloadSend;
+const stored = (...sends: WorkloadSend[]) =>
+  sends.map((send) =>
+    Object.assign({ physicalOffset: send.queueOffset! * 100, storedMs: send.dueMs ?? send.sentMs }, send),
+  ) as unknown as TimedDelivery[];
+
+/** The violations and the account after a series of checks, the last of which may not have had its time. */
+function checked(sends: WorkloadSend[], readings: Partial<WorkloadReading>[], hasWaited = true) {
+  const account = new WorkloadAccount();
+  const judgements = readings
+    .flatMap((own) =>
+      account.settle({ sends, deliveries: [], served: [], atMs: 60_000, untilMs: 60_000, ...own }, hasWaited),
+    )
+    .map(judgePresence);
+  const { found, lost, unchecked } = accountOf(keysOf(sends), judgements);
+  const violations = judgements.flatMap((one) => one.violations.map(({ check, id = '' }) => `${check} ${id}`.trim()));
+  return { found, lost, unchecked, violations };
+}
+
+const [first, second] = [sent('quiet', 0), sent('quiet', 1)];
+
+test('a message that an earlier check found is lost if it disappears, unless its file has expired', () => {
+  const after = (expiredBelow: number) =>
+    checked([first, second], [{ served: stored(first, second) }, { expiredBelow }, { expiredBelow }]);
+  assert.deepEqual(after(50), { found: 1, lost: 1, unchecked: 0, violations: ['no-acknowledged-loss'] });
+  assert.deepEqual(after(150).violations, []);
+  assert.equal(checked([first], [{ expiredBelow: 150 }]).lost, 1);
+});
+
+test('on an overloaded machine, a message is lost if its queue has passed it, and otherwise unchecked', () => {
+  assert.equal(checked([first, second], [{ served: stored(second) }], false).lost, 1);
+  assert.equal(checked([first, second], [{ served: stored(first) }], false).unchecked, 1);
+});
+
+test('a missing timer message is told apart by what the timer did', () => {
+  const [early, late] = [sent('timer', 0, { dueMs: 2_000 }), sent('timer', 1, { dueMs: 3_000 })];
+  const ids = [
+    {},
+    { served: stored(late) },
+    { served: stored(late), truncated: keysOf([early]) },
+    { untilMs: 1_500 },
+  ].map((own) => checked([early, late], [own]).violations.join());
+  assert.deepEqual(ids, [
+    'timer-delivered stalled',
+    'timer-delivered skipped',
+    'timer-delivered delivery-truncated',
+    '',
+  ]);
+});
+
+test('open transactions and POP redeliveries are left to a later check, but not by the last', () => {
+  const sends = [sent('transactional', 50, { decision: 'COMMIT_MESSAGE' }), sent('pop', 50)];
+  const served = stored(sends[1]!);
+  assert.deepEqual(checked(sends, [{ served }]), { found: 0, lost: 0, unchecked: 2, violations: [] });
+  assert.deepEqual(checked(sends, [{ served, untilMs: Infinity }]).violations, [
+    'committed-delivered stalled',
+    'pop-delivered stalled',
+  ]);
+});
+
+test('moved and rolled-back messages must not be served', () => {
+  const undone = sent('transactional', 0, { decision: 'ROLLBACK_MESSAGE' });
+  const found = wronglyServed({ sends: [first, undone], served: stored({ ...first, queueOffset: 7 }, undone) });
+  assert.deepEqual(
+    found.map(({ check }) => check),
+    ['one-value-per-place', 'rolled-back-never'],
+  );
+});
+
+test('a consumer may skip messages only in a queue that lost what it had read', () => {
+  const other = sent('ordinary', 0);
+  assert.deepEqual(inUntruncatedQueues({ served: stored(second, other), deliveries: stored(first) }), stored(other));
+});
+
+test('release 4 gets only its own kinds, and a misspelt kind is refused', () => {
+  assert.deepEqual(partsFor('old', parseLeftOut('batch, quiet')), ['ordinary', 'ordered', 'delayed', 'transactional']);
+  assert.throws(() => parseLeftOut('timers'), /"timers" cannot be left out.*timer/);
+});

@@ -1,0 +1,68 @@
+// The production workload: what the applications of a typical cluster send. Campaigns, `--cluster` and rehearsals share it.
+import type { Release } from '../../../../reference-impl/base/release.ts';
+import { SetupError } from '../../../base/errors.ts';
+import { didYouMean } from '../../../base/text/nearest.ts';
+import { consumerGroupOf } from '../background-consumer.ts';
+
+interface KindOfMessage {
+  readonly topic: string;
+  readonly queues: number;
+  /** The topic's `message.type` attribute. */
+  readonly type: 'NORMAL' | 'FIFO' | 'DELAY' | 'TRANSACTION';
+  /** Send requests per second, outside of bursts. */
+  readonly perSecond: number;
+}
+
+const table = {
+  ordinary: { topic: 'WorkloadOrdinary', queues: 2, type: 'NORMAL', perSecond: 5 },
+  batch: { topic: 'WorkloadBatch', queues: 1, type: 'NORMAL', perSecond: 1 },
+  ordered: { topic: 'WorkloadOrdered', queues: 1, type: 'FIFO', perSecond: 2 },
+  /** In a busy queue, new entries soon overwrite wrong ones. These queues get almost nothing between bursts. */
+  quiet: { topic: 'WorkloadQuiet', queues: 8, type: 'NORMAL', perSecond: 0.02 },
+  delayed: { topic: 'WorkloadDelayed', queues: 1, type: 'DELAY', perSecond: 1 },
+  timer: { topic: 'WorkloadTimer', queues: 1, type: 'DELAY', perSecond: 3 },
+  transactional: { topic: 'WorkloadTransactional', queues: 1, type: 'TRANSACTION', perSecond: 1 },
+  /** Ordinary messages for a POP consumer. All other kinds have pull consumers. */
+  pop: { topic: 'WorkloadPop', queues: 1, type: 'NORMAL', perSecond: 1 },
+} as const satisfies Record<string, KindOfMessage>;
+
+export type MessageKind = keyof typeof table;
+export const messageKinds: Readonly<Record<MessageKind, KindOfMessage>> = table;
+
+/** What a user can leave out of the workload. */
+export type WorkloadPart = MessageKind | 'typed-topics';
+export const workloadParts: readonly WorkloadPart[] = [...(Object.keys(table) as MessageKind[]), 'typed-topics'];
+
+const since5: readonly WorkloadPart[] = ['timer', 'pop', 'typed-topics'];
+
+export function partsFor(release: Release, without: readonly WorkloadPart[] = []): WorkloadPart[] {
+  return workloadParts.filter((part) => !without.includes(part) && (release === 'new' || !since5.includes(part)));
+}
+
+/**
+ * Parses a list of parts to leave out, such as `timer, pop`. Throws `SetupError`.
+ * @param others further names that the caller accepts
+ */
+export function parseLeftOut<Other extends string = never>(
+  list: string,
+  others: readonly Other[] = [],
+): (WorkloadPart | NoInfer<Other>)[] {
+  const optional = [...workloadParts.filter((part) => part !== 'ordinary'), ...others];
+  return list.split(',').map((typed) => {
+    const name = typed.trim();
+    const part = optional.find((one) => one === name);
+    if (part !== undefined) return part;
+    throw new SetupError(
+      `"${name}" cannot be left out of the workload.${didYouMean(name, optional)} Choose from ${optional.join(', ')}.`,
+    );
+  });
+}
+
+export const consumerNameFor = (kind: MessageKind) => `workload_${kind}`;
+export const consumerGroupFor = (kind: MessageKind) => consumerGroupOf(consumerNameFor(kind));
+
+/**
+ * Apache's `TransactionalOpBatchService` keeps a core busy whenever its last write is older than this interval, as on every former
+ * master. With these values it records each ended transaction at once, and sleeps in between.
+ */
+export const unbatchedTransactions = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };

@@ -1,0 +1,70 @@
+import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
+import type { Operator } from '../../../../reference-impl/client/operator.ts';
+import type { QueueRange } from '../../../../reference-impl/client/pull.ts';
+import { refusalCode } from '../../../../reference-impl/client/refused.ts';
+import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
+import { timedDeliveryOf } from '../deliveries.ts';
+import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
+
+export interface ServingBroker {
+  readonly brokerName: string;
+  readonly address: string;
+}
+
+/**
+ * Reads the queues of these topics from one broker. A topic that it lacks has none, and a damaged queue ends at its first
+ * undecodable or missing response. Throws if the broker does not respond.
+ * @param earlier an earlier read from this broker, to which only the new messages are added
+ */
+export async function readQueues(
+  operator: Operator,
+  broker: ServingBroker,
+  topics: readonly string[],
+  earlier: readonly ServedQueue[] = [],
+): Promise<ServedQueue[]> {
+  const ofTopic = async (topic: string) => {
+    const spans = await operator.topicStats(broker.address, topic).catch((thrown: unknown) => {
+      if (refusalCode(thrown) === ResponseCode.TOPIC_NOT_EXIST) return [];
+      throw thrown;
+    });
+    const queues: ServedQueue[] = [];
+    for (const {
+      queue: { queueId },
+      minOffset,
+      maxOffset,
+    } of spans) {
+      const name = `${topic}/${queueId}`;
+      const messages = [...(earlier.find((one) => one.name === name)?.messages ?? [])];
+      const range = {
+        topic,
+        queueId,
+        fromOffset: (messages.at(-1)?.queueOffset ?? minOffset - 1) + 1,
+        toOffset: maxOffset,
+      };
+      try {
+        for await (const some of operator.readQueue(broker.address, range))
+          messages.push(...some.map((message) => timedDeliveryOf(message, { ...broker, consumer: 'verdict' })));
+      } catch (thrown) {
+        if (!(await isDamage(thrown, operator, broker.address, range))) throw thrown;
+      }
+      queues.push({ name, minOffset, maxOffset, messages });
+    }
+    return queues;
+  };
+  return (await Promise.all(topics.map(ofTopic))).flat();
+}
+
+/** Apache's broker may never answer a pull of an entry that points into other data, although it answers a pull at the queue's end. */
+async function isDamage(thrown: unknown, operator: Operator, address: string, range: QueueRange): Promise<boolean> {
+  const codeOf = (error: unknown) => (error instanceof SwitchlabError ? error.code : '');
+  if (codeOf(thrown) !== 'REMOTING_TIMEOUT') return codeOf(thrown).endsWith('_MALFORMED');
+  const readAll = async (own: QueueRange) => {
+    for await (const _messages of operator.readQueue(address, own));
+  };
+  const read = (own: QueueRange) => readAll(own).then(() => 'answered', codeOf);
+  const [again, atEnd] = await Promise.all([
+    read(range),
+    read({ ...range, fromOffset: range.toOffset, toOffset: range.toOffset + 1 }),
+  ]);
+  return again === 'REMOTING_TIMEOUT' && atEnd === 'answered';
+}

@@ -1,0 +1,183 @@
+import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
+import { type BaseClientOptions, createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
+import { type Deadline, until } from '../../../base/waiting/until.ts';
+import type { Delivery } from '../../judge/history/ledger.ts';
+import { type BackgroundConsumerOptions, startBackgroundConsumer } from '../background-consumer.ts';
+import { describeSends } from '../descriptions.ts';
+import { createLedger, type Ledger } from '../ledger-files.ts';
+import { atFixedRate } from '../loops.ts';
+import { provideTopic } from '../provide-topic.ts';
+import { consumerNameFor, type MessageKind, messageKinds, type WorkloadPart } from './kinds.ts';
+import { popRetryTopic, startPopConsumer } from './pop-consumer.ts';
+import { Senders, type WorkloadSend } from './senders.ts';
+
+export interface WorkloadOptions {
+  readonly client: BaseClientOptions;
+  /** The addresses of the brokers that get the topics, masters first. */
+  readonly brokers: readonly string[];
+  readonly parts: readonly WorkloadPart[];
+  readonly seed: number;
+  /** The prefix of the message keys, and the folder of the ledger within `evidenceFolder`. */
+  readonly name: string;
+  readonly evidenceFolder: string;
+  readonly deadline: Deadline;
+  /** See `SenderOptions`. */
+  readonly isBrief?: boolean;
+  /** How the pull consumers keep their offsets. By default, the last messages before an idle period can stay uncommitted. */
+  readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
+}
+
+const ticksPerSecond = 5;
+/** After this time, the first messages of a burst have reached the master but few are replicated. */
+const inFlightMs = 2;
+const burstRounds = 2;
+
+/** The producers and consumers of the production workload. They keep running during faults. */
+export class Workload implements AsyncDisposable {
+  readonly kinds: readonly MessageKind[];
+  readonly #options: WorkloadOptions;
+  readonly #random: Random;
+  readonly #ledger: Ledger;
+  readonly #resources = new AsyncDisposableStack();
+  readonly #inFlight = new Set<Promise<void>>();
+  #senders: Senders | null = null;
+  #isIdle = false;
+
+  private constructor(options: WorkloadOptions) {
+    this.kinds = options.parts.filter((part) => part !== 'typed-topics');
+    this.#options = options;
+    this.#random = seededRandom(options.seed + 1);
+    this.#ledger = this.#resources.use(createLedger(path.join(options.evidenceFolder, options.name)));
+  }
+
+  /** Creates the topics, and starts the clients. */
+  static async start(options: WorkloadOptions): Promise<Workload> {
+    await using untilStarted = new AsyncDisposableStack();
+    const workload = untilStarted.use(new Workload(options));
+    await workload.#start();
+    untilStarted.move();
+    return workload;
+  }
+
+  get topics(): string[] {
+    return this.kinds.map((kind) => messageKinds[kind].topic);
+  }
+
+  /** Every send that has ended, in that order. Throws `Inconclusive` if the ledger could not be written. */
+  get sends(): readonly WorkloadSend[] {
+    this.#ledger.assertWritten();
+    return this.#ledger.attempts as readonly WorkloadSend[];
+  }
+
+  get deliveries(): readonly Delivery[] {
+    return this.#ledger.deliveries;
+  }
+
+  /** Begins an idle period, and waits for the sends in flight. Consumers and transaction checks continue. */
+  async pause(): Promise<void> {
+    this.#isIdle = true;
+    await Promise.all(this.#inFlight);
+  }
+
+  resume(): void {
+    this.#isIdle = false;
+  }
+
+  /** Sends messages of every kind at once, so that some are in flight when it resolves. Does nothing in an idle period. */
+  async burst(): Promise<void> {
+    this.#send(Array.from({ length: burstRounds }, () => this.kinds).flat());
+    await delay(inFlightMs);
+  }
+
+  /** Resolves when a message of each of these kinds has been sent from now on, and acknowledged. */
+  async awaitAcknowledged(kinds: readonly MessageKind[] = ['ordinary']): Promise<void> {
+    const [from, sinceMs] = [this.sends.length, Date.now()];
+    const lacking = () => {
+      const done = this.sends.slice(from).filter(({ outcome, sentMs }) => outcome === 'SEND_OK' && sentMs >= sinceMs);
+      const left = kinds.filter((kind) => !done.some((send) => send.kind === kind));
+      this.#send(left);
+      return left;
+    };
+    await until(
+      'messages of the workload are acknowledged',
+      lacking,
+      (left) => left.length === 0,
+      { ...this.#options.deadline, id: 'workload-acknowledged', pollMs: 200 },
+      ([kind]) =>
+        `${kind} messages were not: ${describeSends(this.sends.filter((send) => send.kind === kind).slice(-5))}`,
+    );
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.pause();
+    await this.#resources.disposeAsync();
+  }
+
+  async #start(): Promise<void> {
+    const [{ client, seed, name, isBrief }, ledger, resources, { kinds }] = [
+      this.#options,
+      this.#ledger,
+      this.#resources,
+      this,
+    ];
+    const operator = resources.use(createOperator(client));
+    await this.#createTopics(operator);
+    for (const kind of kinds) {
+      const { topic, queues } = messageKinds[kind];
+      const pace = {
+        pollNameServerInterval: 1_000,
+        commitInterval: 2_000,
+        ...this.#options.offsets,
+        pauseMs: 400 * queues,
+      };
+      const consumer =
+        kind === 'pop'
+          ? startPopConsumer(operator, ledger)
+          : await startBackgroundConsumer({ client, ledger, topic, name: consumerNameFor(kind), brokerId: 0, ...pace });
+      resources.defer(() => consumer.stop());
+    }
+    this.#senders = resources.use(
+      await Senders.start({ client, seed, name, kinds, isBrief, record: (row) => ledger.attempted(row) }),
+    );
+    const ticking = atFixedRate(ticksPerSecond, async () =>
+      this.#send(kinds.filter((kind) => this.#random.next() < messageKinds[kind].perSecond / ticksPerSecond)),
+    );
+    resources.defer(() => ticking.stop());
+  }
+
+  async #createTopics(operator: Operator): Promise<void> {
+    const { brokers, parts, deadline } = this.#options;
+    const configOf = (topicName: string, queues: number) => ({
+      topicName,
+      readQueueNums: queues,
+      writeQueueNums: queues,
+      perm: 6,
+    });
+    const configs = this.kinds.map((kind) => {
+      const { topic, queues, type } = messageKinds[kind];
+      return Object.assign(
+        configOf(topic, queues),
+        parts.includes('typed-topics') ? { attributes: `+message.type=${type}` } : {},
+      );
+    });
+    // In a cluster with a history, the retry topic is old, so every replica has it.
+    if (parts.includes('pop')) configs.push(configOf(popRetryTopic, 1));
+    for (const address of brokers)
+      for (const config of configs) await provideTopic(operator, address, config, deadline);
+    const routes = () => Promise.all(this.topics.map((topic) => operator.topicRoute(topic)));
+    await until('the topics of the workload have routes', routes, () => true, deadline);
+  }
+
+  /** The order is random, so that any kind can be the first message that a fault affects. */
+  #send(kinds: readonly MessageKind[]): void {
+    if (this.#isIdle) return;
+    for (const left = [...kinds]; left.length > 0; ) {
+      const [kind] = left.splice(this.#random.int(left.length), 1);
+      const sending = this.#senders!.send(kind!).finally(() => this.#inFlight.delete(sending));
+      this.#inFlight.add(sending);
+    }
+  }
+}
