@@ -1,10 +1,6 @@
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
-import path from 'node:path';
 import { test } from 'node:test';
 import { isArtificial, storeDamages } from '../../lab/actions/faults/store-damage.ts';
-import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { appendToJournal, type RunPart } from '../conformance/resume/journal.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fault } from './action.fixture.ts';
@@ -84,33 +80,11 @@ test('a campaign that readers could not repeat is refused for that reason', () =
     [{ origin: { ...origin, profile: 'documented' } }, /profile tuned/],
     [{ schedule: { ...schedule, from: '5.3.3' } }, /--from/],
     [{ endedMs: undefined }, /too old/],
+    [{ origin: undefined }, /too old/],
   ];
   for (const [fields, reason] of cases) assert.throws(() => searchOf({}, fields), reason);
   assert.throws(() => searchOf(), /no schedule/);
   const cluster = (fields: object) => [{ started: '', origin: { ...origin, ...fields }, events: [] }];
   assert.throws(() => publishableEvents('c', cluster({})), /profile documented/);
   assert.throws(() => publishableEvents('c', cluster({ profile: 'documented', commit: undefined })), /git checkout/);
-});
-
-test('the journal of an earlier version is completed from its kept runs, and a failure without one is not clean', async () => {
-  await using folder = await temporaryFolder();
-  const kept = path.join(folder.path, 'run-1');
-  const former = { origin: undefined, loss: undefined, injected: undefined };
-  const killed = { ...former, faults: 1, schedule: { ...schedule, actions: [fault('the master', 'killed')] } };
-  const entries = [
-    killed,
-    { ...killed, verdict: 'deviates' },
-    { ...former, evidence: path.join('run-1', 'scenarios') },
-  ];
-  const publish = () => publishableSearch({ folder: folder.path, entries: entries.map(entry) });
-  assert.throws(publish, /does not say which build/);
-  mkdirSync(kept);
-  appendToJournal(kept, { part: { request: { target: 'apache:5.3.3', profile: null, seed: 11 } } as RunPart });
-  const result = scenarioWith('x', failedStepWith([{ check: 'no-acknowledged-loss' }]));
-  appendToJournal(kept, { result: { ...result, commit: 'def' }, isRerun: false });
-  const { release, seeds, commits, faults, cleanRuns, losses } = publish();
-  assert.deepEqual(
-    [release, seeds, commits, faults, cleanRuns, losses.length],
-    ['5.3.3', [11], ['def'], { killed: 1 }, [1, 0, 0], 1],
-  );
 });

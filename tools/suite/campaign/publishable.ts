@@ -3,10 +3,10 @@ import { isSameBuild } from '../../model/known-issues/builds.ts';
 import type { Failover } from '../../model/known-issues/failovers.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
 import { assertCommitted, refusal, testedBuild } from '../published/publishable.ts';
+import type { RunOrigin } from '../report/origin.ts';
 import { failoversOf, type MeasuredCluster } from './failovers/journal.ts';
-import { completedEntries } from './former-entries.ts';
 import type { CampaignJournal } from './journal.ts';
-import { searchFigures } from './search-record.ts';
+import { type CheckedEntry, searchFigures } from './search-record.ts';
 
 export function publishableSearch({
   folder: run,
@@ -14,7 +14,9 @@ export function publishableSearch({
 }: Pick<CampaignJournal, 'folder' | 'entries'>): Search {
   if (stored.length === 0) throw refusal({ run }, 'it has finished no schedule');
   if (stored.some(({ schedule }) => schedule.from !== undefined)) throw refusal({ run }, 'it ran with --from');
-  const entries = completedEntries(run, stored);
+  if (stored.some(({ origin, endedMs }) => origin === undefined || endedMs === undefined))
+    throw refusal({ run }, 'its journal is too old to say what it tested');
+  const entries = stored as (CheckedEntry & { origin: RunOrigin })[];
   const origins = entries.map(({ origin }) => origin);
   const builds = origins.map((origin) => testedBuild({ ...origin, run }));
   if (builds.some((one) => !isSameBuild(one, builds[0]!))) throw refusal({ run }, 'it tested several builds');

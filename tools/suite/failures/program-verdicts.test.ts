@@ -7,8 +7,8 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProgramResult } from '../../lab/run/program-result.ts';
 import type { ProgramEvidence } from '../../lab/stock-clients/program/verdict/evidence.ts';
 import { consumingInterruption } from '../../lab/stock-clients/program/verdict/interruptions.ts';
-import type { OldPlace, OldProgramEvidence } from '../../lab/stock-clients/program/verdict/old-evidence.ts';
-import { judgeProgram, type SavedProgramEvidence } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
+import type { TappedDelivery } from '../../lab/stock-clients/program/tap/traffic.ts';
+import { judgeProgram } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
 import { checksFile, readChecks, saved } from '../../lab/run/history-file.ts';
 import { exitCodeOf } from '../conformance/exit-code.ts';
 import { readRecording, replay, restore } from '../conformance/fixture/recording.ts';
@@ -16,16 +16,13 @@ import { reportedViolation } from '../report/evidence.ts';
 import { programRowOf } from './program-table.ts';
 
 /** The exit code, followed by the findings of the table's row. */
-async function verdictOf<Evidence extends SavedProgramEvidence>(
-  name: string,
-  change = (evidence: Evidence) => evidence,
-): Promise<unknown[]> {
+async function verdictOf(name: string, change = (evidence: ProgramEvidence) => evidence): Promise<unknown[]> {
   await using folder = await temporaryFolder();
   const recording = readRecording(`program-${name}`);
   const place = restore(recording, folder.path);
-  const evidence = change(readChecks(place)[0] as Evidence);
+  const evidence = change(readChecks(place)[0] as ProgramEvidence);
   rmSync(path.join(place, checksFile));
-  const { messages, violations } = judgeProgram(saved<Evidence>(place, evidence));
+  const { messages, violations } = judgeProgram(saved<ProgramEvidence>(place, evidence));
   const result = replay(recording, folder.path);
   const broken = [...result.broken, ...violations.map(reportedViolation)];
   const { findings } = programRowOf(result.name, { ...result, broken }, { ...readProgramResult(place)!, messages });
@@ -56,11 +53,11 @@ test('a measurement on an overloaded machine is not called harmless', async () =
 });
 
 test('a message is skipped by the program if it was delivered, and by the server if its offset had another one', async () => {
-  const skipping = (isDelivered: boolean) => (evidence: OldProgramEvidence) => {
+  const skipping = (isDelivered: boolean) => (evidence: ProgramEvidence) => {
     const { events, traffic } = evidence;
     events.processed.delete('order-55');
-    const other = (place: OldPlace) =>
-      !isDelivered && place.names.includes('order-55') ? { ...place, names: ['truncated'] } : place;
+    const other = (place: TappedDelivery) =>
+      !isDelivered && place.key === 'order-55' ? { ...place, key: 'truncated' } : place;
     return { ...evidence, traffic: { ...traffic, deliveries: traffic.deliveries.map(other) } };
   };
   assert.deepEqual(await verdictOf('none', skipping(true)), [1, 'the program skips stored messages']);
@@ -68,7 +65,7 @@ test('a message is skipped by the program if it was delivered, and by the server
 });
 
 test('duplicates fail a program only above its limit', async () => {
-  const limitedTo = (duplicates: number) => (evidence: OldProgramEvidence) => {
+  const limitedTo = (duplicates: number) => (evidence: ProgramEvidence) => {
     evidence.events.processed.get('order-55')!.push(evidence.period.endMs);
     return { ...evidence, limits: { duplicates } };
   };

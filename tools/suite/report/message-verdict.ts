@@ -3,7 +3,8 @@ import type { FailureDetails } from '../../base/failure.ts';
 import { isLoss, violationsIn } from '../../lab/judge/checks.ts';
 import type { Violation } from '../../lab/judge/history/ledger.ts';
 import { violationFailure } from '../../lab/run/violations.ts';
-import { judgeProgram, type SavedProgramEvidence } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
+import type { ProgramEvidence } from '../../lab/stock-clients/program/verdict/evidence.ts';
+import { judgeProgram } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
 import { accountOf, addsUp, type Judgement, type MessageAccount } from '../../lab/judge/account.ts';
 import { readAcknowledged, readChecks } from '../../lab/run/history-file.ts';
 import { judgePending, type PendingEvidence } from '../../lab/judge/pending.ts';
@@ -14,7 +15,7 @@ import { detailsOfStep } from './failure-details.ts';
 import { accountText } from './text/message-account.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 
-export type CheckEvidence = StoredEvidence | PresenceEvidence | PendingEvidence | SavedProgramEvidence;
+export type CheckEvidence = StoredEvidence | PresenceEvidence | PendingEvidence | ProgramEvidence;
 
 export interface MessageRecord {
   readonly acknowledged: ReadonlySet<string>;

@@ -6,10 +6,7 @@ import { granted } from '../../../judge/allowance.ts';
 import { judgePresence, keysOf } from '../../../judge/presence.ts';
 import type { ProgramEvidence, ProgramLimits } from './evidence.ts';
 import { type Fates, fatesOf } from './fates.ts';
-import { type OldProgramEvidence, upgradedEvidence } from './old-evidence.ts';
 import type { Storage } from './storage.ts';
-
-export type SavedProgramEvidence = ProgramEvidence | OldProgramEvidence;
 
 /** The sends that the brokers answered within the period. */
 export function programAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
@@ -33,8 +30,7 @@ export function programAttempts({ traffic, period, group }: ProgramEvidence): Se
   );
 }
 
-export function judgeProgram(saved: SavedProgramEvidence): Judgement & { readonly messages: ProgramMessages } {
-  const evidence = saved.type === 'program' ? upgradedEvidence(saved) : saved;
+export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly messages: ProgramMessages } {
   const { group, waitsForAll, limits, events } = evidence;
   const fates = fatesOf(evidence);
   const { messages, lists, topics, doubts } = fates;
