@@ -16,6 +16,12 @@ export interface MessageCounts {
   readonly failed: number;
   /** Messages that the program sent, that no broker answered with SEND_OK, and that the master does not have. */
   readonly unacknowledged: number;
+  /** The different messages in `unacknowledged` whose keys or body no later send has stored. One-way sends do not count. */
+  readonly abandoned: number;
+  /** The part of `unacknowledged` whose retry cannot be recognized, because other messages have the same keys and body. */
+  readonly untraceable: number;
+  /** Messages that were stored or delivered with a different body, tag, keys or properties. */
+  readonly altered: number;
   /** Messages that a broker answered with SEND_OK, but that the master does not have. */
   readonly lostByServer: number;
   /** Messages that a broker took back for a retry, for which the master has no retry. */
@@ -26,10 +32,12 @@ export interface MessageCounts {
   readonly unreplicated: number;
   /** Transactions that the program committed, and rolled back when a broker checked them. */
   readonly revoked: number;
-  /** Messages that the master has, but that the program never processed. The next four counts are its parts. */
+  /** Messages that the master has, but that the program never processed. The next five counts are its parts. */
   readonly unprocessed: number;
-  /** Delivered and committed, but not reported as processed. */
+  /** Delivered, but not reported as processed. */
   readonly dropped: number;
+  /** Delivered to a consumer that has stopped committing. */
+  readonly stuck: number;
   /** Not delivered, because the consumer had read another message at the same queue offset. */
   readonly displaced: number;
   /** Not delivered, because the consumer continued at a later offset. */
@@ -40,6 +48,12 @@ export interface MessageCounts {
   readonly beforeStart: number;
   /** Due or committed messages that the master still holds back. */
   readonly overdue: number;
+  /** Messages whose retry the master holds back beyond the deadline. */
+  readonly overdueRetries: number;
+  /** Messages that a POP consumer did not acknowledge, and did not get again by the deadline. */
+  readonly notRedelivered: number;
+  /** Messages that are in their topic although a broker confirmed their recall in time. */
+  readonly recalled: number;
   /** Messages that were delivered before they were due. */
   readonly early: number;
   /** Messages that are in their topic although their transaction was rolled back. */
@@ -76,7 +90,9 @@ export type Doubt =
   | { readonly kind: 'no-events' }
   | { readonly kind: 'ambiguous-ids' | 'unmatched-ids' | 'unread'; readonly names: readonly string[] }
   | { readonly kind: CountedDoubt; readonly count: number };
-type CountedDoubt = 'backlog' | 'unassigned' | 'unfinished' | 'late' | 'partly-sent' | 'forgotten-commits';
+/** The doubts about what a consumer does with stored messages. */
+export const consumerDoubts = ['backlog', 'unassigned', 'unfinished', 'uncommitted', 'due-retries', 'late'] as const;
+type CountedDoubt = (typeof consumerDoubts)[number] | 'unchecked-transactions' | 'partly-sent' | 'forgotten-commits';
 
 /** Empty if no message is affected. */
 export function countedDoubt(kind: CountedDoubt, count: number): Doubt[] {
@@ -119,17 +135,21 @@ export function readProgramResult(evidenceFolder: string): ProgramResult | null 
   return messages === undefined ? result : { ...result, messages: { ...laterFields(messages), ...messages } };
 }
 
-/** The fields that the files of earlier versions lack. Those versions checked one topic, and required the JSON lines. */
+/** The fields that the files of earlier versions lack. The first checked one topic, and required the JSON lines. */
 function laterFields({ acknowledged, unprocessed, displaced }: MessageCounts): Partial<ProgramMessages> {
   const ofSends = { unacknowledged: 0, revoked: 0, overdue: 0, early: 0, rolledBack: 0, scheduled: 0, undecided: 0 };
   const ofDeliveries = { skipped: 0, stalled: 0, beforeStart: 0, outOfOrder: 0, uncommitted: 0 };
   const ofRetries = { lostRetries: 0, retrying: 0, deadLetters: 0 };
+  const ofDeadlines = { stuck: 0, overdueRetries: 0, notRedelivered: 0 };
+  const ofContents = { abandoned: 0, untraceable: 0, altered: 0, recalled: 0 };
   const groups = [{ group: 'CG_STOCK', delivered: acknowledged - unprocessed }];
   const topics = [{ topic: 'StockTopic', sent: acknowledged, acknowledged, groups, reportsProcessing: true }];
   return {
     ...ofSends,
     ...ofDeliveries,
     ...ofRetries,
+    ...ofDeadlines,
+    ...ofContents,
     dropped: unprocessed - displaced,
     reportsSends: true,
     topics,

@@ -22,7 +22,7 @@ export function coverageNotes(all: readonly ProgramMessages[]): string[] {
     topics.filter((one) => isConsumed(one) && !one.reportsProcessing).map(({ topic }) => oneLine(topic)),
   );
   const unseen = [
-    ...(all.some(({ reportsSends }) => !reportsSends) ? ['ignores a failed send'] : []),
+    ...(all.some(({ reportsSends }) => !reportsSends) ? ['tells its caller of a failed send'] : []),
     ...(unreported.size > 0 ? [`drops a message of ${listText([...unreported])} that it has received`] : []),
   ];
   return [

@@ -35,7 +35,17 @@ const ofCounts: readonly (readonly [keyof MessageCounts, clause: string | null, 
   [
     'dropped',
     'the program skips stored messages',
-    'The consumer received these messages and committed their offsets, but did not report them as processed.',
+    'The consumer received these messages, but did not report them as processed.',
+  ],
+  [
+    'stuck',
+    'a consumer stops committing',
+    'A consumer kept receiving messages, but no longer committed them. Its listener hangs, or retries one message without end. See program.log.',
+  ],
+  [
+    'altered',
+    'the server alters messages',
+    'Messages were stored or delivered with a different body, tag, keys or properties.',
   ],
   [
     'displaced',
@@ -56,6 +66,21 @@ const ofCounts: readonly (readonly [keyof MessageCounts, clause: string | null, 
     'overdue',
     'the server holds back due or committed messages',
     'The master has delayed, timer or transactional messages that should have reached their topic, and did not during the run.',
+  ],
+  [
+    'overdueRetries',
+    'the server holds back retries',
+    'The master has retries that are due, and did not move them to the retry topic.',
+  ],
+  [
+    'notRedelivered',
+    'unacknowledged POP messages never return',
+    'The invisible time of these messages ended, and the consumer did not get them again. The server dropped them, unless the consumer stopped asking.',
+  ],
+  [
+    'recalled',
+    'the server delivers recalled messages',
+    'Messages are in their topic although a broker confirmed their recall.',
   ],
   [
     'early',
@@ -94,9 +119,9 @@ const ofCounts: readonly (readonly [keyof MessageCounts, clause: string | null, 
     'The master has transactional messages that the program has neither committed nor rolled back, or whose check it answered with "unknown".',
   ],
   [
-    'uncommitted',
+    'abandoned',
     null,
-    'A consumer received messages that it had not committed when the run ended. Its listener is slow, blocked or retrying.',
+    'Some sends failed, and no later send stored the same keys or body. These messages are lost unless the program tells its caller, or retries after the run.',
   ],
   [
     'beforeStart',
@@ -133,9 +158,9 @@ export function messageFindings(messages: ProgramMessages, { broken }: ScenarioR
       `${storedTwice > 0 ? 'A retried send or a repeated commit or timer stores a message again, and a' : 'A'} new master can have older consumer offsets. RocketMQ delivers at least once, so make processing idempotent.`,
     ],
     [
-      messages.unacknowledged > 0 && !messages.reportsSends,
+      messages.untraceable > 0 && !messages.reportsSends,
       null,
-      'Some sends got no SEND_OK and were not stored, so the program or its caller must retry. A send that timed out may be stored, and its retry is then a duplicate.',
+      'Some sends failed. The lab cannot tell whether they were retried, because other messages have the same keys and body. Give each message a key of its own.',
     ],
     ...messages.doubts.map((doubt): Finding => [true, unknown, doubtText(doubt)]),
   ];

@@ -1,7 +1,13 @@
 import { oneLine } from '../../base/text/one-line.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 import { gapMs } from '../../lab/judge/invariants/writes.ts';
-import type { Doubt, Interruption, ProgramMessages, ProgramResult } from '../../lab/run/program-result.ts';
+import {
+  consumerDoubts,
+  type Doubt,
+  type Interruption,
+  type ProgramMessages,
+  type ProgramResult,
+} from '../../lab/run/program-result.ts';
 import { detailsOf } from '../report/failure-details.ts';
 import type { ScenarioResult, TableView, Verdict } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';
@@ -61,10 +67,14 @@ export function viewOfProgram({ program, server, rows, notes }: ProgramTable): T
   const findings = [...new Set(rows.flatMap((row) => row.findings))];
   const checked = rows.flatMap(({ result }) => result?.messages ?? []);
   const outcome = findings.length === 0 ? harmlessOutcome(checked) : findings.join('; ');
+  const abandoned = checked.reduce((sum, one) => sum + one.abandoned, 0);
+  // A send that fails inside the client, without a route or a connection, never reaches the lab.
+  const unsent =
+    abandoned === 0 ? '' : `; at least ${counted(abandoned, 'failed send was', 'failed sends were')} never sent again`;
   return {
     title: `The program “${program}” while servers fail, on ${server}`,
-    summary: [`In ${counted(rows.length, 'scenario')}: ${outcome}.`],
-    isHarmless: findings.length === 0,
+    summary: [`In ${counted(rows.length, 'scenario')}: ${outcome}${unsent}.`],
+    isHarmless: findings.length === 0 && checked.every((one) => one.abandoned === 0 || one.reportsSends),
     heading,
     ...withRemarks(
       rows.map(({ failure, result, remedies }) => ({ cells: [failure, ...cellsOf(result)], remarks: remedies })),
@@ -91,12 +101,15 @@ function countCells(messages: ProgramMessages): string[] {
     Object.entries(counts)
       .flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []))
       .join(', ');
-  const isAboutLoss = ({ kind }: Doubt) => !['backlog', 'unassigned', 'unfinished', 'late'].includes(kind);
+  const isAboutLoss = ({ kind }: Doubt) => !consumerDoubts.some((one) => one === kind);
   return [
     acknowledgedIn(topics),
-    parts({ 'by the server': lostByServer + lostRetries, 'by the program': unconfirmed + revoked }) ||
-      (doubts.some(isAboutLoss) ? 'unknown' : 0),
-    unprocessed + overdue || (doubts.length > 0 ? 'unknown' : 0),
+    parts({
+      'by the server': lostByServer + lostRetries,
+      'by the program': unconfirmed + revoked,
+      altered: messages.altered,
+    }) || (doubts.some(isAboutLoss) ? 'unknown' : 0),
+    unprocessed + overdue + messages.overdueRetries + messages.notRedelivered || (doubts.length > 0 ? 'unknown' : 0),
     messages.duplicates,
     messages.outOfOrder,
     parts({

@@ -16,10 +16,11 @@ import { didYouMean } from '../../base/text/nearest.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import type { HeldFolder } from '../../lab/machine/held-folder.ts';
 import { readOutage } from '../../lab/run/outage.ts';
-import { readProgramResult } from '../../lab/run/program-result.ts';
+import { type ProgramResult, readProgramResult } from '../../lab/run/program-result.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { Topology } from '../../lab/settings/topology.ts';
 import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
+import { judgeProgram } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
 import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 import { namedRelease, parseTargets, type Targets } from '../../lab/targets/targets.ts';
 import { holdRunFolder } from '../conformance/finish.ts';
@@ -31,6 +32,7 @@ import { type FailureCase, failureCases, topologyOfGroup } from './cases.ts';
 import { isKnown } from './client-cells.ts';
 import { featureOf, topologyFile } from './feature.ts';
 import { type ClusterInput, readInputCluster, withProfile } from './input.ts';
+import { readMessageRecord } from '../report/message-verdict.ts';
 import { programFailures, programFeature, type ProgramLimits, programTopology } from './program-cases.ts';
 import { programRowOf, viewOfProgram } from './program-table.ts';
 import { rowOf } from './rows.ts';
@@ -217,7 +219,7 @@ function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
     return [result, result?.evidence ? read(path.join(runFolder, result.evidence)) : null] as const;
   };
   if ('program' in plan) {
-    const rows = plan.titles.map((title) => programRowOf(title, ...found(title, readProgramResult)));
+    const rows = plan.titles.map((title) => programRowOf(title, ...found(title, judgedProgramResult)));
     const values = { program: plan.program, server, rows, notes };
     const isMeasured = rows.every(({ result }) => result?.messages?.doubts.length === 0 && !result.wasOverloaded);
     return { values, view: viewOfProgram(values), isMeasured };
@@ -230,4 +232,11 @@ function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
     ({ writesContinue, loss, clients }) => writesContinue !== 'unknown' && loss !== 'unknown' && clients.every(isKnown),
   );
   return { values, view: viewOfFailures(values), isMeasured };
+}
+
+/** Counts the messages from the saved evidence, as the scenario's verdict does. Only a run without evidence keeps its stored counts. */
+function judgedProgramResult(folder: string): ProgramResult | null {
+  const result = readProgramResult(folder);
+  const evidence = readMessageRecord(folder).checks.findLast((check) => check.type === 'program-traffic');
+  return result && evidence ? { ...result, messages: judgeProgram(evidence).messages } : result;
 }

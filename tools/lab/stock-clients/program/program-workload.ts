@@ -22,11 +22,12 @@ import { keysOf } from '../../judge/presence.ts';
 import { readMasterCopies } from './master-copies.ts';
 import { type Condition, polls } from './polls.ts';
 import { RunningProgram } from './running-program.ts';
-import { Settling } from './settling.ts';
+import { Settling, soonMs } from './settling.ts';
 import { startProblem, unusedFeeds } from './start-problem.ts';
 import { withIdsOnly } from './tap/message-names.ts';
 import { isComplete, retryPrefix, type TappedSend } from './tap/traffic.ts';
 import { type UserProgram, userProgramOf } from './user-program.ts';
+import { clientRecoveryMs } from './verdict/deadlines.ts';
 import { doubtText } from './verdict/doubt-text.ts';
 import type { Observed, ProgramEvidence, ProgramLimits } from './verdict/evidence.ts';
 import { fatesOf } from './verdict/fates.ts';
@@ -36,8 +37,6 @@ import { judgeProgram, programAttempts } from './verdict/program-verdict.ts';
 
 /** The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned queues. */
 const [connectMs, startMs, consumerStartMs] = [120_000, 60_000, 45_000];
-/** A stock client refreshes its routes every 30 s, and a pull from a silent broker takes another 30 s to time out. */
-const clientRecoveryMs = 70_000;
 /** The time allowed for a message that is in flight, or that a consumer has just received. */
 const settleMs = 3_000;
 
@@ -216,7 +215,12 @@ export class ProgramWorkload implements AsyncDisposable {
       observed = { ...(await readMasterCopies(trial, tap)), events, traffic: tap.traffic(), period };
       return settling.isSettled(fatesOf(observed), observed, this.#master);
     };
-    await this.#awaits(isSettled, clientRecoveryMs + 2 * brokerIntervalMs(trial, 'transactionCheckInterval'), 1_500);
+    // A deadline runs from the consumer's last progress, which can be the commit of an awaited retry.
+    await this.#awaits(
+      isSettled,
+      2 * soonMs + clientRecoveryMs + 2 * brokerIntervalMs(trial, 'transactionCheckInterval'),
+      1_500,
+    );
     // Keys and bodies are the user's data, and only those that are ids are needed again.
     const sends = observed.traffic.sends.map((send) =>
       withIdsOnly(send, (id) => events.sent.has(id) || events.processed.has(id)),
@@ -227,6 +231,7 @@ export class ProgramWorkload implements AsyncDisposable {
       group: groupEvidence(trial),
       waitsForAll:
         !trial.isElected || trial.replicas.every((one) => isOn(trial.cluster.configOf(one).allAckInSyncStateSet)),
+      wasOverloaded: starvation.stretchIn(endMs, Date.now()) >= severeStretch,
       limits: this.limits,
     });
   }

@@ -1,6 +1,11 @@
+import { consumerDoubts } from '../../run/program-result.ts';
 import type { Fates } from './verdict/fates.ts';
 import type { Observed } from './verdict/evidence.ts';
 import { quietMs } from './verdict/reports.ts';
+
+/** The lab waits for the retries that are due this soon after the period. A consumer's first retry takes 10 s. */
+export const soonMs = 15_000;
+const awaitedDoubts: ReadonlySet<string> = new Set([...consumerDoubts, 'unread', 'forgotten-commits']);
 
 /** Decides, from successive observations, when waiting would no longer change what became of a program's messages. */
 export class Settling {
@@ -8,16 +13,32 @@ export class Settling {
   #changedMs = 0;
 
   /** @param master the name of the master that was read */
-  isSettled({ lists, messages, doubts }: Fates, { period }: Observed, master: string): boolean {
-    const { stalled, overdue, uncommitted, undecided, unconfirmed, skipped, displaced } = lists;
+  isSettled({ lists, messages, receipts, doubts }: Fates, { period }: Observed, master: string): boolean {
+    const {
+      stalled,
+      stuck,
+      overdue,
+      overdueRetries,
+      notRedelivered,
+      abandoned,
+      undecided,
+      unconfirmed,
+      skipped,
+      displaced,
+    } = lists;
     // A master serves its log in order, so if it has the last message, an earlier one that is missing will never appear.
     const last = messages.findLast(({ isAcknowledged, broker }) => isAcknowledged && broker === master);
-    const isAwaited = doubts.some(({ kind }) =>
-      ['backlog', 'unassigned', 'unread', 'unfinished', 'late', 'forgotten-commits'].includes(kind),
-    );
-    const open = [uncommitted, undecided, unconfirmed, skipped, displaced].map(({ length }) => length);
+    const isAwaited =
+      doubts.some(({ kind }) => awaitedDoubts.has(kind)) ||
+      [stalled, stuck, overdue, overdueRetries, notRedelivered].some(({ length }) => length > 0) ||
+      receipts.some(({ state, dueMs = Infinity }) => state === 'retrying' && dueMs < period.endMs + soonMs) ||
+      messages.some(
+        ({ isAcknowledged, storage, decidedMs = 0 }) =>
+          isAcknowledged && storage === 'undecided' && decidedMs <= period.endMs,
+      );
+    const open = [abandoned, undecided, unconfirmed, skipped, displaced].map(({ length }) => length);
     if (open.join() !== this.#open) [this.#open, this.#changedMs] = [open.join(), period.readMs];
-    if (isAwaited || last?.storage === 'missing' || stalled.length + overdue.length > 0) return false;
+    if (isAwaited || last?.storage === 'missing') return false;
     return open.every((count) => count === 0) || period.readMs - this.#changedMs >= quietMs;
   }
 }

@@ -1,4 +1,6 @@
+import { z } from 'zod';
 import { decodeRecords } from '../../../../../reference-impl/message/record.ts';
+import { parseFields } from '../../../../../reference-impl/remoting/bodies/fields.ts';
 import { ResponseCode } from '../../../../../reference-impl/remoting/codes.ts';
 import type { ExtFields, RemotingCommand } from '../../../../../reference-impl/remoting/types.ts';
 import { type RawCopy, rawCopyOf } from './message-keys.ts';
@@ -10,6 +12,10 @@ type RawDelivery = RawCopy & DeliveryFacts;
 
 /** The bit of a pull's `sysFlag` that makes it commit an offset too. */
 const flagCommitOffset = 1;
+/** Group, topic, kind of retry topic, queue, first offset, and a bit for each offset. Source: `BatchAck`, 5.3.3. */
+const batchAcks = z.array(
+  z.object({ c: z.string(), t: z.string(), r: z.string(), q: z.number(), so: z.number(), b: z.string() }),
+);
 
 /** Records the requests of a program's consumers. */
 export class ConsumerTap {
@@ -33,28 +39,44 @@ export class ConsumerTap {
     };
   }
 
-  pop({ consumerGroup: group = '', topic = '', exp, expType, order }: ExtFields, broker: string): OnResponse {
+  pop(
+    { consumerGroup: group = '', topic = '', exp, expType, order, invisibleTime }: ExtFields,
+    broker: string,
+  ): OnResponse {
     this.subscriptions.add(group, { topic, subString: exp, expressionType: expType });
     if (order === 'true') this.subscriptions.orderlyGroups.add(group);
-    return (response) => this.#deliver(response, { group, broker, isAcknowledged: false });
+    return (response) =>
+      this.#deliver(response, { group, broker, isAcknowledged: false, invisible: [fromNow(invisibleTime)] });
   }
 
   commit(fields: ExtFields): void {
-    this.#queueOf(fields).committed = Number(fields.commitOffset);
+    const [queue, offset] = [this.#queueOf(fields), Number(fields.commitOffset)];
+    if (offset !== queue.committed) (queue.commits ??= []).push([Date.now(), offset]);
+    queue.committed = offset;
   }
 
-  acknowledge({ consumerGroup, topic = '', queueId, offset }: ExtFields): void {
-    // A broker delivers a message of a POP retry topic under its original topic.
-    const isOfTopic = (one: RawDelivery) =>
-      one.topic === topic || (topic.startsWith(retryPrefix) && one.reconsumeTimes > 0);
-    const delivery = this.deliveries.findLast(
-      (one) =>
-        one.group === consumerGroup &&
-        one.queueId === Number(queueId) &&
-        one.queueOffset === Number(offset) &&
-        isOfTopic(one),
-    );
+  acknowledge(fields: ExtFields): void {
+    const delivery = this.#popped(fields);
     if (delivery !== undefined) delivery.isAcknowledged = true;
+  }
+
+  acknowledgeBatches(body: Buffer | null): void {
+    for (const { c, t, r, q, so, b } of batchAcks.parse(parseFields(body, 'BatchAckMessageRequestBody').acks)) {
+      const queue = { consumerGroup: c, topic: r === '0' ? t : `${retryPrefix}${c}_${t}`, queueId: String(q) };
+      const bits = Buffer.from(b, 'base64');
+      for (let n = 0; n < 8 * bits.length; n++)
+        if (bits[n >> 3]! & (1 << (n % 8))) this.acknowledge({ ...queue, offset: String(so + n) });
+    }
+  }
+
+  changeInvisibleTime(fields: ExtFields): OnResponse | void {
+    const [delivery, change] = [this.#popped(fields), fromNow(fields.invisibleTime)];
+    if (delivery === undefined) return;
+    delivery.invisible = [...delivery.invisible!, change];
+    return ({ code }) => {
+      if (code !== ResponseCode.SUCCESS && code !== ResponseCode.FLUSH_SLAVE_TIMEOUT)
+        delivery.invisible = delivery.invisible!.filter((one) => one !== change);
+    };
   }
 
   sendBack(group: string | undefined, isMeant: (delivery: RawDelivery) => boolean): OnResponse {
@@ -62,6 +84,22 @@ export class ConsumerTap {
     return ({ code }) => {
       if (delivery !== undefined && code === ResponseCode.SUCCESS) delivery.sentBackMs = Date.now();
     };
+  }
+
+  /** A broker delivers a message of a POP retry topic under its original topic, with the queue and offset of the retry. */
+  #popped({ consumerGroup, topic = '', queueId, offset }: ExtFields): RawDelivery | undefined {
+    const isRetry = topic.startsWith(retryPrefix);
+    const original = isRetry ? topic.slice(`${retryPrefix}${consumerGroup}_`.length) : topic;
+    const isThere = (one: RawDelivery) =>
+      one.queueOffset === Number(offset) &&
+      one.queueId === Number(queueId) &&
+      one.group === consumerGroup &&
+      one.invisible !== undefined &&
+      [topic, original].includes(one.topic);
+    return (
+      this.deliveries.findLast((one) => isThere(one) && isRetry === one.reconsumeTimes > 0) ??
+      this.deliveries.findLast(isThere)
+    );
   }
 
   #deliver({ code, body }: RemotingCommand, facts: Omit<DeliveryFacts, 'atMs' | 'physicalOffset'>): void {
@@ -79,4 +117,9 @@ export class ConsumerTap {
     const name = queueName(consumerGroup, { topic, queueId: Number(queueId) });
     return this.progress.get(name) ?? this.progress.set(name, { position: 0, committed: null, passed: [] }).get(name)!;
   }
+}
+
+function fromNow(durationMs: string | undefined) {
+  const fromMs = Date.now();
+  return { fromMs, untilMs: fromMs + Number(durationMs) };
 }

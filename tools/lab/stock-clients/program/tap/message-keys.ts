@@ -3,7 +3,8 @@
 import { crc32 } from 'node:zlib';
 import { decodeProperties } from '../../../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../../../reference-impl/message/types.ts';
-import { type Copy, isComplete, type TappedSend } from './traffic.ts';
+import { checksumsOf } from './message-contents.ts';
+import { type Copy, isComplete, isIntact, type TappedSend } from './traffic.ts';
 
 /** What a broker preserves when it releases, commits or retries a message. */
 export interface Fingerprint {
@@ -25,6 +26,7 @@ interface Entry {
 export class MessageKeys {
   readonly #byBirth = new Map<string, Entry[]>();
   readonly #byUniqKey = new Map<string, TappedSend[]>();
+  readonly #returned = new Set<string>();
   #count = 0;
 
   /** The key for a new send: that of the failed send which it repeats, or a new one. */
@@ -39,6 +41,11 @@ export class MessageKeys {
     const { uniqKey } = fingerprint;
     listIn(this.#byBirth, birthOf(fingerprint)).push({ uniqKey, send });
     if (uniqKey !== undefined) listIn(this.#byUniqKey, uniqKey).push(send);
+  }
+
+  /** Notes a message that a consumer has sent to its retry topic. The consumer may have changed it, or compressed it differently. */
+  addReturned(fingerprint: Fingerprint): void {
+    this.#returned.add(birthOf(fingerprint));
   }
 
   sendsWith(uniqKey: string | undefined): readonly TappedSend[] {
@@ -56,12 +63,13 @@ export class MessageKeys {
         `${copy.queueId} ${copy.queueOffset}`,
       ];
       if (!places.includes(place)) places.push(place);
-      const { fingerprint: _fingerprint, ...rest } = copy;
+      const { fingerprint, ...rest } = copy;
+      if (this.#returned.has(birthOf(fingerprint))) Object.assign(rest, { contents: undefined });
       return Object.assign(rest, { key: keys[places.indexOf(place) % keys.length] ?? '' }) as typeof rest & Copy;
     });
   }
 
-  #candidates({ fingerprint, topic, heldFor, queueId, queueOffset }: RawCopy): string[] {
+  #candidates({ fingerprint, contents, topic, heldFor, queueId, queueOffset }: RawCopy): string[] {
     const born = this.#byBirth.get(birthOf(fingerprint));
     // A client that sends a message to the retry topic by itself keeps only the properties.
     if (born === undefined)
@@ -72,6 +80,7 @@ export class MessageKeys {
       ({ uniqKey }) => uniqKey === fingerprint.uniqKey,
       ({ send }) => send.offsetMsgId === fingerprint.originMsgId,
       ({ send }) => send.topic === (heldFor ?? topic),
+      ({ send }) => isIntact({ contents }, send),
       ({ send }) => send.queueId === queueId,
       ({ send }) => send.queueOffset === queueOffset && (send.dueMs ?? send.decisions) === undefined,
     ];
@@ -91,13 +100,14 @@ export function fingerprintOf(
 
 export function rawCopyOf(message: StoredMessage): RawCopy {
   const { topic, queueId, queueOffset, reconsumeTimes, bornTimestamp, properties } = message;
-  const originMsgId = decodeProperties(properties).get('ORIGIN_MESSAGE_ID');
+  const [decoded, fingerprint] = [decodeProperties(properties), fingerprintOf(message, bornTimestamp)];
   return {
     topic,
     queueId,
     queueOffset,
     reconsumeTimes,
-    fingerprint: { ...fingerprintOf(message, bornTimestamp), originMsgId },
+    contents: checksumsOf(fingerprint.bodyCrc, decoded),
+    fingerprint: { ...fingerprint, originMsgId: decoded.get('ORIGIN_MESSAGE_ID') },
   };
 }
 

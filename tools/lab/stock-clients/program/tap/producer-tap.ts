@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import { decodeBatch } from '../../../../../reference-impl/message/batch.ts';
 import { decodeProperties } from '../../../../../reference-impl/message/properties.ts';
 import { SysFlag } from '../../../../../reference-impl/message/types.ts';
@@ -6,6 +7,7 @@ import type { SendMessageHeader } from '../../../../../reference-impl/remoting/c
 import { languageName } from '../../../../../reference-impl/remoting/language.ts';
 import type { ExtFields, RemotingCommand } from '../../../../../reference-impl/remoting/types.ts';
 import type { OutcomeKind } from '../../../judge/history/ledger.ts';
+import { checksumsOf } from './message-contents.ts';
 import { fingerprintOf, MessageKeys } from './message-keys.ts';
 import { namesOf } from './message-names.ts';
 import type { Decision, SendResponse, TappedSend } from './traffic.ts';
@@ -34,27 +36,32 @@ export class ProducerTap {
   readonly properties = new Map<string, string>();
   /** The language that the program's client library declares. */
   language: string | undefined;
-  readonly #delaysMs: readonly number[];
+  readonly delaysMs: readonly number[];
 
   /** @param delaysMs the brokers' delay levels */
   constructor(delaysMs: readonly number[]) {
-    this.#delaysMs = delaysMs;
+    this.delaysMs = delaysMs;
   }
 
   send({ body, flag, language }: RemotingCommand, header: SendMessageHeader, broker: string): OnResponse {
     const { topic, batch, properties, queueId, sysFlag, bornTimestamp, producerGroup } = header;
     const [sentMs, isFed, bytes] = [Date.now(), producerGroup === feedGroup, body ?? Buffer.alloc(0)];
     if (!isFed) this.language = languageName(language);
+    const ofRequest = decodeProperties(properties);
     const sends = Array.from(
       batch ? decodeBatch(bytes) : [{ flag: header.flag, properties, body: bytes }],
       (message) => {
         const [given, fingerprint] = [decodeProperties(message.properties), fingerprintOf(message, bornTimestamp)];
         const isTransactional = given.get('TRAN_MSG') === 'true';
+        // A property of a batch can replace that of its messages.
+        const kept = [...given].filter(([name, value]) => (ofRequest.get(name) ?? value) === value);
         const send: TappedSend = {
           key: this.keys.next(topic, fingerprint),
           topic,
           tags: given.get('TAGS'),
           bodyCrc: fingerprint.bodyCrc,
+          keysCrc: given.has('KEYS') ? crc32(given.get('KEYS')!) : undefined,
+          contents: checksumsOf(fingerprint.bodyCrc, kept),
           ...namesOf(given.get('KEYS') ?? '', message.body, sysFlag),
           broker,
           sentMs,
@@ -84,20 +91,30 @@ export class ProducerTap {
     const sends = this.keys.sendsWith(msgId);
     for (const send of sends)
       if (send.key === sends.at(-1)!.key && send.decisions !== undefined)
-        Object.assign(send, { decisions: [...send.decisions, decisions[commitOrRollback] ?? 'unknown'] });
+        Object.assign(send, {
+          decisions: [...send.decisions, decisions[commitOrRollback] ?? 'unknown'],
+          decidedMs: Date.now(),
+        });
   }
 
-  /** A recall can take effect without a response, so the request counts. Its handle ends with the UNIQ_KEY. */
-  recall({ recallHandle = '' }: ExtFields): void {
+  /** The handle of a recall ends with the UNIQ_KEY. */
+  recall({ recallHandle = '' }: ExtFields): OnResponse {
     const uniqKey = Buffer.from(recallHandle, 'base64url').toString().split(' ').at(-1);
-    for (const send of this.keys.sendsWith(uniqKey)) Object.assign(send, { isRecalled: true });
+    const sends = [...this.keys.sendsWith(uniqKey)];
+    const unrecalled = sends.filter(({ isRecalled }) => !isRecalled);
+    for (const send of unrecalled) Object.assign(send, { isRecalled: true });
+    return ({ code }) => {
+      if (!storedOutcomes.has(code)) for (const send of unrecalled) Object.assign(send, { isRecalled: false });
+      if (code === ResponseCode.SUCCESS)
+        for (const send of sends) Object.assign(send, { isRecalled: true, recalledMs: send.recalledMs ?? Date.now() });
+    };
   }
 
   /** The properties are in the broker's order of precedence. Source: `HookUtils`, 5.3.3. */
   #dueMs(properties: ReadonlyMap<string, string>, sentMs: number): number | undefined {
     const value = (name: string) => Number(properties.get(name));
     const delaysMs = [
-      this.#delaysMs[Math.min(value('DELAY'), this.#delaysMs.length) - 1] ?? 0,
+      this.delaysMs[Math.min(value('DELAY'), this.delaysMs.length) - 1] ?? 0,
       value('TIMER_DELAY_SEC') * 1000,
       value('TIMER_DELAY_MS'),
       value('TIMER_DELIVER_MS') - sentMs,

@@ -64,13 +64,14 @@ export class ProgramTap {
   }
 
   traffic(): Traffic {
-    const { sends, keys, properties } = this.producers;
+    const { sends, keys, properties, delaysMs } = this.producers;
     const { deliveries, subscriptions, progress } = this.consumers;
     return {
       sends,
       deliveries: keys.identified(deliveries),
       subscriptions: subscriptions.list(sends, properties),
       progress,
+      delaysMs,
     };
   }
 
@@ -97,6 +98,10 @@ export class ProgramTap {
         return consumers.commit(fields);
       case RequestCode.ACK_MESSAGE:
         return consumers.acknowledge(fields);
+      case RequestCode.BATCH_ACK_MESSAGE:
+        return consumers.acknowledgeBatches(request.body);
+      case RequestCode.CHANGE_MESSAGE_INVISIBLETIME:
+        return consumers.changeInvisibleTime(fields);
       case RequestCode.CONSUMER_SEND_MSG_BACK:
         return consumers.sendBack(fields.group, ({ physicalOffset }) => physicalOffset === Number(fields.offset));
       case RequestCode.LOCK_BATCH_MQ:
@@ -108,13 +113,14 @@ export class ProgramTap {
 
   #recordSend(request: RemotingCommand, broker: string): OnResponse | void {
     const header = decodeSendMessage(request.code, request.extFields);
-    const { topic, properties, producerGroup } = header;
+    const { topic, properties, producerGroup, bornTimestamp } = header;
     // Orderly consumers return a message with an ordinary send, and so do others if CONSUMER_SEND_MSG_BACK fails.
     if (topic.startsWith(retryPrefix)) {
-      const { uniqKey } = fingerprintOf({ properties, body: Buffer.alloc(0) }, 0);
+      const returned = fingerprintOf({ properties, body: request.body ?? Buffer.alloc(0) }, bornTimestamp);
+      this.producers.keys.addReturned(returned);
       return this.consumers.sendBack(
         topic.slice(retryPrefix.length),
-        ({ fingerprint }) => fingerprint.uniqKey === uniqKey,
+        ({ fingerprint }) => fingerprint.uniqKey === returned.uniqKey,
       );
     }
     if (isApplicationTopic(topic) && !producerGroup.startsWith(traceGroupPrefix))

@@ -7,6 +7,7 @@ const text = z.string().nullish();
 const subscriptionData = z.object({ topic: z.string(), subString: text, expressionType: text });
 const consumerData = z.object({
   groupName: z.string(),
+  consumeType: z.unknown().optional(),
   messageModel: z.coerce.string(),
   subscriptionDataSet: z.array(subscriptionData).nullish(),
 });
@@ -24,13 +25,16 @@ interface Entry extends Pick<Subscription, 'group' | 'topic' | 'sinceMs'> {
 /** What a program's consumers have subscribed to, according to their heartbeats and reads. */
 export class Subscriptions {
   readonly orderlyGroups = new Set<string>();
+  readonly #pushGroups = new Set<string>();
   readonly #entries = new Map<string, Entry>();
 
   heartbeat(body: Buffer | null): void {
     const { clientID, consumerDataSet } = heartbeatData.parse(parseFields(body, 'HeartbeatData'));
-    for (const { groupName, messageModel, subscriptionDataSet } of consumerDataSet ?? [])
+    for (const { groupName, consumeType, messageModel, subscriptionDataSet } of consumerDataSet ?? []) {
+      if (consumeType === 'CONSUME_PASSIVELY') this.#pushGroups.add(groupName);
       for (const data of subscriptionDataSet ?? [])
         this.add(groupName, data, /^(?:broadcasting|0)$/i.test(messageModel) ? clientID : undefined);
+    }
   }
 
   add(
@@ -75,6 +79,7 @@ export class Subscriptions {
         sinceMs,
         receivers: Math.max(1, broadcastTo.size),
         isOrderly: this.orderlyGroups.has(group),
+        isClusteredPush: this.#pushGroups.has(group) && broadcastTo.size === 0,
         filtered: new Set(sends.filter(isRejected).map(({ key }) => key)),
       };
     });

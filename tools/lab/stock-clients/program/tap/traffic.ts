@@ -22,6 +22,9 @@ export interface TappedSend extends SendResponse, Named {
   readonly topic: string;
   readonly tags?: string;
   readonly bodyCrc?: number;
+  readonly keysCrc?: number;
+  /** The checksums of its body, tag, keys and each of the program's properties. */
+  readonly contents?: readonly number[];
   readonly broker: string;
   readonly sentMs: number;
   readonly isOneway?: boolean;
@@ -30,9 +33,14 @@ export interface TappedSend extends SendResponse, Named {
   /** For a delayed or timer message, the earliest time of delivery. */
   readonly dueMs?: number;
   readonly hasDelayLevel?: boolean;
+  /** The producer has asked for a recall that no broker refused. It can take effect without a response. */
   readonly isRecalled?: boolean;
+  /** When a broker confirmed the recall. */
+  readonly recalledMs?: number;
   /** For a transactional message, what the producer has told the brokers, in order. */
   readonly decisions?: readonly Decision[];
+  /** The time of the last decision. */
+  readonly decidedMs?: number;
 }
 
 export type Decision = 'commit' | 'rollback' | 'unknown';
@@ -49,6 +57,8 @@ export interface Copy extends Place {
   readonly reconsumeTimes: number;
   /** The topic to which the broker will move a copy that it holds back. */
   readonly heldFor?: string;
+  /** As in `TappedSend`. Absent if a consumer encoded this copy, for a retry. */
+  readonly contents?: readonly number[];
 }
 
 export interface DeliveryFacts {
@@ -62,6 +72,8 @@ export interface DeliveryFacts {
   sentBackMs?: number;
   /** For a POP consumer, whether it has acknowledged the message. */
   isAcknowledged?: boolean;
+  /** For a POP consumer, how long it asked the broker to hide the message: with the POP, and with each change that was not refused. */
+  invisible?: readonly { readonly fromMs: number; readonly untilMs: number }[];
 }
 
 export type TappedDelivery = Copy & DeliveryFacts;
@@ -72,6 +84,8 @@ export interface QueueProgress {
   position: number;
   /** The offset of its latest commit. */
   committed: number | null;
+  /** Each commit that changed the offset. */
+  commits?: [atMs: number, offset: number][];
   /** The offsets over which the brokers' responses have moved it. */
   readonly passed: [from: number, until: number][];
 }
@@ -83,6 +97,8 @@ export interface Subscription {
   /** How many consumers each get every message. More than one only with broadcasting. */
   readonly receivers: number;
   readonly isOrderly: boolean;
+  /** Its heartbeat declares a push consumer that does not broadcast. Such a consumer commits its offsets to the brokers. */
+  readonly isClusteredPush?: boolean;
   /** The keys of the messages that its filter rejects. */
   readonly filtered: ReadonlySet<string>;
 }
@@ -93,6 +109,8 @@ export interface Traffic {
   readonly subscriptions: readonly Subscription[];
   /** By `queueName`. */
   readonly progress: ReadonlyMap<string, QueueProgress>;
+  /** The brokers' delay levels. By default, RocketMQ's. */
+  readonly delaysMs?: readonly number[];
 }
 
 export const [retryPrefix, deadLetterPrefix] = ['%RETRY%', '%DLQ%'];
@@ -109,4 +127,9 @@ export function isComplete({ outcome, isOneway }: TappedSend): boolean {
 /** False for the topics that brokers, the Proxy and client libraries use for themselves. */
 export function isApplicationTopic(topic: string): boolean {
   return !/^(?:%RETRY%|rmq_sys_|RMQ_SYS_|(?:TBW102|DefaultHeartBeatSyncerTopic|)$)/.test(topic);
+}
+
+/** Whether a copy has everything that was sent. Brokers may add properties. */
+export function isIntact({ contents }: Pick<Copy, 'contents'>, send: TappedSend): boolean {
+  return contents === undefined || (send.contents ?? []).every((checksum) => contents.includes(checksum));
 }

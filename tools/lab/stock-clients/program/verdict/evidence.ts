@@ -26,5 +26,7 @@ export interface ProgramEvidence extends Observed, SavedCheck {
   readonly group: GroupEvidence;
   /** Every replica has `allAckInSyncStateSet=true`, or the group has no controllers. Consumers then get nothing that a failover discards. */
   readonly waitsForAll: boolean;
+  /** The machine was overloaded between `endMs` and `readMs`. */
+  readonly wasOverloaded?: boolean;
   readonly limits: ProgramLimits;
 }

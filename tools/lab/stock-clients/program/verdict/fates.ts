@@ -1,16 +1,22 @@
 import { countedDoubt, type Doubt, type MessageCounts, type TopicResult } from '../../../run/program-result.ts';
+import { isIntact } from '../tap/traffic.ts';
+import { clientRecoveryMs, isOverdue } from './deadlines.ts';
 import type { Observed } from './evidence.ts';
+import { failedSends } from './failed-sends.ts';
 import { type Receipt, receiptsOf } from './receipts.ts';
 import { matchReports, processingOf, sendingFaults } from './reports.ts';
-import { hasFailed, type Message, messagesOf, type Storage } from './storage.ts';
+import { type Message, messagesOf, type Storage } from './storage.ts';
 
 /** What became of a program's messages. */
 export interface Fates {
   readonly messages: readonly Message[];
+  readonly receipts: readonly Receipt[];
   /** The messages behind each count: the program's ids where its reports decide, otherwise keys. */
   readonly lists: Readonly<Record<keyof MessageCounts, readonly string[]>>;
   /** The part of `outOfOrder` that orderly consumers received. */
   readonly misordered: readonly string[];
+  /** The keys of the messages that wait for something that should have happened, but whose loss is not certain. */
+  readonly unresolved: readonly string[];
   readonly topics: readonly TopicResult[];
   readonly doubts: readonly Doubt[];
 }
@@ -28,7 +34,7 @@ export function fatesOf(observed: Observed): Fates {
     observed,
   );
   const { doubts: ofSending, ...sending } = sendingFaults(messages, matched, observed);
-  const { dropped, duplicates, covered, doubts: ofProcessing } = processingOf(receipts, matched, observed);
+  const { dropped, duplicates, covered, explained, doubts: ofProcessing } = processingOf(receipts, matched, observed);
 
   const acknowledged = messages.filter(({ isAcknowledged }) => isAcknowledged);
   const kept = (storage: Storage) => acknowledged.filter((one) => one.storage === storage);
@@ -37,23 +43,53 @@ export function fatesOf(observed: Observed): Fates {
   ];
   const inState = (...states: Receipt['state'][]) => keysOf(received(({ state }) => states.includes(state)));
   const repeated = received((one) => one.isRepeated && !covered.has(one));
+  const unexplained = (state: Receipt['state']) =>
+    keysOf(received((one) => one.state === state && !explained.has(one)));
+  const stuck = unexplained('stuck');
+  const unresolved = [
+    ['backlog', inState('backlog')],
+    ['unassigned', inState('unassigned')],
+    ['uncommitted', unexplained('uncommitted')],
+    ['due-retries', inState('retryDue')],
+    ['forgotten-commits', keysOf(kept('undecided').filter(({ decisions }) => decisions!.includes('commit')))],
+    [
+      'unchecked-transactions',
+      keysOf(
+        kept('undecided').filter(({ sentMs, decidedMs = sentMs }) => isOverdue(decidedMs, period, clientRecoveryMs)),
+      ),
+    ],
+  ] as const;
+  const deliveriesOf = Map.groupBy(observed.traffic.deliveries, ({ key }) => key);
+  const isAltered = ({ key, copies, sends }: Message) =>
+    [...copies, ...(deliveriesOf.get(key) ?? [])].some((copy) => !sends.some((send) => isIntact(copy, send)));
   return {
     messages,
+    receipts,
     lists: {
       ...sending,
       acknowledged: matched.acknowledged.length > 0 ? matched.acknowledged : keysOf(acknowledged),
       failed: [...events.failed].filter((id) => !events.acknowledged.has(id)),
-      unacknowledged: keysOf(messages.filter((one) => hasFailed(one) && !one.isFed && one.sentMs < period.endMs)),
+      ...failedSends(messages, period.endMs),
+      altered: keysOf(acknowledged.filter(isAltered)),
       lostByServer: keysOf(kept('missing')),
       lostRetries: keysOf(received(({ state, message }) => state === 'retryLost' && message.storage === 'stored')),
       revoked: keysOf(kept('withdrawn').filter(({ decisions }) => decisions?.[0] === 'commit')),
-      unprocessed: [...dropped, ...inState('displaced', 'skipped', 'stalled')],
+      unprocessed: [...dropped, ...stuck, ...inState('displaced', 'skipped', 'stalled')],
       dropped,
+      stuck,
       displaced: inState('displaced'),
       skipped: inState('skipped'),
       stalled: inState('stalled'),
       beforeStart: inState('beforeStart'),
       overdue: keysOf(kept('overdue')),
+      overdueRetries: inState('retryOverdue'),
+      notRedelivered: unexplained('popOverdue'),
+      // A recall removes one copy, and a retried send can have stored two.
+      recalled: keysOf(
+        kept('stored').filter(
+          ({ sends, recalledMs = Infinity, dueMs = 0 }) => sends.length === 1 && recalledMs < dueMs - earlyMs,
+        ),
+      ),
       early: keysOf(
         received(({ message, deliveries }) =>
           deliveries.some(({ atMs }) => atMs < (message.sends[0]!.dueMs ?? 0) - earlyMs),
@@ -73,21 +109,18 @@ export function fatesOf(observed: Observed): Fates {
       scheduled: keysOf(kept('scheduled')),
       undecided: keysOf(kept('undecided')),
       uncommitted: inState('uncommitted'),
-      retrying: inState('retrying'),
+      retrying: inState('retrying', 'retryDue'),
       deadLetters: inState('deadLetter'),
     },
     misordered: keysOf(received(({ isOutOfOrder, subscription }) => isOutOfOrder && subscription.isOrderly)),
+    unresolved: unresolved.flatMap(([, keys]) => keys),
     topics: topicsOf(messages, receipts, covered, observed),
     doubts: [
       ...(unread.length === 0 ? [] : [{ kind: 'unread', names: unread } satisfies Doubt]),
       ...matched.doubts,
       ...ofSending,
       ...ofProcessing,
-      ...(['backlog', 'unassigned'] as const).flatMap((kind) => countedDoubt(kind, inState(kind).length)),
-      ...countedDoubt(
-        'forgotten-commits',
-        kept('undecided').filter(({ decisions }) => decisions!.includes('commit')).length,
-      ),
+      ...unresolved.flatMap(([kind, keys]) => countedDoubt(kind, keys.length)),
     ],
   };
 }

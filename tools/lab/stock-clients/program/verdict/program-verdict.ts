@@ -48,11 +48,19 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   const ofFailover = waitsForAll ? 'enableElectUncleanMaster' : 'allAckInSyncStateSet';
   const unsafeSetting = isOfCrash ? 'transientStorePoolEnable' : ofFailover;
   const isProtected = waitsForAll && granted(group).mayLose.length === 0;
+  const acknowledged = keysOf(messages.filter(({ isAcknowledged }) => isAcknowledged));
+  const classed = (keys: readonly string[], fate: Fate) =>
+    keys.filter((key) => acknowledged.has(key)).map((key) => [key, fate] as const);
+  const overdue = [...lists.overdue, ...lists.overdueRetries, ...lists.notRedelivered];
   const counts = Object.fromEntries(Object.entries(lists).map(([name, { length }]) => [name, length]));
   return {
     fates: new Map<string, Fate>([
       ...ofServer.fates,
-      ...Array.from(unread, (key) => [key, { class: 'unchecked' }] as const),
+      ...classed([...unread, ...fates.unresolved.filter((key) => ofServer.fates.get(key)?.class === 'found')], {
+        class: 'unchecked',
+      }),
+      ...classed(overdue, { class: evidence.wasOverloaded ? 'unchecked' : 'lost' }),
+      ...classed(isProtected ? lists.lostRetries : [], { class: 'lost' }),
     ]),
     messages: {
       ...(counts as Record<keyof MessageCounts, number>),
@@ -63,6 +71,7 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
     },
     violations: [
       ...ofServer.violations,
+      ...of('contents', lists.altered, 'messages have a different body, tag, keys or properties'),
       ...programViolations(fates, limits),
       ...deferredViolations(fates),
       ...(isProtected ? truncationViolations(fates) : []),
@@ -71,7 +80,7 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
 }
 
 function programViolations({ lists }: Fates, { duplicates: limit }: ProgramLimits): Violation[] {
-  const { unconfirmed, revoked, dropped, skipped, stalled, resent, duplicates } = lists;
+  const { unconfirmed, revoked, dropped, stuck, skipped, stalled, resent, duplicates } = lists;
   return [
     ...of(
       'program-unconfirmed',
@@ -83,7 +92,7 @@ function programViolations({ lists }: Fates, { duplicates: limit }: ProgramLimit
       revoked,
       'transactions were committed, and then rolled back when a broker checked them',
     ),
-    ...of('no-skip', [...dropped, ...skipped, ...stalled], 'stored messages were never processed'),
+    ...of('no-skip', [...dropped, ...stuck, ...skipped, ...stalled], 'stored messages were never processed'),
     ...(limit === undefined
       ? of('program-duplicates', resent, 'messages were sent again after a broker had acknowledged them')
       : of(
@@ -94,7 +103,10 @@ function programViolations({ lists }: Fates, { duplicates: limit }: ProgramLimit
   ];
 }
 
-function deferredViolations({ messages, lists: { overdue, early, rolledBack } }: Fates): Violation[] {
+function deferredViolations({
+  messages,
+  lists: { overdue, overdueRetries, notRedelivered, early, rolledBack },
+}: Fates): Violation[] {
   const transactions = keysOf(messages.filter(({ decisions }) => decisions !== undefined));
   return [
     ...of(
@@ -107,13 +119,15 @@ function deferredViolations({ messages, lists: { overdue, early, rolledBack } }:
       overdue.filter((key) => !transactions.has(key)),
       'due messages did not reach their topic',
     ),
+    ...of('retry-delivered', overdueRetries, 'due retries did not reach their retry topic'),
+    ...of('pop-delivered', notRedelivered, 'unacknowledged POP messages were not delivered again'),
     ...of('timer-not-early', early, 'messages were delivered before they were due'),
     ...of('rolled-back-never', rolledBack, 'messages reached their topic although they were rolled back'),
   ];
 }
 
 /** The consequences of a truncated log, which settings that allow a loss also allow. */
-function truncationViolations({ lists: { displaced, lostRetries }, misordered }: Fates): Violation[] {
+function truncationViolations({ lists: { displaced, lostRetries, recalled }, misordered }: Fates): Violation[] {
   return [
     ...of(
       'one-value-per-place',
@@ -121,6 +135,7 @@ function truncationViolations({ lists: { displaced, lostRetries }, misordered }:
       'messages were skipped, because the consumer had read other messages at their offsets',
     ),
     ...of('retry-delivered', lostRetries, 'messages that were sent back for a retry are lost'),
+    ...of('recalled-never', recalled, 'messages reached their topic although they were recalled'),
     ...of('consumed-in-order', misordered, 'messages reached an orderly consumer after later ones of their queue'),
   ];
 }

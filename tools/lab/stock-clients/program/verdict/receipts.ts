@@ -1,23 +1,9 @@
 // Decides what each consumer group has received, and what it has done with it as far as traffic shows.
 import { stockGroup, stockTopic } from '../../stock-topic.ts';
-import {
-  deadLetterPrefix,
-  type Place,
-  queueName,
-  retryPrefix,
-  type Subscription,
-  type TappedDelivery,
-} from '../tap/traffic.ts';
+import { type Place, queueName, type Subscription, type TappedDelivery } from '../tap/traffic.ts';
+import { type Delivered, deliveredStates, lastProgressMs } from './delivered.ts';
 import type { Observed } from './evidence.ts';
 import type { Message } from './storage.ts';
-
-/**
- * - `committed`: the group has committed an offset beyond it, or has acknowledged it. `uncommitted`: not yet.
- * - `late`: only in responses that the consumer may have discarded.
- * - `received`: the group commits nothing to the brokers, as with broadcasting.
- * - `retrying`, `deadLetter`, `retryLost`: the group sent it back, and the master has it for a retry, has given up, or lacks it.
- */
-type Delivered = 'committed' | 'uncommitted' | 'late' | 'received' | 'retrying' | 'deadLetter' | 'retryLost';
 
 /**
  * - `beforeStart`: it is older than the point where the group began.
@@ -30,21 +16,22 @@ type Delivered = 'committed' | 'uncommitted' | 'late' | 'received' | 'retrying' 
 type Undelivered = 'beforeStart' | 'displaced' | 'skipped' | 'backlog' | 'stalled' | 'unassigned' | 'notStored';
 
 /** One message for one consumer group that has subscribed to it. */
-export interface Receipt {
+export interface Receipt extends Pick<Delivered, 'dueMs'> {
   readonly message: Message;
   readonly subscription: Subscription;
   readonly deliveries: readonly TappedDelivery[];
-  readonly state: Delivered | Undelivered;
+  readonly state: Delivered['state'] | Undelivered;
   /** It was delivered again, although the group had not asked for that. */
   readonly isRepeated: boolean;
   /** It first arrived after a message that was sent to its queue when it had already been acknowledged. */
   readonly isOutOfOrder: boolean;
 }
 
-/** A group that has received a message within this time is slow, not stalled. */
+/** A group that has received or committed a message within this time is slow, not stalled. */
 const activeMs = 30_000;
 
 export function receiptsOf(messages: readonly Message[], observed: Observed): Receipt[] {
+  const judged = new Set(messages.map(({ key }) => key));
   return subscriptionsOf(observed).flatMap((subscription) => {
     const { group, topic, filtered, receivers, isOrderly } = subscription;
     const owed = messages.filter((message) => message.topic === topic && !filtered.has(message.key));
@@ -53,20 +40,22 @@ export function receiptsOf(messages: readonly Message[], observed: Observed): Re
     const byKey = Map.groupBy(ofGroup, ({ key }) => key);
     const isPop = ofTopic.some(({ isAcknowledged }) => isAcknowledged !== undefined);
     const overtaken = overtakenKeys(owed, isPop && !isOrderly ? [] : ofTopic);
-    const commits = ofTopic.some(
-      (one) => typeof observed.traffic.progress.get(queueName(group, one))?.committed === 'number',
+    const progressMs = lastProgressMs(
+      ofGroup.filter(({ key }) => judged.has(key)),
+      observed.traffic,
     );
+    const delivered = deliveredStates(subscription, ofGroup, progressMs, observed);
     const undelivered = undeliveredStates(subscription, ofTopic, isPop, observed);
     return owed.map((message): Receipt => {
       const deliveries = byKey.get(message.key) ?? [];
+      const { state, dueMs } =
+        deliveries.length === 0 ? { state: undelivered(message) } : delivered(message, deliveries);
       return {
         message,
         subscription,
         deliveries,
-        state:
-          deliveries.length === 0
-            ? undelivered(message)
-            : deliveredState(message, subscription, deliveries, commits || isPop, observed),
+        state,
+        dueMs,
         isRepeated: isRepeated(deliveries, receivers),
         isOutOfOrder: overtaken.has(message.key),
       };
@@ -84,33 +73,6 @@ function subscriptionsOf({ events, traffic: { subscriptions } }: Observed): read
   ];
 }
 
-function deliveredState(
-  { copies, storage }: Message,
-  { receivers }: Subscription,
-  deliveries: readonly TappedDelivery[],
-  commits: boolean,
-  { traffic, unread, period }: Observed,
-): Delivered | 'displaced' | 'backlog' {
-  const last = deliveries.findLast(({ isLate }) => !isLate) ?? deliveries.at(-1)!;
-  const { group, sentBackMs, reconsumeTimes, isAcknowledged, queueOffset } = last;
-  if (copies.some(({ topic }) => topic === deadLetterPrefix + group)) return 'deadLetter';
-  if (sentBackMs !== undefined) {
-    const retries = copies.filter(
-      (copy) => (copy.heldFor ?? copy.topic) === retryPrefix + group && copy.reconsumeTimes > reconsumeTimes,
-    );
-    const due = retries.find(
-      (copy) => copy.heldFor === undefined && deliveries.every((one) => one.reconsumeTimes < copy.reconsumeTimes),
-    );
-    if (due !== undefined)
-      return (traffic.progress.get(queueName(group, due))?.position ?? 0) > due.queueOffset ? 'displaced' : 'backlog';
-    return retries.length > 0 || sentBackMs > period.endMs || unread.length > 0 ? 'retrying' : 'retryLost';
-  }
-  if (last.isLate && receivers === 1 && storage === 'stored') return 'late';
-  if (isAcknowledged ?? (traffic.progress.get(queueName(group, last))?.committed ?? 0) > queueOffset)
-    return 'committed';
-  return commits && storage === 'stored' ? 'uncommitted' : 'received';
-}
-
 /** @param deliveries all that the subscription has had, in order */
 function undeliveredStates(
   { group, topic, sinceMs }: Subscription,
@@ -122,7 +84,7 @@ function undeliveredStates(
   const byQueue = Map.groupBy(deliveries, ({ queueId }) => queueId);
   const beganMs = ({ queueId }: Place) =>
     Math.max(sinceMs, Math.min(byQueue.get(queueId)?.[0]!.atMs ?? Infinity, period.faultMs));
-  const isActive = (deliveries.at(-1)?.atMs ?? -Infinity) > period.readMs - activeMs;
+  const isActive = lastProgressMs(deliveries, traffic) > period.readMs - activeMs;
   const isPassed = (place: Place) =>
     isPop
       ? byQueue.get(place.queueId)?.some((one) => one.queueOffset === place.queueOffset && one.reconsumeTimes === 0)

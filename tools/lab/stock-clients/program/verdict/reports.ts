@@ -1,5 +1,6 @@
 // Compares a program's JSON lines with its traffic.
 import { countedDoubt, type Doubt } from '../../../run/program-result.ts';
+import { clientRecoveryMs, isOverdue } from './deadlines.ts';
 import type { Observed } from './evidence.ts';
 import { messageIds } from './message-ids.ts';
 import type { Receipt } from './receipts.ts';
@@ -71,11 +72,13 @@ export function sendingFaults(
 }
 
 export interface Processing {
-  /** The ids of stored messages that were delivered and committed, but not processed. */
+  /** The ids of stored messages that were delivered, but not processed. */
   readonly dropped: readonly string[];
   readonly duplicates: readonly string[];
   /** The receipts whose processing the program reports. */
   readonly covered: ReadonlySet<Receipt>;
+  /** The part of `covered` for which the reports say more than the commits do. */
+  readonly explained: ReadonlySet<Receipt>;
   readonly doubts: readonly Doubt[];
 }
 
@@ -99,23 +102,35 @@ export function processingOf(
     timesOf(id) > 0 && timesOf(id) < expectedTimes(own.filter(({ deliveries }) => deliveries.length > 0));
   const idsWhere = (holds: (own: Receipt[], id: string) => boolean) =>
     groups.filter(([id, own]) => holds(own, id)).map(([id]) => id);
-  const unprocessed = (...states: Receipt['state'][]) =>
+  const unprocessed = (holds: (receipt: Receipt) => boolean) =>
     idsWhere(
       (own, id) =>
         timesOf(id) === 0 &&
-        own.every(({ state }) => states.includes(state) || state === 'notStored') &&
+        own.every((one) => holds(one) || one.state === 'notStored') &&
         own.some(({ message }) => message.storage === 'stored'),
     );
   // A program can commit first and work in the background. It has dropped a message only when it has finished the others.
-  const isWorking = groups.some(([id]) => (events.processed.get(id)?.[0] ?? -Infinity) > period.readMs - quietMs);
-  const dropped = isWorking ? [] : unprocessed('committed');
-  const count = unprocessed('committed', 'uncommitted', 'received').length - dropped.length;
+  const workedMs = groups.reduce(
+    (latest, [id]) => Math.max(latest, events.processed.get(id)?.[0] ?? latest),
+    -Infinity,
+  );
+  const isInHand = ({ state }: Receipt) => ['committed', 'uncommitted', 'stuck', 'received'].includes(state);
+  const isGivenUp = ({ state, deliveries, dueMs }: Receipt) => {
+    if (state === 'committed') return workedMs <= period.readMs - quietMs;
+    // A POP consumer may leave a message for its next delivery.
+    if (dueMs !== undefined && deliveries.length === 1) return false;
+    return isOverdue(Math.max(workedMs, deliveries[0]!.atMs), period, clientRecoveryMs);
+  };
+  const open = new Set(unprocessed(isInHand));
+  const dropped = unprocessed((one) => isInHand(one) && isGivenUp(one));
+  const covered = groups.flatMap(([id, own]) => (isPartial(own, id) ? [] : own));
   const late = receipts.filter((one) => one.state === 'late' && timesOf(nameOf(one)) === 0);
   return {
     dropped,
     duplicates: idsWhere((own, id) => timesOf(id) > expectedTimes(own)),
-    covered: new Set(groups.flatMap(([id, own]) => (isPartial(own, id) ? [] : own))),
-    doubts: [...countedDoubt('unfinished', count), ...countedDoubt('late', late.length)],
+    covered: new Set(covered),
+    explained: new Set(covered.filter((one) => timesOf(nameOf(one)) > 0 || open.has(nameOf(one)))),
+    doubts: [...countedDoubt('unfinished', open.size - dropped.length), ...countedDoubt('late', late.length)],
   };
 }
 

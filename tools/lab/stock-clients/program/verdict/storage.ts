@@ -3,12 +3,13 @@ import { WHEEL_TOPIC } from '../../../../../reference-impl/message/pending/timer
 import { HALF_TOPIC } from '../../../../../reference-impl/message/transaction-topics.ts';
 import { scheduleTopic } from '../../../../../reference-impl/store/queues/delay-levels.ts';
 import { type Copy, isComplete, type TappedSend } from '../tap/traffic.ts';
+import { clientRecoveryMs, isOverdue } from './deadlines.ts';
 import type { Observed } from './evidence.ts';
 
 /**
  * - `stored`: in its topic.
  * - `scheduled`, `undecided`: held back, because it is not due, or because the producer has not ended its transaction.
- * - `overdue`: held back, although it is due or committed.
+ * - `overdue`: held back, although it is due or committed. The lab reads again until the deadline of such a message.
  * - `withdrawn`: rolled back or recalled.
  * - `unread`: not found, but possibly in a topic that could not be read.
  */
@@ -39,7 +40,7 @@ export function messagesOf({ traffic, log, unread, period }: Observed): Message[
         copies,
         isAcknowledged: inPeriod.some(({ outcome }) => outcome === 'SEND_OK'),
         isExpected: inPeriod.some(isComplete),
-        storage: storageOf(last, copies, unread, period.endMs),
+        storage: storageOf(last, copies, unread, period),
       };
     },
   );
@@ -56,7 +57,12 @@ export function holdingTopicsOf({ decisions, dueMs, hasDelayLevel }: TappedSend)
   return dueMs === undefined ? [] : [hasDelayLevel ? scheduleTopic : WHEEL_TOPIC];
 }
 
-function storageOf(send: TappedSend, copies: readonly Copy[], unread: readonly string[], endMs: number): Storage {
+function storageOf(
+  send: TappedSend,
+  copies: readonly Copy[],
+  unread: readonly string[],
+  period: Observed['period'],
+): Storage {
   const { topic, decisions, dueMs = 0, isRecalled } = send;
   if (copies.some((copy) => copy.topic === topic)) return 'stored';
   if (unread.includes(topic)) return 'unread';
@@ -64,5 +70,5 @@ function storageOf(send: TappedSend, copies: readonly Copy[], unread: readonly s
   if (!copies.some(({ heldFor }) => heldFor === topic))
     return holdingTopicsOf(send).some((one) => unread.includes(one)) ? 'unread' : 'missing';
   if (decisions !== undefined) return decisions.at(-1) === 'commit' ? 'overdue' : 'undecided';
-  return dueMs > endMs ? 'scheduled' : 'overdue';
+  return dueMs > period.endMs && !isOverdue(dueMs, period, clientRecoveryMs) ? 'scheduled' : 'overdue';
 }

@@ -1,0 +1,157 @@
+// Decides what a consumer group has done with the messages that it received, and whether those that wait are overdue.
+import { brokerConfig } from '../../../../../reference-impl/config/broker.ts';
+import { parseDelayLevels } from '../../../../../reference-impl/store/queues/delay-levels.ts';
+import {
+  deadLetterPrefix,
+  queueName,
+  retryPrefix,
+  type Subscription,
+  type TappedDelivery,
+  type Traffic,
+} from '../tap/traffic.ts';
+import { clientRecoveryMs, isOverdue, listenerMs } from './deadlines.ts';
+import type { Observed } from './evidence.ts';
+import type { Message } from './storage.ts';
+
+/**
+ * - `committed`: the group has committed an offset beyond it, or has acknowledged it. `uncommitted`: not yet. `stuck`: not by the deadline.
+ * - `late`: only in responses that the consumer may have discarded.
+ * - `received`: the group commits nothing to the brokers, as with broadcasting.
+ * - `retrying`, `retryDue`: the group rejected it, and its retry is due after the period, or within it.
+ * - `retryOverdue`, `popOverdue`: it did not come back by the deadline.
+ * - `deadLetter`, `retryLost`: the group sent it back, and the master has given up, or lacks the retry.
+ * - `backlog`, `stalled`, `displaced`: its retry is in the retry topic, and undelivered. `Receipt` describes these states.
+ */
+export interface Delivered {
+  readonly state:
+    | 'committed'
+    | 'uncommitted'
+    | 'stuck'
+    | 'late'
+    | 'received'
+    | 'retrying'
+    | 'retryDue'
+    | 'retryOverdue'
+    | 'popOverdue'
+    | 'deadLetter'
+    | 'retryLost'
+    | 'backlog'
+    | 'stalled'
+    | 'displaced';
+  /** When a broker should deliver it again. */
+  readonly dueMs?: number;
+}
+
+/** The Java push consumer's `popInvisibleTime`, for evidence that lacks the requested time. */
+const defaultInvisibleMs = 60_000;
+
+/** When a group last received or committed one of these deliveries. Its deadlines run from then, so a slow consumer misses none. */
+export function lastProgressMs(deliveries: readonly TappedDelivery[], traffic: Traffic): number {
+  return deliveries.reduce((latest, one) => Math.max(latest, committedMs(one, traffic) ?? one.atMs), -Infinity);
+}
+
+/** @param ofGroup all deliveries to the subscription's group, in order */
+export function deliveredStates(
+  { group, topic, receivers, isClusteredPush }: Subscription,
+  ofGroup: readonly TappedDelivery[],
+  progressMs: number,
+  observed: Observed,
+): (message: Message, deliveries: readonly TappedDelivery[]) => Delivered {
+  const { traffic } = observed;
+  const commits =
+    isClusteredPush ||
+    ofGroup.some((one) => one.topic === topic && typeof queueOf(one, traffic)?.committed === 'number');
+  const queues = [...Map.groupBy(ofGroup, (one) => queueName(group, one))];
+  const stuck = new Set(queues.filter(([, own]) => isStuck(own, progressMs, observed)).map(([name]) => name));
+  return (message, deliveries) => {
+    const last = deliveries.findLast(({ isLate }) => !isLate) ?? deliveries.at(-1)!;
+    const isStored = message.storage === 'stored';
+    if (message.copies.some((copy) => copy.topic === deadLetterPrefix + group)) return { state: 'deadLetter' };
+    if (last.sentBackMs !== undefined) return sentBack(message, last, deliveries, progressMs, observed);
+    if (last.isLate && receivers === 1 && isStored) return { state: 'late' };
+    if (isCommitted(last, traffic) || deliveries.some(({ isAcknowledged }) => isAcknowledged))
+      return { state: 'committed' };
+    if (isStored && last.isAcknowledged === false) return unacknowledged(last, progressMs, observed);
+    if (!isStored || !commits) return { state: 'received' };
+    return { state: stuck.has(queueName(group, last)) ? 'stuck' : 'uncommitted' };
+  };
+}
+
+function sentBack(
+  { copies }: Message,
+  { group, reconsumeTimes, sentBackMs = 0 }: TappedDelivery,
+  deliveries: readonly TappedDelivery[],
+  progressMs: number,
+  { traffic, unread, period }: Observed,
+): Delivered {
+  const retries = copies.filter(
+    (copy) => (copy.heldFor ?? copy.topic) === retryPrefix + group && copy.reconsumeTimes > reconsumeTimes,
+  );
+  const held = retries.findLast(({ heldFor }) => heldFor !== undefined);
+  const released = retries.findLast(({ heldFor }) => heldFor === undefined);
+  // The schedule topic has a queue for each delay level.
+  const { delaysMs = parseDelayLevels(brokerConfig('new', {}).messageDelayLevel) } = traffic;
+  const dueMs = sentBackMs + (delaysMs[held?.queueId ?? 0] ?? 0);
+  if (released !== undefined) {
+    if (deliveries.some((one) => one.reconsumeTimes >= released.reconsumeTimes)) return { state: 'late' };
+    if ((traffic.progress.get(queueName(group, released))?.position ?? 0) > released.queueOffset)
+      return { state: 'displaced' };
+    return { state: isOverdue(Math.max(dueMs, progressMs), period, clientRecoveryMs) ? 'stalled' : 'backlog' };
+  }
+  if (unread.length > 0) return { state: 'retrying' };
+  const isLate = isOverdue(dueMs, period, clientRecoveryMs);
+  if (held === undefined && (isLate || sentBackMs <= period.endMs)) return { state: 'retryLost' };
+  if (isLate) return { state: 'retryOverdue' };
+  return { state: dueMs > period.endMs ? 'retrying' : 'retryDue', dueMs };
+}
+
+function unacknowledged(
+  { atMs, invisible = [{ fromMs: atMs, untilMs: atMs + defaultInvisibleMs }] }: TappedDelivery,
+  progressMs: number,
+  { period }: Observed,
+): Delivered {
+  const { fromMs: changedMs, untilMs: dueMs } = invisible.at(-1)!;
+  if (isOverdue(Math.max(dueMs, progressMs), period, clientRecoveryMs)) return { state: 'popOverdue' };
+  // A consumer rejects a message by changing its invisible time. A late or repeated change asks for more time to process it.
+  const isRejected = invisible.length === 2 && changedMs < (atMs + invisible[0]!.untilMs) / 2;
+  if (!isRejected) return { state: 'uncommitted', dueMs };
+  return { state: dueMs > period.endMs ? 'retrying' : 'retryDue', dueMs };
+}
+
+/**
+ * Whether a group has stopped committing in one queue. Some consumers commit only after a number of messages or minutes, so the queue must
+ * also have gone on delivering for twice as long as its first commit took.
+ */
+function isStuck(ofQueue: readonly TappedDelivery[], progressMs: number, { traffic, period }: Observed): boolean {
+  if (!isOverdue(progressMs, period, clientRecoveryMs)) return false;
+  const [first, last] = [ofQueue[0]!, ofQueue.at(-1)!];
+  const firstCommitMs = committedMs(first, traffic);
+  if (firstCommitMs === undefined) return isOverdue(progressMs, period, listenerMs);
+  const oldest = ofQueue.find((one) => one.broker === last.broker && !isCommitted(one, traffic)) ?? last;
+  return last.atMs - oldest.atMs > 2 * (firstCommitMs - first.atMs);
+}
+
+function isCommitted(delivery: TappedDelivery, traffic: Traffic): boolean {
+  return (
+    delivery.isAcknowledged ??
+    ((queueOf(delivery, traffic)?.committed ?? 0) > delivery.queueOffset ||
+      committedMs(delivery, traffic) !== undefined)
+  );
+}
+
+function committedMs(delivery: TappedDelivery, traffic: Traffic): number | undefined {
+  const { commits = [] } = queueOf(delivery, traffic) ?? {};
+  // A busy queue has about as many commits as messages, so a binary search skips those before the delivery.
+  let [from, until] = [0, commits.length];
+  while (from < until) {
+    const middle = (from + until) >> 1;
+    if (commits[middle]![0] < delivery.atMs) from = middle + 1;
+    else until = middle;
+  }
+  while (from < commits.length && commits[from]![1] <= delivery.queueOffset) from++;
+  return commits[from]?.[0];
+}
+
+function queueOf(delivery: TappedDelivery, { progress }: Traffic) {
+  return progress.get(queueName(delivery.group, delivery));
+}
