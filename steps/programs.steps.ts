@@ -17,6 +17,10 @@ Given('the program may stop for {int} s', function (this: SwitchlabWorld, second
   this.trial.with(ProgramWorkload).limits.outageMs = seconds * 1000;
 });
 
+Given('the program may stop consuming a queue for {int} s', function (this: SwitchlabWorld, seconds: number) {
+  this.trial.with(ProgramWorkload).limits.queueOutageMs = seconds * 1000;
+});
+
 Then('the outage of the program is measured', after(`${atWork}, and a fault`), async function (this: SwitchlabWorld) {
   await this.trial.with(ProgramWorkload).measure();
 });

@@ -23,6 +23,7 @@ export interface ConformanceOptions extends ProgramOptions {
   readonly without?: string[];
   readonly maxDuplicates?: number;
   readonly maxOutage?: number;
+  readonly maxQueueOutage?: number;
   readonly site?: string[];
   readonly host?: string[];
   readonly guest?: string;
@@ -89,6 +90,11 @@ export const program = createProgram('conformance')
   .option(
     '--max-outage <time>',
     'with --program: fail if sending or consuming stops for longer, such as 40s',
+    parseDurationSeconds,
+  )
+  .option(
+    '--max-queue-outage <time>',
+    'with --program: fail if consuming stops for longer in any busy group or queue',
     parseDurationSeconds,
   )
   .option('--row <name...>', 'with --cluster or --program: run only these rows of the table, such as "master killed"')

@@ -73,11 +73,13 @@ test('a load that cannot be started ends the run with exit code 3', onlyInFullRu
   assert.match(all, /The load exited[^]*missing/);
 });
 
-test('an outage beyond --max-outage fails the run', onlyInFullRun, async () => {
-  const limits = ['--max-outage', '0s', '--max-duplicates', '100000'];
+test('an outage beyond --max-outage or --max-queue-outage fails the run', onlyInFullRun, async () => {
+  const limits = ['--max-outage', '0s', '--max-queue-outage', '0s', '--max-duplicates', '100000'];
   const { exitCode, all, rows } = await runTable(['--program', orders, '--row', 'master paused', ...limits]);
   assert.equal(exitCode, 1, all);
-  assert.deepEqual(rows[0]!.findings, ['the program stops for too long', 'the program stops for too long']);
+  assert.deepEqual(rows[0]!.findings, Array(3).fill('the program stops for too long'));
+  const { consuming, worstQueue } = rows[0]!.result!;
+  assert.ok(worstQueue!.stoppedMs >= consuming!.stoppedMs);
 });
 
 test('duplicates beyond --max-duplicates fail the run', onlyInFullRun, async () => {

@@ -112,8 +112,10 @@ export interface ProgramResult {
   readonly wasOverloaded: boolean;
   /** Null if only the lab sent messages before the failure. */
   readonly sending: Interruption | null;
-  /** Null if the program consumed nothing before the failure. */
+  /** Over all queues. Null if the program consumed nothing before the failure. */
   readonly consuming: Interruption | null;
+  /** Like `consuming`, in the worst of the busy groups and queues. */
+  readonly worstQueue?: Interruption | null;
   /** The time from the election of a new master to the program's first send to it. */
   readonly staleRouteMs?: number;
   /** The language that the producer's client library declares, such as `JAVA`. Absent behind the Proxy. */

@@ -3,7 +3,6 @@ import { test } from 'node:test';
 import { isArtificial, storeDamages } from '../../lab/actions/faults/store-damage.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
-import { fault } from './action.fixture.ts';
 import { type JournalEntry, scheduleLoss } from './journal.ts';
 import { publishableEvents, publishableSearch } from './publishable.ts';
 

@@ -5,6 +5,7 @@ import { topologyFile } from './feature.ts';
 export interface ProgramLimits {
   readonly maxDuplicates?: number;
   readonly maxOutageSeconds?: number;
+  readonly maxQueueOutageSeconds?: number;
 }
 
 /** The step that causes each failure, by its title. */
@@ -34,7 +35,7 @@ export const programTopology: Topology = {
 };
 
 export function programFeature(titles: readonly string[], group: string, limits: ProgramLimits): string {
-  const { maxDuplicates, maxOutageSeconds } = limits;
+  const { maxDuplicates, maxOutageSeconds, maxQueueOutageSeconds } = limits;
   const scenarios = titles.map((title) =>
     [
       `  @id:program-${title.toLowerCase().replace(' ', '-')}\n  Scenario: ${title}`,
@@ -42,6 +43,9 @@ export function programFeature(titles: readonly string[], group: string, limits:
       'And the program of --program is at work',
       ...(maxDuplicates === undefined ? [] : [`And the program may process ${maxDuplicates} messages twice`]),
       ...(maxOutageSeconds === undefined ? [] : [`And the program may stop for ${maxOutageSeconds} s`]),
+      ...(maxQueueOutageSeconds === undefined
+        ? []
+        : [`And the program may stop consuming a queue for ${maxQueueOutageSeconds} s`]),
       `When ${programFailures[title]}`,
       'Then the outage of the program is measured',
       'And the cluster recovers once all faults are cleared',

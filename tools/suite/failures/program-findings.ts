@@ -167,7 +167,7 @@ export function messageFindings(messages: ProgramMessages, { broken }: ScenarioR
 }
 
 export function outageFindings(
-  { sending, consuming, wasOverloaded, staleRouteMs = 0, language = '' }: ProgramResult,
+  { sending, consuming, worstQueue = consuming, wasOverloaded, staleRouteMs = 0, language = '' }: ProgramResult,
   { broken, verdict }: ScenarioResult,
 ): Finding[] {
   const overload: Finding = [
@@ -185,7 +185,7 @@ export function outageFindings(
       'Sending did not resume while the failure lasted. Without --program, --cluster shows whether any client can write then.',
     ],
     [
-      sending?.hasResumed !== false && consuming?.hasResumed === false,
+      sending?.hasResumed !== false && worstQueue?.hasResumed === false,
       'consuming does not resume',
       'A consumer got no new message while the failure lasted.',
     ],

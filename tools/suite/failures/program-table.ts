@@ -84,14 +84,15 @@ export function viewOfProgram({ program, server, rows, notes }: ProgramTable): T
 }
 
 function cellsOf(result: ProgramResult | null): string[] {
-  const { messages, wasOverloaded = true, sending, consuming, watchedMs = 0 } = result ?? {};
+  const { messages, wasOverloaded = true, sending, consuming, worstQueue = consuming, watchedMs = 0 } = result ?? {};
   const stopText = (interruption: Interruption | null | undefined) => {
     if (wasOverloaded || interruption === undefined) return 'unknown';
     if (interruption === null) return 'not active';
     if (!interruption.hasResumed) return `over ${secondsText(Math.min(watchedMs, interruption.stoppedMs), 0)}`;
     return interruption.stoppedMs < gapMs ? `under ${secondsText(gapMs, 0)}` : secondsText(interruption.stoppedMs, 0);
   };
-  const stops = [stopText(sending), stopText(consuming)];
+  const [overall, worst] = [stopText(consuming), stopText(worstQueue)];
+  const stops = [stopText(sending), overall === worst ? overall : `${overall}, worst queue ${worst}`];
   return [...(messages === undefined ? countHeadings.map(() => 'unknown') : countCells(messages)), ...stops];
 }
 

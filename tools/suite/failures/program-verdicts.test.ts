@@ -6,8 +6,9 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProgramResult } from '../../lab/run/program-result.ts';
 import type { ProgramEvidence } from '../../lab/stock-clients/program/verdict/evidence.ts';
-import { consumingInterruption } from '../../lab/stock-clients/program/verdict/interruptions.ts';
+import { consumingInterruptions } from '../../lab/stock-clients/program/verdict/interruptions.ts';
 import type { TappedDelivery } from '../../lab/stock-clients/program/tap/traffic.ts';
+import { judgeOutages } from '../../lab/stock-clients/program/verdict/outages.ts';
 import { judgeProgram } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
 import { checksFile, readChecks, saved } from '../../lab/run/history-file.ts';
 import { exitCodeOf } from '../conformance/exit-code.ts';
@@ -107,12 +108,29 @@ test('a retry that the consumer has passed does not count as waiting', async () 
   assert.deepEqual(await verdictOf('spring-retries', skipping), [1, 'the server makes the consumer skip messages']);
 });
 
-test('consuming has stopped until the last queue resumes', async () => {
+test('the worst queue is the last one to resume', async () => {
   await using folder = await temporaryFolder();
   const { traffic, period } = readChecks(
     restore(readRecording('program-spring-transactions'), folder.path),
   )[0] as ProgramEvidence;
   const watch = { ...period, noticedMs: period.faultMs, endMs: period.readMs, master: 'broker-a-1' };
   // The service's log shows that its queues resumed after 34, 46 and 57 s.
-  assert.equal(Math.floor(consumingInterruption(traffic, [], watch)!.stoppedMs / 1000), 57);
+  assert.equal(Math.floor(consumingInterruptions(traffic, [], watch).worstQueue!.stoppedMs / 1000), 57);
+});
+
+test('--max-outage limits the stop over all queues, and --max-queue-outage that of the worst', async () => {
+  await using folder = await temporaryFolder();
+  const place = restore(readRecording('program-spring-retries'), folder.path);
+  const [{ traffic, period }, recorded] = [readChecks(place)[0] as ProgramEvidence, readProgramResult(place)!];
+  const { faultMs } = period;
+  const watch = {
+    faultMs,
+    noticedMs: faultMs,
+    endMs: faultMs + recorded.watchedMs,
+    master: traffic.sends.at(-1)!.broker,
+  };
+  const result = { ...recorded, ...consumingInterruptions(traffic, [], watch) };
+  assert.deepEqual([result.consuming!.stoppedMs, result.worstQueue!.stoppedMs], [17_429, 45_395]);
+  assert.equal(judgeOutages(result, { outageMs: 40_000 }, false).violations.length, 0);
+  assert.equal(judgeOutages(result, { queueOutageMs: 40_000 }, false).violations.length, 1);
 });

@@ -31,7 +31,7 @@ import { clientRecoveryMs } from './verdict/deadlines.ts';
 import { doubtText } from './verdict/doubt-text.ts';
 import type { Observed, ProgramEvidence, ProgramLimits } from './verdict/evidence.ts';
 import { fatesOf } from './verdict/fates.ts';
-import { consumingInterruption, sendingInterruption, sendsSteadily, steadyMs } from './verdict/interruptions.ts';
+import { consumingInterruptions, sendingInterruption, sendsSteadily, steadyMs } from './verdict/interruptions.ts';
 import { judgeOutages } from './verdict/outages.ts';
 import { judgeProgram, programAttempts } from './verdict/program-verdict.ts';
 
@@ -95,7 +95,7 @@ export class ProgramWorkload implements AsyncDisposable {
       const [traffic, processedMs] = [tap.traffic(), Array.from(history.processed.values(), ([firstMs]) => firstMs!)];
       return {
         sending: sendingInterruption(traffic, watch),
-        consuming: consumingInterruption(traffic, processedMs, watch),
+        ...consumingInterruptions(traffic, processedMs, watch),
       };
     };
     const hasResumed = () => Date.now() > noticedMs && Object.values(look()).every((one) => one?.hasResumed !== false);
@@ -115,8 +115,8 @@ export class ProgramWorkload implements AsyncDisposable {
   async awaitRecovery(lost: InjectedFault): Promise<void> {
     this.#mustResume = true;
     await this.measure();
-    const { sending, consuming } = this.#result!;
-    if (sending?.hasResumed === false || consuming?.hasResumed === false) return;
+    const { sending, consuming, worstQueue } = this.#result!;
+    if (sending?.hasResumed === false || worstQueue?.hasResumed === false) return;
     const times = { sendMs: sending?.stoppedMs ?? 0, deliveryMs: consuming?.stoppedMs ?? 0 };
     writeRecovery(
       { client: 'program', version: '', fault: faultText(lost), ...times },

@@ -7,6 +7,7 @@ export interface ProgramLimits {
   /** The most duplicates allowed. If absent, the only violation is resending an acknowledged message before the failure. */
   duplicates?: number;
   outageMs?: number;
+  queueOutageMs?: number;
 }
 
 /** What the lab has seen of a program and of its messages. */

@@ -4,7 +4,7 @@ import type { ProgramEvent } from '../../protocol.ts';
 import { ProgramHistory } from '../program-history.ts';
 import type { Copy, QueueProgress, Subscription, TappedDelivery, TappedSend, Traffic } from '../tap/traffic.ts';
 import { fatesOf } from './fates.ts';
-import { consumingInterruption, longestGapMs } from './interruptions.ts';
+import { consumingInterruptions, longestGapMs } from './interruptions.ts';
 
 const send = (key: string, more: Partial<TappedSend> = {}): TappedSend => ({
   key,
@@ -262,7 +262,10 @@ test('a group that goes on does not hide the stop of another', () => {
     sends.slice(0, count).flatMap(({ key, sentMs: atMs }) => queue(key, { group, atMs }));
   const traffic = { sends, deliveries: [...until(20, 'G'), ...until(6, 'H')], subscriptions: [], progress: new Map() };
   const watch = { faultMs: 5000, noticedMs: 7000, endMs: 20_000, master: 'broker-a-0' };
-  assert.deepEqual(consumingInterruption(traffic, [], watch), { stoppedMs: 15_000, hasResumed: false });
+  assert.deepEqual(consumingInterruptions(traffic, [], watch), {
+    consuming: { stoppedMs: 1000, hasResumed: true },
+    worstQueue: { stoppedMs: 15_000, hasResumed: false },
+  });
 });
 
 test('a listener that prints no events is neither blamed nor said to have processed its messages', () => {

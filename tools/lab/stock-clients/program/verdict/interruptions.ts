@@ -1,5 +1,5 @@
 // Measures how long a program stopped sending and consuming.
-import type { Interruption } from '../../../run/program-result.ts';
+import type { Interruption, ProgramResult } from '../../../run/program-result.ts';
 import { isComplete, queueName, type TappedDelivery, type TappedSend, type Traffic } from '../tap/traffic.ts';
 
 export interface Watch {
@@ -39,21 +39,20 @@ export function sendingInterruption({ sends }: Traffic, watch: Watch): Interrupt
 }
 
 /**
- * The worst interruption among the steady subscriptions and queues, so that one cannot hide the stop of another. Null if the program received
- * nothing before the failure.
+ * The interruption of consuming as a whole, and the worst one among the steady subscriptions and queues, which the others would hide.
  * @param processedMs when the program first reported each message as processed
  */
-export function consumingInterruption(
+export function consumingInterruptions(
   { sends, deliveries, subscriptions }: Traffic,
   processedMs: readonly number[],
   watch: Watch,
-): Interruption | null {
+): Required<Pick<ProgramResult, 'consuming' | 'worstQueue'>> {
   const { faultMs, noticedMs, endMs } = watch;
   const firsts = Array.from(
     Map.groupBy(deliveries, ({ group, key }) => `${group} ${key}`).values(),
     ([first]) => first!,
   );
-  if (!firsts.some(({ atMs }) => atMs <= faultMs)) return null;
+  if (!firsts.some(({ atMs }) => atMs <= faultMs)) return { consuming: null, worstQueue: null };
   const freshSends = sends.filter((send) => isFresh(send, watch) || (send.dueMs ?? 0) > noticedMs);
   const fresh = new Set(freshSends.map(({ key }) => key));
   const timesOf = (own: readonly TappedDelivery[]) => own.map(({ atMs }) => atMs);
@@ -66,13 +65,18 @@ export function consumingInterruption(
     ),
   );
   const queues = [...Map.groupBy(firsts, (one) => queueName(one.group, one))].filter(([name]) => written.has(name));
-  const measured = [firsts, ...[...topics, ...queues].map(([, own]) => own).filter((own) => isSteady(timesOf(own)))];
-  const reported = [processedMs].filter(isSteady);
-  const resumedMs = Math.max(...measured.map((own) => own.find(({ key }) => fresh.has(key))?.atMs ?? Infinity));
-  return {
-    stoppedMs: Math.max(...[...measured.map(timesOf), ...reported].map((times) => longestGapMs(times, faultMs, endMs))),
-    hasResumed: resumedMs <= endMs && reported.every((times) => times.some((ms) => ms >= resumedMs)),
+  const steady = [...topics, ...queues].map(([, own]) => own).filter((own) => isSteady(timesOf(own)));
+  const reported = [processedMs].filter((times) => times.some((ms) => ms <= faultMs));
+  const worstOf = (parts: readonly (readonly TappedDelivery[])[]): Interruption => {
+    const resumedMs = Math.max(...parts.map((own) => own.find(({ key }) => fresh.has(key))?.atMs ?? Infinity));
+    return {
+      stoppedMs: Math.max(...[...parts.map(timesOf), ...reported].map((times) => longestGapMs(times, faultMs, endMs))),
+      hasResumed: resumedMs <= endMs && reported.every((times) => times.some((ms) => ms >= resumedMs)),
+    };
   };
+  // A program that works off what it has already received has not stopped.
+  const stoppedMs = longestGapMs(reported[0] ?? timesOf(firsts), faultMs, endMs);
+  return { consuming: { ...worstOf([firsts]), stoppedMs }, worstQueue: worstOf([firsts, ...steady]) };
 }
 
 function isFresh(send: TappedSend, { noticedMs, master }: Watch): boolean {

@@ -1,6 +1,6 @@
 import { secondsText } from '../../../../base/text/units.ts';
 import type { Violation } from '../../../judge/history/ledger.ts';
-import type { Interruption, ProgramResult } from '../../../run/program-result.ts';
+import type { ProgramResult } from '../../../run/program-result.ts';
 import type { ProgramLimits } from './evidence.ts';
 
 /**
@@ -10,15 +10,23 @@ import type { ProgramLimits } from './evidence.ts';
  */
 export function judgeOutages(
   result: ProgramResult | null,
-  { outageMs }: ProgramLimits,
+  { outageMs, queueOutageMs }: ProgramLimits,
   mustResume: boolean,
 ): { violations: Violation[]; doubts: string[] } {
-  const limit = outageMs === undefined ? '' : `, and the limit is ${secondsText(outageMs, 0)}`;
-  const isAllowed = ({ hasResumed, stoppedMs }: Interruption) =>
-    outageMs === undefined ? hasResumed || !mustResume : hasResumed && stoppedMs <= outageMs;
-  const texts = (['sending', 'consuming'] as const).flatMap((what) => {
-    const stop = result?.[what] ?? null;
-    if (stop === null || isAllowed(stop)) return [];
+  const stops = [
+    ['sending', result?.sending, outageMs, mustResume],
+    ['consuming', result?.consuming, outageMs, mustResume],
+    [
+      'consuming in the worst queue',
+      result?.worstQueue,
+      queueOutageMs,
+      mustResume && result?.consuming?.hasResumed !== false,
+    ],
+  ] as const;
+  const texts = stops.flatMap(([what, stop, limitMs, isRequired]) => {
+    if (!stop) return [];
+    if (stop.hasResumed ? stop.stoppedMs <= (limitMs ?? Infinity) : limitMs === undefined && !isRequired) return [];
+    const limit = limitMs === undefined ? '' : `, and the limit is ${secondsText(limitMs, 0)}`;
     const length = stop.hasResumed ? `stopped for ${secondsText(stop.stoppedMs)}` : 'did not resume during the failure';
     return `${what} ${length}${limit}`;
   });
