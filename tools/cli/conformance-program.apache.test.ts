@@ -25,7 +25,7 @@ const classPath = ['classes', 'dependency/*'].map((part) => path.join(folder.pat
 
 let built: Promise<unknown> | undefined;
 async function buildJava(): Promise<void> {
-  for (const name of ['Shop.java', 'Warehouse.java'])
+  for (const name of ['Shop.java', 'Warehouse.java', 'Invoices.java'])
     cpSync(path.join(fixture, name), path.join(folder.path, 'java/src/main/java', name));
   await (built ??= execa('mvn', ['-B', '-q', 'compile', 'dependency:copy-dependencies'], inExample('java')));
 }
@@ -75,6 +75,13 @@ test('each way to send and to consume is followed without JSON lines', withJava,
   await buildJava();
   const command = ['java', `-Duser.home=${folder.path}`, '-cp', classPath, 'Warehouse'];
   assert.deepEqual(await verdictOf(command, 'master killed'), [0, 'messages end in a dead-letter topic']);
+});
+
+test('a slow, retrying service passes, and fails once its listener hangs', withJava, async () => {
+  await buildJava();
+  const command = ['java', `-Duser.home=${folder.path}`, '-cp', classPath, 'Invoices'];
+  assert.deepEqual(await verdictOf([...command, 'none'], 'master killed'), [0]);
+  assert.deepEqual(await verdictOf([...command, 'hangs'], 'master killed'), [1, 'a consumer stops committing']);
 });
 
 test('the Spring Boot example loses nothing', withCurl, async () => {

@@ -1,9 +1,10 @@
 import { addressOf } from '../cluster/plan-servers.ts';
+import { offered } from '../judge/program/program-history.ts';
 import type { Trial } from '../trial/trial.ts';
 import { until } from '../../base/waiting/until.ts';
 
-export const stockTopic = { topicName: 'StockTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 } as const;
-export const stockGroup = 'CG_STOCK';
+export const stockTopic = { topicName: offered.topic, readQueueNums: 4, writeQueueNums: 4, perm: 6 } as const;
+export const stockGroup = offered.group;
 
 /**
  * Creates the topic. Waits until every NameServer has its route and every replica that may become master has the topic,

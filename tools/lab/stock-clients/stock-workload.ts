@@ -13,7 +13,7 @@ import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import { keysOf } from '../judge/presence.ts';
 import { ClientPair } from './client-pair.ts';
-import { checkClientRun, duplicateCount } from './checker.ts';
+import { checkClientRun, duplicateCount } from '../judge/invariants/stock-clients.ts';
 import { recoveryTimes } from './recovery-times.ts';
 import type { StockClient } from './client-program.ts';
 import { prepareStockClient } from './stock-client.ts';

@@ -1,7 +1,7 @@
 // Says what a run with `--program` has checked, and what it could not see.
 import { listText } from '../../base/text/list.ts';
 import { oneLine } from '../../base/text/one-line.ts';
-import type { ProgramMessages, TopicResult } from '../../lab/run/program-result.ts';
+import type { ProgramMessages, TopicResult } from '../../lab/judge/program/result.ts';
 
 /** The outcome of a run without findings. It claims no more than was observed. */
 export function harmlessOutcome(all: readonly ProgramMessages[]): string {

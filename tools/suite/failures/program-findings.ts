@@ -1,6 +1,6 @@
 // What the table of `--program` says about one failure.
-import type { MessageCounts, ProgramMessages, ProgramResult } from '../../lab/run/program-result.ts';
-import { doubtText } from '../../lab/stock-clients/program/verdict/doubt-text.ts';
+import type { MessageCounts, ProgramMessages, ProgramResult } from '../../lab/judge/program/result.ts';
+import { doubtText } from '../../lab/judge/program/doubt-text.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
 /** A finding without a clause is only a remark. */

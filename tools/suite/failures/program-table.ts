@@ -7,7 +7,7 @@ import {
   type Interruption,
   type ProgramMessages,
   type ProgramResult,
-} from '../../lab/run/program-result.ts';
+} from '../../lab/judge/program/result.ts';
 import { detailsOf } from '../report/failure-details.ts';
 import type { ScenarioResult, TableView, Verdict } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';

@@ -5,19 +5,18 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProgramResult } from '../../lab/run/program-result.ts';
-import type { ProgramEvidence } from '../../lab/stock-clients/program/verdict/evidence.ts';
-import { consumingInterruptions } from '../../lab/stock-clients/program/verdict/interruptions.ts';
-import type { TappedDelivery } from '../../lab/stock-clients/program/tap/traffic.ts';
-import { judgeOutages } from '../../lab/stock-clients/program/verdict/outages.ts';
-import { judgeProgram } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
+import type { ProgramEvidence } from '../../lab/judge/program/evidence.ts';
+import { consumingInterruptions } from '../../lab/judge/program/interruptions.ts';
+import type { TappedDelivery } from '../../lab/judge/program/traffic.ts';
+import { judgeOutages } from '../../lab/judge/program/outages.ts';
+import { judgeProgram } from '../../lab/judge/program/program-verdict.ts';
 import { checksFile, readChecks, saved } from '../../lab/run/history-file.ts';
 import { exitCodeOf } from '../conformance/exit-code.ts';
 import { readRecording, replay, restore } from '../conformance/fixture/recording.ts';
 import { reportedViolation } from '../report/evidence.ts';
-import { programRowOf } from './program-table.ts';
+import { programRowOf, viewOfProgram } from './program-table.ts';
 
-/** The exit code, followed by the findings of the table's row. */
-async function verdictOf(name: string, change = (evidence: ProgramEvidence) => evidence): Promise<unknown[]> {
+async function replayed(name: string, change = (evidence: ProgramEvidence) => evidence) {
   await using folder = await temporaryFolder();
   const recording = readRecording(`program-${name}`);
   const place = restore(recording, folder.path);
@@ -26,8 +25,17 @@ async function verdictOf(name: string, change = (evidence: ProgramEvidence) => e
   const { messages, violations } = judgeProgram(saved<ProgramEvidence>(place, evidence));
   const result = replay(recording, folder.path);
   const broken = [...result.broken, ...violations.map(reportedViolation)];
-  const { findings } = programRowOf(result.name, { ...result, broken }, { ...readProgramResult(place)!, messages });
-  return [exitCodeOf({ scenarios: [result], failOn: ['loss'] }), ...new Set(findings)];
+  const row = programRowOf(result.name, { ...result, broken }, { ...readProgramResult(place)!, messages });
+  return {
+    row,
+    account: result.messages!,
+    verdict: [exitCodeOf({ scenarios: [result], failOn: ['loss'] }), ...new Set(row.findings)],
+  };
+}
+
+/** The exit code, followed by the findings of the table's row. */
+async function verdictOf(...args: Parameters<typeof replayed>): Promise<unknown[]> {
+  return (await replayed(...args)).verdict;
 }
 
 const verdicts = {
@@ -133,4 +141,52 @@ test('--max-outage limits the stop over all queues, and --max-queue-outage that 
   assert.deepEqual([result.consuming!.stoppedMs, result.worstQueue!.stoppedMs], [17_429, 45_395]);
   assert.equal(judgeOutages(result, { outageMs: 40_000 }, false).violations.length, 0);
   assert.equal(judgeOutages(result, { queueOutageMs: 40_000 }, false).violations.length, 1);
+});
+
+type Change = (evidence: ProgramEvidence) => ProgramEvidence;
+const anHourLater =
+  (change: Change): Change =>
+  (evidence) => ({
+    ...change(evidence),
+    period: { ...evidence.period, readMs: evidence.period.readMs + 3_600_000 },
+  });
+const withoutTopic =
+  (prefix: string): Change =>
+  ({ log, traffic, ...rest }) => {
+    const isKept = ({ topic }: { readonly topic: string }) => !topic.startsWith(prefix);
+    return { ...rest, log: log.filter(isKept), traffic: { ...traffic, deliveries: traffic.deliveries.filter(isKept) } };
+  };
+const committedAt =
+  (offset: number | null): Change =>
+  (evidence) => {
+    for (const queue of evidence.traffic.progress.values()) queue.committed = offset;
+    return evidence;
+  };
+const rejectingEveryThird: Change = (evidence) => {
+  evidence.traffic.deliveries.forEach((one, i) => (one.isAcknowledged = i % 3 !== 0));
+  return { ...evidence, traffic: { ...evidence.traffic, progress: new Map() } };
+};
+
+for (const [finding, name, change, lost] of [
+  // Within that hour, the 249 reminders of this service become overdue too.
+  ['the server holds back retries', 'spring-retries', anHourLater(withoutTopic('%RETRY%')), 10 + 249],
+  ['unacknowledged POP messages never return', 'spring-transactions', anHourLater(rejectingEveryThird), 168],
+  ['a consumer stops committing', 'spring-transactions', anHourLater(committedAt(5)), 0],
+  ['the server holds back due or committed messages', 'warehouse', withoutTopic('delayed'), 130],
+  ['the program skips stored messages', 'consumer-drops', committedAt(null), 0],
+] as const)
+  test(`a damaged recording fails: ${finding}`, async () => {
+    const { verdict, account } = await replayed(name, change);
+    assert.deepEqual([verdict[0], verdict.includes(finding), account.lost], [1, true, lost]);
+  });
+
+test('messages that wait before their deadline make the result unknown', async () => {
+  for (const change of [committedAt(5), rejectingEveryThird])
+    assert.deepEqual(await verdictOf('spring-transactions', change), [2, 'some results are unknown']);
+});
+
+test('the headline counts the failed sends that were never sent again', async () => {
+  const { row } = await replayed('spring-transactions');
+  const { summary } = viewOfProgram({ program: '', server: '', rows: [row], notes: [] });
+  assert.match(summary[0]!, /; at least 88 failed sends were never sent again\.$/);
 });

@@ -7,9 +7,9 @@ import type { Trial } from '../../trial/trial.ts';
 import { createTopic } from './program-topics.ts';
 import { type RawCopy, rawCopyOf } from './tap/message-keys.ts';
 import type { ProgramTap } from './tap/program-tap.ts';
-import { deadLetterPrefix, retryPrefix } from './tap/traffic.ts';
-import type { Observed } from './verdict/evidence.ts';
-import { holdingTopicsOf } from './verdict/storage.ts';
+import { deadLetterPrefix, retryPrefix } from '../../judge/program/traffic.ts';
+import type { Observed } from '../../judge/program/evidence.ts';
+import { holdingTopicsOf } from '../../judge/program/storage.ts';
 
 const permRead = 4;
 

@@ -10,7 +10,7 @@ import { openRelay } from '../../network/relay.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { stockTopic } from '../stock-topic.ts';
 import { polls } from './polls.ts';
-import { deadLetterPrefix, isApplicationTopic, retryPrefix } from './tap/traffic.ts';
+import { deadLetterPrefix, isApplicationTopic, retryPrefix } from '../../judge/program/traffic.ts';
 
 /**
  * A stock client has 3 s for its connection and its first route together, and a timeout ends a Spring service. If it gets no route

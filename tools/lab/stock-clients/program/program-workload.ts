@@ -12,7 +12,8 @@ import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { faultText, type InjectedFault } from '../../cluster/fault-list.ts';
-import { type ProgramResult, writeProgramResult } from '../../run/program-result.ts';
+import { writeProgramResult } from '../../run/program-result.ts';
+import type { ProgramResult } from '../../judge/program/result.ts';
 import { writeRecovery } from '../../run/recovery.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { createLedger } from '../../traffic/ledger-files.ts';
@@ -22,18 +23,23 @@ import { keysOf } from '../../judge/presence.ts';
 import { readMasterCopies } from './master-copies.ts';
 import { type Condition, polls } from './polls.ts';
 import { RunningProgram } from './running-program.ts';
-import { Settling, soonMs } from './settling.ts';
+import { Settling, soonMs } from '../../judge/program/settling.ts';
 import { startProblem, unusedFeeds } from './start-problem.ts';
 import { withIdsOnly } from './tap/message-names.ts';
-import { isComplete, retryPrefix, type TappedSend } from './tap/traffic.ts';
+import { isComplete, retryPrefix, type TappedSend } from '../../judge/program/traffic.ts';
 import { type UserProgram, userProgramOf } from './user-program.ts';
-import { clientRecoveryMs } from './verdict/deadlines.ts';
-import { doubtText } from './verdict/doubt-text.ts';
-import type { Observed, ProgramEvidence, ProgramLimits } from './verdict/evidence.ts';
-import { fatesOf } from './verdict/fates.ts';
-import { consumingInterruptions, sendingInterruption, sendsSteadily, steadyMs } from './verdict/interruptions.ts';
-import { judgeOutages } from './verdict/outages.ts';
-import { judgeProgram, programAttempts } from './verdict/program-verdict.ts';
+import { clientRecoveryMs } from '../../judge/deadlines.ts';
+import { doubtText } from '../../judge/program/doubt-text.ts';
+import type { Observed, ProgramEvidence, ProgramLimits } from '../../judge/program/evidence.ts';
+import { fatesOf } from '../../judge/program/fates.ts';
+import {
+  consumingInterruptions,
+  sendingInterruption,
+  sendsSteadily,
+  steadyMs,
+} from '../../judge/program/interruptions.ts';
+import { judgeOutages } from '../../judge/program/outages.ts';
+import { judgeProgram, programAttempts } from '../../judge/program/program-verdict.ts';
 
 /** The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned queues. */
 const [connectMs, startMs, consumerStartMs] = [120_000, 60_000, 45_000];

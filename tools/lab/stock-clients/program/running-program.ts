@@ -15,7 +15,7 @@ import { assertNamespaces } from '../proxy/namespace.ts';
 import { plannedProxy, startProxy } from '../proxy/trial-proxy.ts';
 import { stockGroup, stockTopic } from '../stock-topic.ts';
 import { parseFeed, startFeeds } from './feed.ts';
-import { ProgramHistory } from './program-history.ts';
+import { ProgramHistory } from '../../judge/program/program-history.ts';
 import { ProgramTopics } from './program-topics.ts';
 import { ProgramTap } from './tap/program-tap.ts';
 import { clientNameOf, type UserProgram } from './user-program.ts';

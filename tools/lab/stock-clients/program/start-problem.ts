@@ -1,7 +1,7 @@
 import { listText } from '../../../base/text/list.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { parseFeed } from './feed.ts';
-import { isComplete, type Traffic } from './tap/traffic.ts';
+import { isComplete, type Traffic } from '../../judge/program/traffic.ts';
 import type { UserProgram } from './user-program.ts';
 
 /** The topics of `--feed` to which no consumer has subscribed. */

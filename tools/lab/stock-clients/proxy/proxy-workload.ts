@@ -11,7 +11,7 @@ import { drain } from '../../traffic/drain.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { keysOf } from '../../judge/presence.ts';
-import { duplicateCount } from '../checker.ts';
+import { duplicateCount } from '../../judge/invariants/stock-clients.ts';
 import { ClientPair } from '../client-pair.ts';
 import type { StockClient } from '../client-program.ts';
 import { javaTools } from '../java-client.ts';

@@ -6,7 +6,7 @@ import type { ExtFields, RemotingCommand } from '../../../../../reference-impl/r
 import { type RawCopy, rawCopyOf } from './message-keys.ts';
 import type { OnResponse } from './producer-tap.ts';
 import { Subscriptions } from './subscriptions.ts';
-import { type DeliveryFacts, queueName, type QueueProgress, retryPrefix } from './traffic.ts';
+import { type DeliveryFacts, queueName, type QueueProgress, retryPrefix } from '../../../judge/program/traffic.ts';
 
 type RawDelivery = RawCopy & DeliveryFacts;
 

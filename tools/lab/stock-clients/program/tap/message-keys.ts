@@ -4,7 +4,7 @@ import { crc32 } from 'node:zlib';
 import { decodeProperties } from '../../../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../../../reference-impl/message/types.ts';
 import { checksumsOf } from './message-contents.ts';
-import { type Copy, isComplete, isIntact, type TappedSend } from './traffic.ts';
+import { type Copy, isComplete, isIntact, type TappedSend } from '../../../judge/program/traffic.ts';
 
 /** What a broker preserves when it releases, commits or retries a message. */
 export interface Fingerprint {

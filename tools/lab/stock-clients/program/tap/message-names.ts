@@ -1,7 +1,7 @@
 import { inflateSync } from 'node:zlib';
 import { SysFlag } from '../../../../../reference-impl/message/types.ts';
 import { idLengthMax } from '../../protocol.ts';
-import type { Named } from './traffic.ts';
+import type { Named } from '../../../judge/program/traffic.ts';
 
 const jsonBytesMax = 256 * 1024;
 const fieldsMax = 64;

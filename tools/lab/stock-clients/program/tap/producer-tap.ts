@@ -10,7 +10,7 @@ import type { OutcomeKind } from '../../../judge/history/ledger.ts';
 import { checksumsOf } from './message-contents.ts';
 import { fingerprintOf, MessageKeys } from './message-keys.ts';
 import { namesOf } from './message-names.ts';
-import type { Decision, SendResponse, TappedSend } from './traffic.ts';
+import type { Decision, SendResponse, TappedSend } from '../../../judge/program/traffic.ts';
 
 export type OnResponse = (response: RemotingCommand) => void;
 

@@ -3,10 +3,11 @@ import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { encodeBatch } from '../../../../../reference-impl/message/batch.ts';
 import { readGoldenClientFile } from '../../../../../reference-impl/message/message.fixture.ts';
-import { SysFlag } from '../../../../../reference-impl/message/types.ts';
+import { type StoredMessage, SysFlag } from '../../../../../reference-impl/message/types.ts';
 import { RequestCode, ResponseCode } from '../../../../../reference-impl/remoting/codes.ts';
 import type { RemotingCommand } from '../../../../../reference-impl/remoting/types.ts';
-import { fingerprintOf } from './message-keys.ts';
+import { isIntact } from '../../../judge/program/traffic.ts';
+import { fingerprintOf, rawCopyOf } from './message-keys.ts';
 import { namesOf, withIdsOnly } from './message-names.ts';
 import { ProgramTap } from './program-tap.ts';
 
@@ -110,4 +111,46 @@ test('an id is found in a compressed JSON body, and the other values are not sav
       fields: { '.order.id': '1873456789012873217' },
     },
   );
+});
+
+test('batch acknowledgements and accepted changes of the invisible time are recorded', () => {
+  const { hex } = readGoldenClientFile('pull-body.json').find(({ name }) => name.startsWith('captured'))!;
+  const { tap, ask, answer } = connection();
+  const queue = { consumerGroup: 'G', topic: 'TopicA', queueId: '1' };
+  ask(RequestCode.POP_MESSAGE, { ...queue, invisibleTime: '5000' });
+  answer(ResponseCode.SUCCESS, {}, Buffer.from(hex, 'hex'));
+  const acks = [{ c: 'G', t: 'TopicA', r: '0', q: 1, so: 0, b: Buffer.of(0b101).toString('base64') }];
+  ask(RequestCode.BATCH_ACK_MESSAGE, {}, Buffer.from(JSON.stringify({ acks })));
+  for (const code of [ResponseCode.SUCCESS, ResponseCode.SYSTEM_ERROR]) {
+    ask(RequestCode.CHANGE_MESSAGE_INVISIBLETIME, { ...queue, offset: '1', invisibleTime: '9000' });
+    answer(code, {});
+  }
+  assert.deepEqual(
+    tap
+      .traffic()
+      .deliveries.map((one) => one.isAcknowledged || one.invisible!.map(({ fromMs, untilMs }) => untilMs - fromMs)),
+    [true, [5000, 9000], true],
+  );
+});
+
+test('a recall counts unless a broker refuses it', () => {
+  const { ask, answer, send, sends } = connection();
+  send({ i: 'UNIQ_KEY\u0001U' });
+  const states = [ResponseCode.SYSTEM_ERROR, null, ResponseCode.SUCCESS, ResponseCode.SYSTEM_ERROR].map((code) => {
+    ask(RequestCode.RECALL_MESSAGE, { recallHandle: Buffer.from('v1 T broker-a 1 U').toString('base64url') });
+    if (code !== null) answer(code, {});
+    return sends[0]!.recalledMs === undefined ? sends[0]!.isRecalled : 'confirmed';
+  });
+  assert.deepEqual(states, [false, true, 'confirmed', 'confirmed']);
+});
+
+test("a copy is intact only with its body, tag, keys and the program's properties", () => {
+  const { send, sends } = connection();
+  const own = ['TAGS\u0001a', 'KEYS\u0001k', 'colour\u0001red'];
+  send({ i: [...own, 'WAIT\u0001true'].join('\u0002') });
+  const isKept = (entries: readonly string[], body: Uint8Array = same) =>
+    isIntact(rawCopyOf({ properties: entries.join('\u0002'), body } as StoredMessage), sends[0]!);
+  assert.ok(isKept([...own, 'added\u0001x']));
+  assert.ok(!isKept(own, Buffer.from('other')));
+  for (const [i, entry] of own.entries()) assert.ok(!isKept(own.toSpliced(i, 1)) && !isKept(own.with(i, `${entry}x`)));
 });

@@ -12,7 +12,7 @@ import { openRelay } from '../../../network/relay.ts';
 import { ConsumerTap } from './consumer-tap.ts';
 import { fingerprintOf } from './message-keys.ts';
 import { type OnResponse, ProducerTap } from './producer-tap.ts';
-import { isApplicationTopic, retryPrefix, type Traffic } from './traffic.ts';
+import { isApplicationTopic, retryPrefix, type Traffic } from '../../../judge/program/traffic.ts';
 
 /** Clients with `vipChannelEnabled` connect to the broker's port minus this number. */
 const fastPortDistance = 2;

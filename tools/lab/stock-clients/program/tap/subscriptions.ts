@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { compileSqlFilter, FilterError } from '../../../../../reference-impl/filter/sql-filter.ts';
 import { parseFields } from '../../../../../reference-impl/remoting/bodies/fields.ts';
-import { isApplicationTopic, type Subscription, type TappedSend } from './traffic.ts';
+import { isApplicationTopic, type Subscription, type TappedSend } from '../../../judge/program/traffic.ts';
 
 const text = z.string().nullish();
 const subscriptionData = z.object({ topic: z.string(), subString: text, expressionType: text });

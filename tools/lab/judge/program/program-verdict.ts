@@ -1,9 +1,9 @@
-import type { Check } from '../../../judge/checks.ts';
-import { type SendAttempt, type Violation, violationsOf } from '../../../judge/history/ledger.ts';
-import type { MessageCounts, ProgramMessages } from '../../../run/program-result.ts';
-import type { Fate, Judgement } from '../../../judge/account.ts';
-import { granted } from '../../../judge/allowance.ts';
-import { judgePresence, keysOf } from '../../../judge/presence.ts';
+import type { Check } from '../checks.ts';
+import { type SendAttempt, type Violation, violationsOf } from '../history/ledger.ts';
+import type { MessageCounts, ProgramMessages } from './result.ts';
+import type { Fate, Judgement } from '../account.ts';
+import { granted } from '../allowance.ts';
+import { judgePresence, keysOf } from '../presence.ts';
 import type { ProgramEvidence, ProgramLimits } from './evidence.ts';
 import { type Fates, fatesOf } from './fates.ts';
 import type { Storage } from './storage.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt, Delivery } from '../judge/history/ledger.ts';
-import { type ClientRun, checkClientRun, duplicateCount } from './checker.ts';
+import type { SendAttempt, Delivery } from '../history/ledger.ts';
+import { type ClientRun, checkClientRun, duplicateCount } from './stock-clients.ts';
 
 function sent(n: number, outcome: SendAttempt['outcome'] = 'SEND_OK'): SendAttempt {
   const stored = outcome === 'SEND_OK';

@@ -1,6 +1,6 @@
 // Compares a program's JSON lines with its traffic.
-import { countedDoubt, type Doubt } from '../../../run/program-result.ts';
-import { clientRecoveryMs, isOverdue } from './deadlines.ts';
+import { countedDoubt, type Doubt } from './result.ts';
+import { clientRecoveryMs, isOverdue } from '../deadlines.ts';
 import type { Observed } from './evidence.ts';
 import { messageIds } from './message-ids.ts';
 import type { Receipt } from './receipts.ts';

@@ -1,6 +1,6 @@
 // The record of what passed between a program and the brokers. The commit logs cannot tell whose fault a loss is: an isolated master
 // also stores and delivers messages that it never acknowledges, and truncates them later.
-import type { SendAttempt } from '../../../judge/history/ledger.ts';
+import type { SendAttempt } from '../history/ledger.ts';
 
 export type SendResponse = Pick<
   SendAttempt,

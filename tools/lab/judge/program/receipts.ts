@@ -1,6 +1,6 @@
 // Decides what each consumer group has received, and what it has done with it as far as traffic shows.
-import { stockGroup, stockTopic } from '../../stock-topic.ts';
-import { type Place, queueName, type Subscription, type TappedDelivery } from '../tap/traffic.ts';
+import { offered } from './program-history.ts';
+import { type Place, queueName, type Subscription, type TappedDelivery } from './traffic.ts';
 import { type Delivered, deliveredStates, lastProgressMs } from './delivered.ts';
 import type { Observed } from './evidence.ts';
 import type { Message } from './storage.ts';
@@ -65,12 +65,9 @@ export function receiptsOf(messages: readonly Message[], observed: Observed): Re
 
 /** A program that uses the protocol with the lab's topic must consume that topic, so a consumer that never starts is noticed. */
 function subscriptionsOf({ events, traffic: { subscriptions } }: Observed): readonly Subscription[] {
-  const { topicName: topic } = stockTopic;
+  const { topic, group } = offered;
   if (!events.isAnnounced || subscriptions.some((one) => one.topic === topic)) return subscriptions;
-  return [
-    ...subscriptions,
-    { group: stockGroup, topic, sinceMs: 0, receivers: 1, isOrderly: false, filtered: new Set() },
-  ];
+  return [...subscriptions, { group, topic, sinceMs: 0, receivers: 1, isOrderly: false, filtered: new Set() }];
 }
 
 /** @param deliveries all that the subscription has had, in order */

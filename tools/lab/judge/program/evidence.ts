@@ -1,7 +1,7 @@
-import type { GroupEvidence } from '../../../judge/allowance.ts';
-import type { ProgramEvents } from '../program-history.ts';
-import type { Copy, Traffic } from '../tap/traffic.ts';
-import type { SavedCheck } from '../../../judge/history/reading.ts';
+import type { GroupEvidence } from '../allowance.ts';
+import type { ProgramEvents } from './program-history.ts';
+import type { Copy, Traffic } from './traffic.ts';
+import type { SavedCheck } from '../history/reading.ts';
 
 export interface ProgramLimits {
   /** The most duplicates allowed. If absent, the only violation is resending an acknowledged message before the failure. */

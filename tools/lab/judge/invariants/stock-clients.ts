@@ -1,11 +1,5 @@
-import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../judge/history/ledger.ts';
-import {
-  exactlyOnce,
-  noAcknowledgedLoss,
-  nothingInvented,
-  oneMessagePerOffset,
-  orderWithinQueue,
-} from '../judge/invariants/messages.ts';
+import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../history/ledger.ts';
+import { exactlyOnce, noAcknowledgedLoss, nothingInvented, oneMessagePerOffset, orderWithinQueue } from './messages.ts';
 
 /** The sends of a stock producer and the deliveries of a stock consumer on one topic, and the topic's final content. */
 export interface ClientRun {

@@ -1,6 +1,6 @@
-import { oneLine } from '../../../../base/text/one-line.ts';
-import { counted } from '../../../../base/text/units.ts';
-import type { Doubt } from '../../../run/program-result.ts';
+import { oneLine } from '../../../base/text/one-line.ts';
+import { counted } from '../../../base/text/units.ts';
+import type { Doubt } from './result.ts';
 
 export function doubtText(doubt: Doubt): string {
   const names = 'names' in doubt ? oneLine(doubt.names.join(', ')) : '';

@@ -1,6 +1,6 @@
-import { secondsText } from '../../../../base/text/units.ts';
-import type { Violation } from '../../../judge/history/ledger.ts';
-import type { ProgramResult } from '../../../run/program-result.ts';
+import { secondsText } from '../../../base/text/units.ts';
+import type { Violation } from '../history/ledger.ts';
+import type { ProgramResult } from './result.ts';
 import type { ProgramLimits } from './evidence.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { consumerDoubts } from '../../run/program-result.ts';
-import type { Fates } from './verdict/fates.ts';
-import type { Observed } from './verdict/evidence.ts';
-import { quietMs } from './verdict/reports.ts';
+import { consumerDoubts } from './result.ts';
+import type { Fates } from './fates.ts';
+import type { Observed } from './evidence.ts';
+import { quietMs } from './reports.ts';
 
 /** The lab waits for the retries that are due this soon after the period. A consumer's first retry takes 10 s. */
 export const soonMs = 15_000;

@@ -1,4 +1,4 @@
-import type { Named } from '../tap/traffic.ts';
+import type { Named } from './traffic.ts';
 
 type Message = Named & { readonly topic?: string };
 

@@ -1,100 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ProgramEvent } from '../../protocol.ts';
-import { ProgramHistory } from '../program-history.ts';
-import type { Copy, QueueProgress, Subscription, TappedDelivery, TappedSend, Traffic } from '../tap/traffic.ts';
-import { fatesOf } from './fates.ts';
 import { consumingInterruptions, longestGapMs } from './interruptions.ts';
-
-const send = (key: string, more: Partial<TappedSend> = {}): TappedSend => ({
-  key,
-  names: [key],
-  topic: 'T',
-  broker: 'broker-a-0',
-  sentMs: 200,
-  answeredMs: (more.sentMs ?? 200) + 5,
-  outcome: 'SEND_OK',
-  queueId: 0,
-  queueOffset: null,
-  code: null,
-  remark: null,
-  offsetMsgId: null,
-  ...more,
-});
-const sendsOf = (keys: string) => keys.split(' ').map((key) => send(key));
-const queue = (keys: string, more: Partial<TappedDelivery> = {}): TappedDelivery[] =>
-  Array.from(keys.split(' '), (key, queueOffset) => ({
-    key,
-    topic: 'T',
-    queueId: 0,
-    queueOffset,
-    reconsumeTimes: 0,
-    group: 'G',
-    broker: 'broker-a-0',
-    physicalOffset: 0,
-    atMs: 300,
-    ...more,
-  }));
-
-interface Run {
-  readonly sends: readonly TappedSend[];
-  readonly log: readonly Copy[];
-  readonly deliveries?: readonly TappedDelivery[];
-  readonly progress?: Partial<QueueProgress>;
-  readonly subscription?: Partial<Subscription>;
-  /** The subscription of a second group, H. */
-  readonly second?: Partial<Subscription>;
-  readonly unread?: readonly string[];
-  readonly events?: ProgramHistory;
-}
-
-function reported(lines: Partial<Record<ProgramEvent['event'], string>>): ProgramHistory {
-  const history = Object.assign(new ProgramHistory(), { isAnnounced: true });
-  for (const [event, ids] of Object.entries({ sent: lines.acknowledged, ...lines }))
-    for (const id of ids?.split(' ') ?? []) history.add({ event: event as ProgramEvent['event'], id }, 300);
-  return history;
-}
-
-/** By default, each group has committed the whole log. */
-function judged({
-  sends,
-  log,
-  deliveries = [],
-  progress,
-  subscription = {},
-  second,
-  unread = [],
-  events = new ProgramHistory(),
-}: Run) {
-  const groups = Object.entries({ G: subscription, ...(second && { H: second }) });
-  const traffic: Traffic = {
-    sends,
-    deliveries,
-    subscriptions: Array.from(groups, ([group, own]) => ({
-      group,
-      topic: 'T',
-      sinceMs: 0,
-      receivers: 1,
-      isOrderly: false,
-      filtered: new Set<string>(),
-      ...own,
-    })),
-    progress: new Map(
-      Array.from(groups, ([group]) => [
-        `${group} T 0`,
-        { position: 999, committed: 999, passed: [[0, 999]], ...progress },
-      ]),
-    ),
-  };
-  return fatesOf({ events, traffic, log, unread, period: { faultMs: 100, endMs: 1000, readMs: 70_000 } });
-}
-
-/** The lists that are not empty, except the totals, and the kinds of doubt. */
-function found(run: Run) {
-  const { lists, doubts } = judged(run);
-  const all = Object.entries({ ...lists, acknowledged: [], unprocessed: [], doubts: doubts.map(({ kind }) => kind) });
-  return Object.fromEntries(all.flatMap(([name, list]) => (list.length > 0 ? [[name, list.join(' ')]] : [])));
-}
+import { found, judged, queue, reported, type Run, send, sendsOf } from './run.fixture.ts';
 
 test("a missing message is the server's fault only if a broker answered SEND_OK", () => {
   const acknowledged = 'kept lost timed-out unreplicated unsent dropped displaced resent retried';
@@ -121,6 +28,7 @@ test("a missing message is the server's fault only if a broker answered SEND_OK"
     failed: 'failed',
     lostByServer: 'lost',
     unacknowledged: 'timed-out unreplicated',
+    untraceable: 'timed-out unreplicated',
     unconfirmed: 'timed-out unreplicated unsent',
     unreplicated: 'unreplicated',
     dropped: 'dropped',
@@ -170,6 +78,7 @@ test('a message that was sent back waits, is dead or is lost, and is neither dro
       deadLetters: 'dead',
       lostRetries: 'lost',
       uncommitted: 'done',
+      ...(events === undefined && { doubts: 'uncommitted' }),
     });
 });
 
@@ -308,3 +217,38 @@ for (const [kind, run] of Object.entries(doubtful))
     const { doubts, dropped, unconfirmed } = found(run);
     assert.deepEqual([doubts, dropped, unconfirmed], [kind, undefined, undefined]);
   });
+
+test('a failed send is matched with its retry by keys or body, unless other messages share them', () => {
+  const run = (failed: readonly (readonly number[])[], stored: readonly (readonly number[])[]) => {
+    const sends = [
+      ...failed.map(([bodyCrc, keysCrc], i) => send(`f${i}`, { bodyCrc, keysCrc, outcome: 'unknown' })),
+      ...stored.map(([bodyCrc, keysCrc], i) => send(`s${i}`, { bodyCrc, keysCrc, sentMs: 300 })),
+    ];
+    const { abandoned, untraceable } = judged({ sends, log: queue('s0 s1') }).lists;
+    return [abandoned.length, untraceable.length];
+  };
+  const [order, newBody, newKey, other] = [
+    [1, 7],
+    [2, 7],
+    [1, 8],
+    [3, 9],
+  ] as const;
+  assert.deepEqual(run([order], [newBody]), [0, 0]);
+  assert.deepEqual(run([order], [newKey]), [0, 0]);
+  assert.deepEqual(run([order, order], [other]), [1, 0]);
+  assert.deepEqual(run([order], [newKey, [1, 9]]), [1, 0]);
+  assert.deepEqual(run([[1]], [[1], [1]]), [0, 1]);
+});
+
+test('a message is altered if a copy or a delivery lacks a part of it', () => {
+  const run = { ...one, sends: [send('a', { contents: [1, 2] })] };
+  assert.deepEqual(found({ ...run, log: queue('a', { contents: [1, 3, 2] }) }), {});
+  for (const place of ['log', 'deliveries'])
+    assert.deepEqual(found({ ...run, [place]: queue('a', { contents: [1, 3] }) }), { altered: 'a' });
+});
+
+test('a recalled message must not arrive, unless the recall was late or unconfirmed', () => {
+  const recalled = (recalledMs?: number) =>
+    found({ ...one, sends: [send('a', { dueMs: 9000, isRecalled: true, recalledMs })] }).recalled;
+  assert.deepEqual([recalled(300), recalled(8500), recalled()], ['a', undefined, undefined]);
+});

@@ -1,9 +1,9 @@
 // Decides what the master has done with each message that a program sent.
-import { WHEEL_TOPIC } from '../../../../../reference-impl/message/pending/timer-messages.ts';
-import { HALF_TOPIC } from '../../../../../reference-impl/message/transaction-topics.ts';
-import { scheduleTopic } from '../../../../../reference-impl/store/queues/delay-levels.ts';
-import { type Copy, isComplete, type TappedSend } from '../tap/traffic.ts';
-import { clientRecoveryMs, isOverdue } from './deadlines.ts';
+import { WHEEL_TOPIC } from '../../../../reference-impl/message/pending/timer-messages.ts';
+import { HALF_TOPIC } from '../../../../reference-impl/message/transaction-topics.ts';
+import { scheduleTopic } from '../../../../reference-impl/store/queues/delay-levels.ts';
+import { type Copy, isComplete, type TappedSend } from './traffic.ts';
+import { clientRecoveryMs, isOverdue } from '../deadlines.ts';
 import type { Observed } from './evidence.ts';
 
 /**

@@ -1,4 +1,10 @@
-import type { ProgramEvent } from '../protocol.ts';
+export interface ReportedEvent {
+  readonly event: 'sent' | 'acknowledged' | 'failed' | 'processed';
+  readonly id: string;
+}
+
+/** The topic and the group that the lab offers to a program that has none of its own. */
+export const offered = { topic: 'StockTopic', group: 'CG_STOCK' } as const;
 
 /** The ids that a program has reported, each with the times at which the lab read its lines. */
 export class ProgramHistory {
@@ -11,7 +17,7 @@ export class ProgramHistory {
   readonly processed = new Map<string, number[]>();
 
   /** Throws if an id is acknowledged that was not sent. */
-  add({ event, id }: ProgramEvent, atMs: number): void {
+  add({ event, id }: ReportedEvent, atMs: number): void {
     if (event === 'sent' || event === 'failed') this[event].add(id);
     if (event === 'processed') (this.processed.get(id) ?? this.processed.set(id, []).get(id)!).push(atMs);
     if (event !== 'acknowledged' || this.acknowledged.has(id)) return;

@@ -1,6 +1,6 @@
 // Measures how long a program stopped sending and consuming.
-import type { Interruption, ProgramResult } from '../../../run/program-result.ts';
-import { isComplete, queueName, type TappedDelivery, type TappedSend, type Traffic } from '../tap/traffic.ts';
+import type { Interruption, ProgramResult } from './result.ts';
+import { isComplete, queueName, type TappedDelivery, type TappedSend, type Traffic } from './traffic.ts';
 
 export interface Watch {
   readonly faultMs: number;

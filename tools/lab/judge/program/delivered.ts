@@ -1,6 +1,5 @@
 // Decides what a consumer group has done with the messages that it received, and whether those that wait are overdue.
-import { brokerConfig } from '../../../../../reference-impl/config/broker.ts';
-import { parseDelayLevels } from '../../../../../reference-impl/store/queues/delay-levels.ts';
+import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import {
   deadLetterPrefix,
   queueName,
@@ -8,8 +7,8 @@ import {
   type Subscription,
   type TappedDelivery,
   type Traffic,
-} from '../tap/traffic.ts';
-import { clientRecoveryMs, isOverdue, listenerMs } from './deadlines.ts';
+} from './traffic.ts';
+import { clientRecoveryMs, isOverdue, listenerMs } from '../deadlines.ts';
 import type { Observed } from './evidence.ts';
 import type { Message } from './storage.ts';
 
@@ -42,7 +41,8 @@ export interface Delivered {
   readonly dueMs?: number;
 }
 
-/** The Java push consumer's `popInvisibleTime`, for evidence that lacks the requested time. */
+/** The defaults of `messageDelayLevel` and of the Java client's `popInvisibleTime`, for evidence that lacks these times. */
+const defaultDelaysMs = parseDelayLevels('1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h');
 const defaultInvisibleMs = 60_000;
 
 /** When a group last received or committed one of these deliveries. Its deadlines run from then, so a slow consumer misses none. */
@@ -90,7 +90,7 @@ function sentBack(
   const held = retries.findLast(({ heldFor }) => heldFor !== undefined);
   const released = retries.findLast(({ heldFor }) => heldFor === undefined);
   // The schedule topic has a queue for each delay level.
-  const { delaysMs = parseDelayLevels(brokerConfig('new', {}).messageDelayLevel) } = traffic;
+  const { delaysMs = defaultDelaysMs } = traffic;
   const dueMs = sentBackMs + (delaysMs[held?.queueId ?? 0] ?? 0);
   if (released !== undefined) {
     if (deliveries.some((one) => one.reconsumeTimes >= released.reconsumeTimes)) return { state: 'late' };

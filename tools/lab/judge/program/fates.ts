@@ -1,6 +1,6 @@
-import { countedDoubt, type Doubt, type MessageCounts, type TopicResult } from '../../../run/program-result.ts';
-import { isIntact } from '../tap/traffic.ts';
-import { clientRecoveryMs, isOverdue } from './deadlines.ts';
+import { countedDoubt, type Doubt, type MessageCounts, type TopicResult } from './result.ts';
+import { isIntact } from './traffic.ts';
+import { clientRecoveryMs, isOverdue } from '../deadlines.ts';
 import type { Observed } from './evidence.ts';
 import { failedSends } from './failed-sends.ts';
 import { type Receipt, receiptsOf } from './receipts.ts';
