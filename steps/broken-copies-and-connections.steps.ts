@@ -1,5 +1,5 @@
 import { When } from '@cucumber/cucumber';
-import { interruptLastCopy } from '../tools/lab/actions/faults/interrupted-copy.ts';
+import { awaitPartialCopy, interruptLastCopy } from '../tools/lab/actions/faults/interrupted-copy.ts';
 import { RefusedConnections } from '../tools/lab/actions/faults/refused-connections.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after } from './support/after.ts';
@@ -10,6 +10,14 @@ When(
   after('a slave is killed'),
   async function (this: SwitchlabWorld, who: string) {
     for (const server of await serversOf(this.trial, who)) interruptLastCopy(this.trial, server);
+  },
+);
+
+When(
+  '{who} has copied only a part of its properties',
+  after('the master is sent 1 direct tagged message'),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const server of await serversOf(this.trial, who)) await awaitPartialCopy(this.trial, server);
   },
 );
 

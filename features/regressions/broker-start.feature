@@ -88,6 +88,29 @@ Feature: What a broker recovers and sets up when it starts
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
+    @id:slave-stopped-mid-message
+    Scenario: no message is lost when a lagging slave is restarted cleanly and is elected later
+      Given brokers with the settings
+        | allAckInSyncStateSet      | true |
+        | haFlowControlEnable       | true |
+        | maxHaTransferByteInSecond | 200  |
+        | slaveTimeout              | 7000 |
+      And a group under one controller
+      And the master is sent 1 direct message
+      And the second replica has stalled replication connections
+      And only the master is in the SyncStateSet
+      And the master is sent 1 direct tagged message
+      And the master delivers the direct messages
+      And the second replica comes back
+      And the second replica has copied only a part of its properties
+      When the second replica is terminated
+      And the second replica comes back
+      And an operator sets haFlowControlEnable=false on every broker
+      And every replica is in the SyncStateSet
+      And an operator elects the second replica
+      Then the second replica is the master
+      And the second replica delivers the direct messages
+
   @CTL-REG-27 @slow
   Rule: A slow start does not deliver delayed messages again
 

@@ -43,6 +43,33 @@ Feature: Master epochs and logs after a failover
       And the old master comes back and truncates its log to match the new master
       And no acknowledged message is lost
 
+    @id:empty-epoch-loss
+    Scenario: no message is lost when a new master dies before it has replicated anything and is elected again
+      Given brokers with the settings
+        | allAckInSyncStateSet         | true  |
+        | timerEnableRetryUntilSuccess | true  |
+        | slaveTimeout                 | 500   |
+        | haHousekeepingInterval       | 60000 |
+        | haMaxTimeSlaveNotCatchup     | 60000 |
+      And a group under one controller, with traffic
+      And every replica has the topic of the producers
+      And producers stop
+      And the master changes 1 times without a message
+      And every replica is in the SyncStateSet
+      And the scenario waits for 3 s
+      When from now on the master is held before it sends log bytes to a slave
+      And that failpoint is reached
+      And producers start again
+      And the master writes 4 KiB
+      And the master is killed
+      And the first replica is the master
+      And producers and consumers work
+      And the second replica comes back
+      And every replica is in the SyncStateSet
+      And the master is killed
+      Then the second replica is the master
+      And no acknowledged message is lost
+
   @CTL-DSN-03
   Rule: No half-written message is served after a failover
 

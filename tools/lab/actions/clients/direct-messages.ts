@@ -20,7 +20,7 @@ import type { Trial } from '../../trial/trial.ts';
 import type { Allowance } from '../../judge/allowance.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { judgePresence } from '../../judge/presence.ts';
-import { type DirectKind, directKinds, type DirectMessage, DirectSender, initOf } from './direct-sender.ts';
+import { type DirectKind, directKinds, type DirectMessage, DirectSender, directTag, initOf } from './direct-sender.ts';
 import { levelDelayMs } from './level-delay.ts';
 
 export interface MessageBatch {
@@ -238,7 +238,9 @@ export class DirectMessages implements MessageSource {
     const end = await readEnd();
     const keys = new Set<string>();
     for (let queueOffset = 0; queueOffset < end; queueOffset++) {
-      const request = { ...queue, queueOffset, maxMsgNums: 1, suspendTimeoutMillis: 0 };
+      const isTagged = this.#acknowledged.some((one) => one.kind === 'tagged' && one.queueOffset === queueOffset);
+      const subscription = isTagged ? directTag : '*';
+      const request = { ...queue, queueOffset, subscription, maxMsgNums: 1, suspendTimeoutMillis: 0 };
       const { messages } = await operator.pull(addressOf(server), request).catch(async (thrown: unknown) => {
         if (!(skipsUnanswered && thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT')) throw thrown;
         // Apache's broker never answers a pull of an empty entry. One that is down fails this request too.

@@ -26,11 +26,20 @@ import type { Trial } from '../../trial/trial.ts';
 const producerGroup = 'PG_direct';
 const half = { [PropertyName.TRAN_MSG]: 'true', [PropertyName.PGROUP]: producerGroup };
 
+export const directTag = 'TagA';
+/** A tagged message has at least this many bytes of properties, so that a slow link takes a while to copy them. */
+export const taggedPropertyBytes = 16_000;
+const notes = Object.fromEntries(
+  Array.from({ length: taggedPropertyBytes / 1000 }, (_, i) => [`note${i}`, 'x'.repeat(1000)]),
+);
+
 /** The properties of each kind of direct message, and the check that reports its loss. */
 export const directKinds = {
   ordinary: { check: 'message', properties: {} },
   batch: { check: 'message', properties: {} },
   ordered: { check: 'message', properties: { __SHARDINGKEY: 'direct' } },
+  /** Read with a subscription to its tag. */
+  tagged: { check: 'message', properties: notes },
   delayed: { check: 'timer', properties: { [PropertyName.DELAY]: '2' } },
   timer: { check: 'timer', properties: {} },
   transactional: { check: 'transaction', properties: half },
@@ -55,7 +64,8 @@ const commit = 8;
 export function initOf({ key, kind, dueMs }: DirectMessage): MessageInit {
   const contents = contentsOf(key, bodyBytes);
   const timer = kind === 'timer' && { TIMER_DELIVER_MS: String(dueMs) };
-  return { ...contents, properties: { ...contents.properties, ...directKinds[kind].properties, ...timer } };
+  const tags = kind === 'tagged' ? directTag : contents.tags;
+  return { ...contents, tags, properties: { ...contents.properties, ...directKinds[kind].properties, ...timer } };
 }
 
 /** Sends requests to a given broker, once each. */

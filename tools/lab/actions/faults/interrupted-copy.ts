@@ -1,8 +1,10 @@
 import { Inconclusive, ScenarioError } from '../../../base/errors.ts';
-import { logFolder } from '../../assertions/replication/replica-logs.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { historiesOf, logFolder } from '../../assertions/replication/replica-logs.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { zeroLastProperties } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { taggedPropertyBytes } from '../clients/direct-sender.ts';
 import { isAlive } from './faults.ts';
 
 /** Leaves the log of a killed broker as if it had died before it copied the properties of its last message. */
@@ -11,4 +13,21 @@ export function interruptLastCopy(trial: Trial, server: PlannedServer): void {
   const bytes = zeroLastProperties(logFolder(trial, server));
   if (bytes === 0) throw new Inconclusive(`The log of ${server.name} does not end with a message that has properties.`);
   trial.observe('torn', bytes, `the last ${bytes} bytes in the log of ${server.name} are zeros`);
+}
+
+/**
+ * Waits until a slave's log ends within the properties of a tagged direct message, which must be the master's last. Throws
+ * `Inconclusive` if the slave has most of them by then, because it could copy the rest before the next step takes effect.
+ */
+export async function awaitPartialCopy(trial: Trial, slave: PlannedServer): Promise<void> {
+  const servers = [await trial.master(), slave];
+  const lag = async () => {
+    const [ahead, behind] = await historiesOf(trial, servers);
+    return ahead!.maxOffset - behind!.maxOffset;
+  };
+  const what = `${slave.name} has copied the body of the tagged message`;
+  const bytes = await until(what, lag, (left) => left <= taggedPropertyBytes, trial.within('online'));
+  if (bytes < taggedPropertyBytes / 2)
+    throw new Inconclusive(`${slave.name} copied the message too quickly. Lower maxHaTransferByteInSecond.`);
+  trial.observe('torn', bytes, `${slave.name} lacks the last ${bytes} bytes of a message`);
 }
