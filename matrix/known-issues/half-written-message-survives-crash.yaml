@@ -1,5 +1,5 @@
-title: After a crash, a broker's last message can lack its keys and properties, or be missing from its queue.
-harm: damaged
+title: After a crash, or a clean restart of a busy slave, a message can lack its tag and properties, so that its consumers never get it.
+harm: lost
 role: broker
 hits:
   modes: [controller, fixed-roles, single]
@@ -8,27 +8,35 @@ seen: [5.3.3, 5.5.0]
 fixed: null
 source:
   - org.apache.rocketmq.store.CommitLog#checkMessageAndReturnSize (checks only the body from 4.0.0 to 5.5.1, unless forceVerifyPropCRC is set, which was added in 5.2.0)
-avoid: null
+avoid:
+  text: Before you stop a slave, stop the writes to its group and let it catch up. That does not help against a crash.
 ownServer: >-
   Ends the log before a record with a wrong offset or a missing sector (reference-impl/store/recovery/recovery.ts).
 cause: >-
-  A process that is killed while it writes or copies a message leaves zeros for the rest of it. Recovery verifies only the length and the
+  A process that is killed while it writes or copies a message leaves zeros for the rest of it. So does a slave that is stopped cleanly
+  between two replication frames, which can end anywhere in a message. Recovery verifies only the length and the
   body's checksum, and keeps the message although its properties are zeros. A message that is zeroed from its topic on is rejected.
 upstream: 7437
 analysis:
   breaks: CTL-BRK-14
   history:
-    - A slave is killed after it has copied the body of a message, but not its properties.
+    - A slave is stopped or killed after it has copied the body of a message, but not its properties.
     - Recovery finds the checksum of the body correct, and keeps the message. Replication continues after it.
-    - The slave is elected later, and serves the message without its keys and tags.
+    - The slave is elected later, and serves the message without its keys and tag. Consumers of that tag skip it.
   reproduction: |-
-    The scenario zeroes the properties in the file, because a kill rarely hits that moment.
+    The scenario below zeroes the properties in the file of a killed slave. `slave-stopped-mid-message` edits no file: it throttles
+    replication, and stops the slave with SIGTERM during a message with 16 kB of properties. It also fails with the source patches.
   fixLimits: >-
-    It is a heuristic, and misses a torn message that old bytes follow.
+    It is a heuristic, and misses a torn message that old bytes follow. It does not cover the recovery after a clean stop.
 references: [https://github.com/apache/rocketmq/issues/7437]
 proof:
   scenario: half-written-message
 shows:
+  - scenarios: [slave-stopped-mid-message]
+    loses: { key: direct-1 }
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss] }
+    despiteFix: true
   - scenarios: [half-written-message]
     steps: [no acknowledged message is lost]
     failure:

@@ -1,4 +1,4 @@
-title: After a failover without new messages, two masters share an epoch, and a replica can keep messages that the others never had.
+title: If a new master dies before it has replicated anything and is elected again, its successor's acknowledged messages are lost.
 harm: lost
 role: broker
 hits:
@@ -23,8 +23,10 @@ analysis:
     - A becomes master in epoch 2 at offset 100, and replicates no message.
     - B is elected for epoch 3, also at offset 100. Its epoch list rejects that entry, so it writes in epoch 2.
     - If A has stored messages meanwhile, the lists of both still match, and A keeps them in place of those of B.
+    - A rejoins the SyncStateSet and is elected. It lacks B's first messages, and truncates the later ones, whose first is incomplete.
   reproduction: |-
-    The scenario shows the wrong epoch lists. The loss of messages was derived from the source.
+    The scenario below shows the wrong epoch lists. `empty-epoch-loss` shows the loss, also with the source patches. It holds the master at a
+    failpoint, so it does not tell how often that happens.
   fixLimits: >-
     By the source, slaves without the fix refuse the new epoch entries. Mixed groups were not tested. A complete fix lets a slave
     announce in its handshake that it accepts empty epochs.
@@ -33,6 +35,14 @@ proof:
   scenario: two-idle-failovers
 requirement: CTL-REG-15
 shows:
+  # Every idle failover logs the rejected epoch, so the line explains a loss only where the former master had unreplicated messages.
+  - scenarios: [empty-epoch-loss]
+    loses:
+      acknowledged:
+        from: 'epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,'
+        to: 'Begin to change to slave|$'
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
   - scenarios: [two-idle-failovers]
     steps: [has an epoch list that ends with the epoch of the master]
     failure:
@@ -57,6 +67,5 @@ shows:
       - { kind: assertion, id: [replica-log-bytes] }
     sometimes: true
 note: >-
-  The wrong epoch lists were observed, and on 5.3.3 also logs that differed from the start of the shared epoch on. The message loss was
-  derived from the source. From 5.4.0 on, lists can differ for a second reason: a slave that truncates its log no longer removes the
+  From 5.4.0 on, lists can differ for a second reason: a slave that truncates its log no longer removes the
   epochs after that point, because it compares them with the end of the log after the truncation. That was observed on 5.5.0.

@@ -223,8 +223,8 @@
   "从 DLedger 原地切换到其他模式的 Broker 启动后没有任何原有消息。"
 "Drain the DLedger group first, or move its messages with a plan of the rehearse command. Never start a broker on that store with DLedger turned off.":
   "先排空 DLedger 副本组，或用 rehearse 命令的方案迁移其消息。切勿在关闭 DLedger 的情况下用该存储目录启动 Broker。"
-"After a failover without new messages, two masters share an epoch, and a replica can keep messages that the others never had.":
-  "主备切换后如果没有新消息，两任 Master 会共用一个 epoch，某个副本可能保留其他副本从未有过的消息。"
+"If a new master dies before it has replicated anything and is elected again, its successor's acknowledged messages are lost.":
+  "如果新 Master 尚未复制任何数据就宕机，之后又再次当选，其继任者已确认的消息会丢失。"
 "If the slave of an upgraded group starts first, the old master is considered in sync although its log contains different messages.":
   "如果升级后的副本组先启动 Slave，原 Master 即使 CommitLog 中的消息不同，也会被视为已同步。"
 "Start the former master first.":
@@ -417,8 +417,10 @@
   "对消费者组解禁一个 Topic，会同时解禁它被禁止读取的所有 Topic。"
 "When two access rules match, the broader one can win, so a user can access a topic that the narrower rule denies.":
   "两条权限规则同时匹配时，范围更宽的可能生效，用户因此能访问被更具体的规则禁止的 Topic。"
-"After a crash, a broker's last message can lack its keys and properties, or be missing from its queue.":
-  "崩溃之后，Broker 的最后一条消息可能缺少 Key 和属性，或者不在队列中。"
+"After a crash, or a clean restart of a busy slave, a message can lack its tag and properties, so that its consumers never get it.":
+  "崩溃或正常重启繁忙的 Slave 之后，某条消息可能缺少 Tag 和属性，导致其消费者永远收不到它。"
+"Before you stop a slave, stop the writes to its group and let it catch up. That does not help against a crash.":
+  "停止 Slave 之前，先停止向该副本组写入，并等它追平。这对崩溃无效。"
 "A message whose sysFlag claims IPv6 addresses but that is sent over IPv4 is acknowledged and cannot be read.":
   "sysFlag 声明为 IPv6 地址、实际却通过 IPv4 发送的消息会得到确认，但无法读取。"
 "If a slave is elected just as it joins the SyncStateSet, a queue offset can hold a different message than the one that consumers received before.":

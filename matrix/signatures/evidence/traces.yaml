@@ -37,7 +37,7 @@
     - { mark: queue-drops-one, unless: [store-opened] }
 
 - issue: half-written-message-survives-crash
-  text: Recovery logs the same lines as after any other crash. Look for a message without properties that was stored just before one.
+  text: Recovery logs the same lines as after any other stop or crash. Look for a message without properties that was stored just before one.
 
 - issue: idle-failover-mixes-epochs
   text: >-
