@@ -58,8 +58,8 @@ Feature: Master epochs and logs after a failover
       And every replica is in the SyncStateSet
       And the scenario waits for 3 s
       When from now on the master is held before it sends log bytes to a slave
-      And that failpoint is reached
       And producers start again
+      And that failpoint is reached
       And the master writes 4 KiB
       And the master is killed
       And the first replica is the master
