@@ -33,7 +33,9 @@ proof:
   scenario: half-written-message
 shows:
   - scenarios: [slave-stopped-mid-message]
-    loses: { key: direct-1 }
+    # The message that the stop cuts is the only one that the master acknowledges without its slave.
+    loses:
+      acknowledged: { from: 'syncStateSet has been changed into \[\d+\]', to: 'syncStateSet has been changed into \[\d+,' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
     despiteFix: true
