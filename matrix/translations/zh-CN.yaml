@@ -139,14 +139,8 @@
   "官方版本中危害最小的选择是 {0}：它{1}。"
 "For comparison, {0} {1}.":
   "作为对比，{0}{1}。"
-"kill, pause, partition, switch, power loss":
-  "进程被杀、暂停、网络分区、计划内切换、断电"
-"kill, pause, partition, switch":
-  "进程被杀、暂停、网络分区、计划内切换"
-"{0}; {1} discarded":
-  "{0}；另有 {1} 次未计入"
-"{0} ({1}); {2} known causes of loss remain":
-  "{0}（{1}）；还有 {2} 个已知的丢数据原因没有补丁"
+"{0}; {1} of {2} observed causes remain":
+  "{0}；该版本已观察到的 {2} 个丢数据原因中，还有 {1} 个没有补丁"
 "{0} with patches {1} (docs/patches.md; not an Apache release)":
   "打了 Switchlab 补丁 {1} 的 {0}（见 docs/patches.md；不是 Apache 官方版本）"
 "Failovers of {0} were not measured with these settings.":
@@ -157,7 +151,7 @@
   "{0}见 {1}。"
 "{0} {1}.":
   "{0}{1}。"
-"{0} (unexplained failures: {1})":
+"{0}; unexplained failures: {1}":
   "{0}（原因不明的失败：{1} 次）"
 "allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and {0}":
   "allAckInSyncStateSet = true、timerEnableRetryUntilSuccess = true 和{0}"
@@ -167,10 +161,12 @@
   "在 {0} 次实测的主备切换中没有丢消息"
 "lost messages in {0} of {1} measured failovers":
   "在 {1} 次实测的主备切换中有 {0} 次丢了消息"
-"{0}, and replicas diverged in {1} more":
-  "{0}，另有 {1} 次切换后同步副本之间不一致"
-"{0} ({1} more could not be checked)":
-  "{0}（另有 {1} 次无法核对）"
+"{0}, and replicas diverged in {1}":
+  "{0}，有 {1} 次切换后同步副本之间不一致"
+"{0} ({1} unknown)":
+  "{0}，有 {1} 次结果未知"
+"had no proven loss in {0} measured failovers":
+  "在 {0} 次实测的主备切换中未证实丢消息"
 "{0}, and writes did not resume in {1}":
   "{0}，有 {1} 次写入没有恢复"
 "{0} to {1}":

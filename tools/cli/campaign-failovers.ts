@@ -4,6 +4,7 @@ import { SetupError } from '../base/errors.ts';
 import { counted } from '../base/text/units.ts';
 import { type EventName, eventNames, type Layout, layouts, wantedEvents } from '../model/known-issues/failovers.ts';
 import { measureFailovers, type WantedCells } from '../suite/campaign/failovers/measure.ts';
+import { failoversExitCode, unexplainedLines } from '../suite/campaign/failovers/outcome.ts';
 import { lineTable } from '../suite/published/long-lived-table.ts';
 import { positiveInteger } from './arguments.ts';
 
@@ -54,6 +55,7 @@ export async function runFailovers(
   const { line, lacking } = await measureFailovers(wanted, options);
   options.screen.end();
   console.log(`\n${lineTable(line).join('\n')}`);
+  for (const text of unexplainedLines(line)) console.log(`\n${text}`);
   if (lacking > 0) console.log(`\n${counted(lacking, 'event')} to go. To resume:\n  ${again}`);
-  return line.some(({ unexplained }) => unexplained) ? 1 : lacking > 0 ? 2 : 0;
+  return failoversExitCode(line, lacking);
 }

@@ -76,7 +76,7 @@ const program = createProgram('campaign')
   )
   .addHelpText(
     'after',
-    '\nExit codes: 0 nothing new found, 1 violations, 2 no schedule produced a result, 3 usage or setup error.',
+    '\nExit codes: 0 nothing new found, 1 violations, 2 no result or unexplained missing messages, 3 usage or setup error.',
   );
 
 withFailoverOptions(program);

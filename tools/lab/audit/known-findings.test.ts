@@ -53,7 +53,9 @@ test('endings avoid the triggers of data loss only on the releases that have it,
 });
 
 test('no check depends on which implementation is under test', () => {
-  const files = globSync('{tools/lab/{audit,assertions,actions},tools/lab/judge/invariants,steps}/**/*.ts', { cwd: projectRoot });
+  const files = globSync('{tools/lab/{audit,assertions,actions},tools/lab/judge/invariants,steps}/**/*.ts', {
+    cwd: projectRoot,
+  });
   const identity = /isReference|referenceOnly|inheritedRelease|target\.name( [!=]==|\.)/;
   const asking = files
     .filter((file) => !file.endsWith('.test.ts') && path.basename(file) !== 'known-findings.ts')

@@ -9,9 +9,8 @@ import {
   measuredChoices,
   patchedChoices,
   recordedFailovers,
-  unrecordedEvents,
 } from './failovers.ts';
-import { unpatchedCauses } from './remaining-causes.ts';
+import { observedCauses } from './remaining-causes.ts';
 import { usageIssuesOf, usageWarning } from './usages.ts';
 
 /**
@@ -52,10 +51,8 @@ function patchedOutcome(all: ReturnType<typeof recordedFailovers>, stock: Measur
   if (!best?.isComplete) return [];
   const { release, series } = patchedBuild();
   const name = t`${release} with patches ${series} (docs/patches.md; not an Apache release)`;
-  const faults = best.isLongLived ? t`kill, pause, partition, switch, power loss` : t`kill, pause, partition, switch`;
-  const discarded = unrecordedEvents[series!];
-  const scope = discarded === undefined ? faults : t`${faults}; ${discarded} discarded`;
-  const outcome = t`${outcomeText(best)} (${scope}); ${unpatchedCauses().length} known causes of loss remain`;
+  const { stock: before, patched } = observedCauses();
+  const outcome = t`${outcomeText(best)}; ${patched} of ${before} observed causes remain`;
   const settings = settingsText(best);
   return [settings === settingsText(stock) ? t`${name} ${outcome}.` : t`With ${settings}, ${name} ${outcome}.`];
 }
@@ -91,13 +88,14 @@ const settingsText = ({ layout, isLongLived }: MeasuredChoice) =>
     ? t`allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and ${translated(layouts[layout])}`
     : t`allAckInSyncStateSet = true and ${translated(layouts[layout])}`;
 
-export function outcomeText({ runs, diverging, unchecked, losing, stalling, unexplained }: MeasuredChoice): string {
-  const loss =
-    losing === 0
-      ? t`lost no message in ${runs} measured failovers`
-      : t`lost messages in ${losing} of ${runs} measured failovers`;
-  const damage = diverging === 0 ? loss : t`${loss}, and replicas diverged in ${diverging} more`;
-  const all = unchecked === 0 ? damage : t`${damage} (${unchecked} more could not be checked)`;
+export function outcomeText({ total, diverging, unchecked, losing, stalling, unexplained }: MeasuredChoice): string {
+  const withoutLoss =
+    diverging + unchecked === 0
+      ? t`lost no message in ${total} measured failovers`
+      : t`had no proven loss in ${total} measured failovers`;
+  const loss = losing === 0 ? withoutLoss : t`lost messages in ${losing} of ${total} measured failovers`;
+  const checked = unchecked === 0 ? loss : t`${loss} (${unchecked} unknown)`;
+  const all = diverging === 0 ? checked : t`${checked}, and replicas diverged in ${diverging}`;
   const harm = stalling === 0 ? all : t`${all}, and writes did not resume in ${stalling}`;
-  return unexplained === 0 ? harm : t`${harm} (unexplained failures: ${unexplained})`;
+  return unexplained === 0 ? harm : t`${harm}; unexplained failures: ${unexplained}`;
 }

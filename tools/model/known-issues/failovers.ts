@@ -44,9 +44,16 @@ const failover = z.strictObject({
   release: z.string(),
   ...buildFields,
   layout: z.enum(Object.keys(layouts) as Layout[]),
-  failure: z.enum(Object.keys(measuredEvents)),
+  failure: z.enum([...Object.keys(measuredEvents), 'unknown']),
   /** The number of acknowledged messages that were lost. `some` if they could not be counted, `unknown` if not checked. */
   lost: z.union([z.int(), z.enum(['some', 'unknown'])]),
+  /** Messages were missing that no known issue explains, although no loss was proven. */
+  missing: z.literal(true).optional(),
+  /**
+   * The number of further messages that were lost as the settings allow. A cluster counts them once, so if it had any, its last
+   * event has the number and the others have `unknown`. Old records lack it.
+   */
+  allowed: z.union([z.int(), z.literal('unknown')]).optional(),
   /** The longest time without an acknowledgement, in ms. `unending`: writes did not resume while the fault lasted. */
   stopped: duration,
   /** Absent if the failure had a new cluster of its own. */
@@ -63,6 +70,8 @@ const failover = z.strictObject({
       diverged: z.literal(true).optional(),
     })
     .optional(),
+  /** The checks that failed. Old records lack it. */
+  failed: z.array(z.string()).optional(),
   /** The known issues that explain failed checks. */
   issues: z.array(z.string()).optional(),
   /** A check failed, and no known issue explains it. */
@@ -71,17 +80,17 @@ const failover = z.strictObject({
   seed: z.int(),
   hardware: z.string().optional(),
   commit: z.string().optional(),
+  /** The origin of a record that `publish.ts` did not write. */
+  note: z.string().optional(),
 });
 
 export type Failover = z.output<typeof failover>;
 
-export const { read: recordedFailovers, add: recordFailovers } = recordFile(
-  failover,
-  path.join(projectRoot, 'matrix/failovers.ndjson'),
-);
-
-/** By series of patches: events that lost no message but failed the check of the routes, and whose records were not kept. */
-export const unrecordedEvents: Readonly<Record<string, number>> = { '884562d2': 2 };
+export const {
+  read: recordedFailovers,
+  add: recordFailovers,
+  schema: failoverSchema,
+} = recordFile(failover, path.join(projectRoot, 'matrix/failovers.ndjson'));
 
 export const hasLost = ({ lost }: Failover): boolean => lost !== 0 && lost !== 'unknown';
 
@@ -89,16 +98,23 @@ export const hasLostTopics = ({ longLived }: Failover): boolean =>
   longLived !== undefined && longLived.lostTopics !== 0 && longLived.lostTopics !== 'unknown';
 
 /** Whether a failover lost messages or topics. */
-export function lossIn(one: Failover): 'yes' | 'no' | 'unknown' {
+function lossIn(one: Failover): 'yes' | 'no' | 'unknown' {
   if (hasLost(one) || hasLostTopics(one)) return 'yes';
-  return one.lost === 'unknown' || one.longLived?.lostTopics === 'unknown' ? 'unknown' : 'no';
+  return one.lost === 'unknown' || one.longLived?.lostTopics === 'unknown' || mayHideLoss(one) ? 'unknown' : 'no';
 }
+
+/** Whether missing messages may have been excused. Old checks excused the last seconds before a power loss, and kept no count. */
+export const mayHideLoss = ({ allowed, failure }: Failover): boolean =>
+  allowed === undefined ? failure === 'master loses power' : allowed !== 0;
 
 export const hasDiverged = ({ longLived }: Failover): boolean => longLived?.diverged === true;
 
-/** Whether an event fills its cell: its messages were checked, or other damage or a known issue prevented that. */
+/** Whether an event fills its cell: only one that showed nothing, good or bad, is measured again. */
 export const isCounted = (one: Failover): boolean =>
-  one.lost !== 'unknown' || hasLostTopics(one) || hasDiverged(one) || one.issues !== undefined;
+  one.lost !== 'unknown' ||
+  hasLostTopics(one) ||
+  hasDiverged(one) ||
+  (one.issues ?? one.missing ?? one.unexplained) !== undefined;
 
 /** How many more events on long-lived clusters each cell of one line of the table needs. */
 export function lackingEvents(line: readonly Failover[], wanted: number): Map<EventName, number> {
@@ -108,11 +124,12 @@ export function lackingEvents(line: readonly Failover[], wanted: number): Map<Ev
 }
 
 export interface FailoverCounts {
-  /** The number of runs whose messages and topics were checked. */
+  readonly total: number;
+  /** The number of runs that lost messages or topics, or are known to have done no harm. */
   readonly runs: number;
-  /** The number of further runs, which ended before that check because in-sync replicas diverged. */
+  /** The number of further runs, after which in-sync replicas diverged. */
   readonly diverging: number;
-  /** The number of runs that could not be checked for another reason. */
+  /** The number of the remaining runs, whose outcome is unknown. */
   readonly unchecked: number;
   /** The number of runs that lost messages or topics. */
   readonly losing: number;
@@ -122,16 +139,18 @@ export interface FailoverCounts {
   readonly unexplained: number;
 }
 
+/** The one rule by which every build is counted. */
 export function countFailovers(all: readonly Failover[]): FailoverCounts {
-  const { yes = [], no = [], unknown = [] } = Object.groupBy(all, lossIn);
-  const diverging = unknown.filter(hasDiverged).length;
+  const outcomeOf = (one: Failover) => (lossIn(one) !== 'yes' && hasDiverged(one) ? 'diverged' : lossIn(one));
+  const { yes = [], no = [], diverged = [], unknown = [] } = Object.groupBy(all, outcomeOf);
   return {
+    total: all.length,
     runs: yes.length + no.length,
-    diverging,
-    unchecked: unknown.length - diverging,
+    diverging: diverged.length,
+    unchecked: unknown.length,
     losing: yes.length,
     stalling: all.filter(({ stopped }) => stopped === 'unending').length,
-    unexplained: all.filter(({ unexplained }) => unexplained).length,
+    unexplained: all.filter(({ unexplained, missing }) => unexplained ?? missing).length,
   };
 }
 
@@ -195,18 +214,17 @@ function choiceOf(line: readonly Failover[]): MeasuredChoice {
   };
 }
 
-/** The runs with data loss or diverged replicas, and all runs with a known outcome. */
-export function damageFraction({ losing, diverging, runs }: FailoverCounts): [damaged: number, of: number] {
-  return [losing + diverging, runs + diverging];
+/** The runs with data loss or diverged replicas, and all runs. */
+export function damageFraction({ losing, diverging, total }: FailoverCounts): [damaged: number, of: number] {
+  return [losing + diverging, total];
 }
 
-export function damageRate(counts: FailoverCounts): number {
-  const [damaged, of] = damageFraction(counts);
-  return damaged / of;
+/** Leaves out the runs with an unknown outcome, which would otherwise rank as harmless. */
+export function damageRate({ losing, diverging, runs }: FailoverCounts): number {
+  return (losing + diverging) / (runs + diverging);
 }
 
-const stallRate = ({ stalling, runs, diverging, unchecked }: MeasuredChoice) =>
-  stalling / (runs + diverging + unchecked);
+const stallRate = ({ stalling, total }: MeasuredChoice) => stalling / total;
 
 /** An event with an unknown stop does not count, because it could hide that writes do not resume. */
 function hasEveryEvent(line: readonly Failover[]): boolean {

@@ -1,24 +1,24 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import type { z } from 'zod';
+import { appendRecords, atLine, changesOf, isRetracted, recordLines } from './record-lines.ts';
 
-/** A committed file with one JSON record per line. Records with the same `started` belong to one run. */
-export function recordFile<T extends { readonly started: string }>(line: z.ZodType<T>, usual: string) {
+/** An append-only file with records of one schema. Records with the same `started` belong to one run. */
+export function recordFile<T extends { readonly started: string }>(schema: z.ZodType<T>, usual: string) {
   const cache = new Map<string, readonly T[]>();
   const read = (file = usual): readonly T[] => {
     if (!cache.has(file)) {
-      const lines = existsSync(file) ? (readFileSync(file, 'utf8').match(/.+/g) ?? []) : [];
+      const lines = recordLines(file).filter((line) => !isRetracted(line));
       cache.set(
         file,
-        lines.map((text) => line.parse(JSON.parse(text))),
+        lines.map(({ number, value }) => atLine(file, number, () => schema.parse(value))),
       );
     }
     return cache.get(file)!;
   };
-  /** Replaces earlier records of the same runs. */
+  /** Retracts the earlier records of the same runs that are not among `added`. */
   const add = (added: readonly T[], file = usual): void => {
-    const others = read(file).filter(({ started }) => added.every((one) => one.started !== started));
-    writeFileSync(file, [...others, ...added].map((one) => `${JSON.stringify(one)}\n`).join(''));
+    const earlier = recordLines(file).filter(({ value }) => added.some(({ started }) => started === value.started));
+    appendRecords(file, changesOf(earlier, added));
     cache.delete(file);
   };
-  return { read, add };
+  return { read, add, schema };
 }

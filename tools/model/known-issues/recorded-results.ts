@@ -1,9 +1,10 @@
 // matrix/results/<release>.ndjson: the results of scenarios on one Apache release, one JSON value per line. A line with
-// `run` describes a run, and the lines up to the next one are its results. Runs are in the order in which they were added.
+// `run` describes a run, and the lines up to the next one are its results. A run that is published again repeats that line.
+// record-lines.ts describes retractions and corrections.
 //
 // The results page, the track record, the evidence of each known issue and the comparison in reports are derived from
 // these files.
-import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { memoized } from '../../base/memoized.ts';
@@ -11,6 +12,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { newestFirst } from './apache-releases.ts';
 import { buildFields, isStock } from './builds.ts';
 import { knownIssues } from './known-issue.ts';
+import { appendRecords, atLine, changesOf, isRetracted, type RecordLine, recordLines } from './record-lines.ts';
 
 const runLine = z.strictObject({
   /**
@@ -63,6 +65,8 @@ const resultLine = z.strictObject({
       }),
     )
     .optional(),
+  /** Messages were missing that no known issue explains, although no loss was proven. */
+  missing: z.literal(true).optional(),
   /** The scenario failed, but not when it was rerun alone. */
   flaky: z.literal(true).optional(),
   /** How many messages were lost as the settings allow. */
@@ -83,7 +87,7 @@ export type RecordedResult = z.output<typeof resultLine>;
  * Converts old results. They have `lost` instead of `loss`, and count as passed if only the final audit found a loss
  * that a known issue explains.
  */
-function readResult({ lost, ...line }: { readonly lost?: unknown }): RecordedResult {
+export function readResult({ lost, ...line }: { readonly lost?: unknown }): RecordedResult {
   const result = resultLine.parse(line);
   if (lost !== true) return result;
   if (result.verdict === 'inconclusive') return { ...result, loss: 'unknown' };
@@ -118,37 +122,44 @@ export function allRecordedRuns(folder = resultsFolder): readonly RecordedRun[] 
   return cache.get(folder)!;
 }
 
-/** Adds a run. An earlier record of the same run, such as one made before it was resumed, is replaced. */
-export function recordRun(run: RecordedRun, folder = resultsFolder): void {
-  const others = runsOf(run.release, folder).filter(
-    (one) => one.started !== run.started || one.purpose !== run.purpose,
-  );
-  const lines = [...others, run].flatMap(linesOf);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(path.join(folder, `${run.release}.ndjson`), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+/** Adds a run. If it was recorded before it was resumed, the results that it no longer has are retracted. */
+export function recordRun({ release, results, ...run }: RecordedRun, folder = resultsFolder): void {
+  const file = path.join(folder, `${release}.ndjson`);
+  const earlier = storedRuns(file).get(runKey(run));
+  const changes = changesOf(earlier?.lines ?? [], results);
+  if (earlier === undefined || changes.length > 0) appendRecords(file, [{ run }, ...changes]);
   cache.delete(folder);
 }
 
-function linesOf(run: RecordedRun): object[] {
-  // The file's name is the release, and JSON omits undefined fields.
-  return [{ run: { ...run, release: undefined, results: undefined } }, ...run.results];
+interface StoredRun {
+  readonly run: z.output<typeof runLine>;
+  readonly lines: (RecordLine & { readonly result: RecordedResult })[];
+}
+
+const runKey = ({ started, purpose }: StoredRun['run']) => `${purpose} ${started}`;
+
+function storedRuns(file: string): Map<string, StoredRun> {
+  const runs = new Map<string, StoredRun>();
+  let current: StoredRun | undefined;
+  for (const line of recordLines(file))
+    atLine(file, line.number, () => {
+      if ('run' in line.value) {
+        const run = runLine.parse(line.value.run);
+        // A date alone does not identify a run.
+        const key = run.started.includes('T') ? runKey(run) : String(line.number);
+        current = { run, lines: runs.get(key)?.lines ?? [] };
+        runs.set(key, current);
+      } else if (current === undefined) throw new Error('a result must follow a run');
+      else current.lines.push({ ...line, result: readResult(line.value) });
+    });
+  return runs;
 }
 
 function runsOf(release: string, folder: string): RecordedRun[] {
-  const file = path.join(folder, `${release}.ndjson`);
-  const runs: (RecordedRun & { readonly results: RecordedResult[] })[] = [];
-  const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
-  for (const [index, line] of lines.entries()) {
-    if (line.trim() === '') continue;
-    try {
-      const value = JSON.parse(line) as { readonly run?: unknown; readonly lost?: unknown };
-      if (value.run === undefined) runs.at(-1)!.results.push(readResult(value));
-      else runs.push({ ...runLine.parse(value.run), release, results: [] });
-    } catch (thrown) {
-      throw new Error(`${file}:${index + 1} is neither a run nor a result that follows one.`, { cause: thrown });
-    }
-  }
-  return runs;
+  return [...storedRuns(path.join(folder, `${release}.ndjson`)).values()].flatMap(({ run, lines }) => {
+    const results = lines.filter((line) => !isRetracted(line)).map(({ result }) => result);
+    return results.length === 0 && lines.length > 0 ? [] : Object.assign(run, { release, results });
+  });
 }
 
 /** False if only servers of other releases ran, such as a DLedger group of the old release. */

@@ -1,4 +1,5 @@
-import { issuesDespite, type KnownIssue, releaseMayHaveIssue } from './known-issue.ts';
+import { evidenceOf } from './evidence.ts';
+import { issuesDespite, type KnownIssue, knownIssues, releaseMayHaveIssue } from './known-issue.ts';
 import { fixedRelease, sourcePatches } from './patches.ts';
 
 export const losesInControllerMode = (issue: KnownIssue): boolean =>
@@ -8,4 +9,10 @@ export const losesInControllerMode = (issue: KnownIssue): boolean =>
 export function unpatchedCauses(): KnownIssue[] {
   const patched = sourcePatches().flatMap(({ fixes }) => fixes);
   return issuesDespite([], patched).filter(losesInControllerMode);
+}
+
+/** How many of those causes were seen on a server, in any configuration: all of the release, and those that the patches leave. */
+export function observedCauses(): { readonly stock: number; readonly patched: number } {
+  const count = (causes: readonly KnownIssue[]) => causes.filter((one) => evidenceOf(one).level !== 'read').length;
+  return { stock: count(knownIssues().filter(losesInControllerMode)), patched: count(unpatchedCauses()) };
 }

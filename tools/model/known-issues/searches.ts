@@ -23,6 +23,22 @@ const search = z.strictObject({
   losses: z.array(
     z.strictObject({ after: z.array(z.string()), issues: z.array(z.string()), unexplained: z.string().optional() }),
   ),
+  /** Each other check that failed or missed messages. Old records lack it, and show such a check only as the end of a clean run. */
+  failures: z
+    .array(
+      z.strictObject({
+        after: z.array(z.string()),
+        failed: z.array(z.string()),
+        issues: z.array(z.string()),
+        /** In-sync replicas differed. */
+        diverged: z.literal(true).optional(),
+      }),
+    )
+    .optional(),
+  /** The number of messages that were lost as the settings allow. Old records lack it. */
+  allowed: z.int().optional(),
+  /** What is known of the search from other sources than its journal. */
+  note: z.string().optional(),
   /**
    * The lengths of the runs of consecutive checked faults without a loss, in order. A run also ends where a check failed or
    * messages were missing, even if no loss was proven.
@@ -32,10 +48,11 @@ const search = z.strictObject({
 
 export type Search = z.output<typeof search>;
 
-export const { read: recordedSearches, add: recordSearches } = recordFile(
-  search,
-  path.join(projectRoot, 'matrix/searches.ndjson'),
-);
+export const {
+  read: recordedSearches,
+  add: recordSearches,
+  schema: searchSchema,
+} = recordFile(search, path.join(projectRoot, 'matrix/searches.ndjson'));
 
 export interface SearchTotals {
   /** The settings that all of the searches had. */
@@ -45,8 +62,11 @@ export interface SearchTotals {
   readonly kinds: readonly (readonly [kind: string, count: number])[];
   readonly unchecked: number;
   readonly losses: Search['losses'];
-  /** The number of checks that ended a run without proving a loss. */
-  readonly suspected: number;
+  /** The number of checks that failed or missed messages without proving a loss. */
+  readonly failed: number;
+  /** In how many of those in-sync replicas differed. */
+  readonly diverged: number | 'unknown';
+  readonly allowed: number | 'unknown';
   readonly longestRun: number;
   readonly lastRun: number;
 }
@@ -66,8 +86,18 @@ export function totalsOf(searches: readonly Search[]): SearchTotals {
     kinds: [...kinds].sort(([, a], [, b]) => b - a),
     unchecked: searches.reduce((sum, { unchecked }) => sum + unchecked, 0),
     losses,
-    suspected: runs.length - 1 - losses.length,
+    failed: searches.reduce((sum, one) => sum + failedIn(one), 0),
+    diverged: sumOf(
+      searches.map((one) => (failedIn(one) === 0 ? 0 : one.failures?.filter(({ diverged }) => diverged).length)),
+    ),
+    allowed: sumOf(searches.map(({ allowed }) => allowed)),
     longestRun: Math.max(...runs),
     lastRun: runs.at(-1)!,
   };
+}
+
+const failedIn = ({ failures, cleanRuns, losses }: Search) => failures?.length ?? cleanRuns.length - 1 - losses.length;
+
+function sumOf(counts: readonly (number | undefined)[]): number | 'unknown' {
+  return counts.every((count) => count !== undefined) ? counts.reduce((a, b) => a + b, 0) : 'unknown';
 }

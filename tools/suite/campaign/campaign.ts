@@ -3,6 +3,7 @@ import { parallelismOf } from '../conformance/run.ts';
 import type { Screen } from '../conformance/screen.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { counted } from '../../base/text/units.ts';
+import { hasUnexplainedMissing } from '../published/failed-checks.ts';
 import { writeBugReportDraft } from './draft.ts';
 import { examineFinding } from './examine.ts';
 import { CampaignJournal } from './journal.ts';
@@ -68,9 +69,13 @@ export async function runCampaign({
     for (const { cause } of found) screen.say(`Found: ${cause!.text}`);
     return found;
   };
-  const isRare = ({ cause, scenario: { verdict } }: ScheduleRun) =>
-    verdict !== 'pass' &&
-    journal.entries.filter((one) => one.verdict === verdict && one.cause?.text === cause?.text).length < evidenceEach;
+  const isRare = ({ cause, scenario }: ScheduleRun) => {
+    const [{ verdict }, missing] = [scenario, hasUnexplainedMissing(scenario)];
+    const alike = journal.entries.filter(
+      (one) => one.verdict === verdict && one.cause?.text === cause?.text && (one.missing ?? false) === missing,
+    );
+    return verdict !== 'pass' && alike.length < evidenceEach;
+  };
   const runRound = async () => {
     using taken = source.take();
     const runs = await run(taken.schedules, taken.text, { parallel: 1, cutOffMs: endMs - finishingMs });

@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { failedChecksOf, hasUnexplainedMissing, haveReplicasDiverged } from '../published/failed-checks.ts';
 import { lossOf, mayHaveLost } from '../report/loss.ts';
 import { originOf, type RunOrigin } from '../report/origin.ts';
 import type { ScenarioResult } from '../report/types.ts';
@@ -28,7 +29,27 @@ export interface JournalEntry extends Partial<TimedProgress> {
   readonly evidence?: string;
   /** Whether protected messages were lost. `suspected`: some were missing, but may only have been late. */
   readonly loss?: 'yes' | 'suspected' | 'unknown' | 'no';
+  /** Messages were missing that no known issue explains. Old entries lack this field and the next three. */
+  readonly missing?: boolean;
+  /** The checks that failed. */
+  readonly failed?: readonly string[];
+  readonly diverged?: boolean;
+  /** The number of messages that were lost as the settings allow. */
+  readonly allowed?: number;
   readonly origin?: RunOrigin;
+}
+
+/** What the checks of a schedule found. */
+export function checkResults(
+  scenario: ScenarioResult,
+): Required<Pick<JournalEntry, 'loss' | 'missing' | 'failed' | 'diverged' | 'allowed'>> {
+  return {
+    loss: scheduleLoss(scenario),
+    missing: hasUnexplainedMissing(scenario),
+    failed: failedChecksOf(scenario),
+    diverged: haveReplicasDiverged(scenario),
+    allowed: scenario.messages?.allowed ?? 0,
+  };
 }
 
 export function scheduleLoss(scenario: ScenarioResult): NonNullable<JournalEntry['loss']> {
@@ -93,7 +114,7 @@ export class CampaignJournal {
         cause,
         masters: failoverCostsIn(observations),
         ...progress,
-        loss: scheduleLoss(scenario),
+        ...checkResults(scenario),
         origin: originOf(report),
         ...(knownIssues && { knownIssues }),
         ...(kept.includes(run) && { evidence: this.#evidenceOf(run) }),

@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { CampaignFinding, JournalEntry } from './journal.ts';
-import { campaignExitCode } from './outcome.ts';
+import { scenarioWith } from '../conformance/scenario.fixture.ts';
+import { failedStepWith } from '../report/fixture/failed.ts';
+import type { ScenarioResult } from '../report/types.ts';
+import { causeOf } from './cause.ts';
+import { type CampaignFinding, type CampaignJournal, checkResults, type JournalEntry } from './journal.ts';
+import { campaignExitCode, renderCampaignSummary } from './outcome.ts';
+import { type CheckedEntry, searchFigures } from './search-record.ts';
 
 const entries = (...verdicts: JournalEntry['verdict'][]) => verdicts.map((verdict) => ({ verdict }) as JournalEntry);
 
@@ -19,4 +24,52 @@ test('neither a schedule without a fault nor a failure after artificial damage i
     { verdict: 'fail', faults: 2, cause: { isArtificial: true } },
   ] as JournalEntry[];
   assert.equal(campaignExitCode({ entries: empty, findings: [] }), 2);
+});
+
+const late = failedStepWith([{ check: 'pop-delivered', count: 40, dependsOnTiming: true }], 'ConditionFailure', true);
+const progress = {
+  schedule: { actions: [], settings: {} },
+  injected: [['killed']],
+  faults: 1,
+  cases: [],
+  startedMs: 0,
+  endedMs: 1,
+};
+const entryOf = (scenario: ScenarioResult) =>
+  ({
+    ...progress,
+    verdict: scenario.verdict,
+    cause: causeOf(scenario),
+    ...checkResults(scenario),
+  }) as unknown as CheckedEntry;
+const afterPass = (...others: JournalEntry[]) =>
+  ({ entries: [entryOf(scenarioWith('x')), ...others], findings: [], folder: '.' }) as unknown as CampaignJournal;
+
+test('messages that were missing on a busy machine are named and give exit code 2, also from an old journal', () => {
+  const entry = { ...entryOf(scenarioWith('x', late)), evidence: 'run-2' };
+  for (const one of [entry, { ...entry, missing: undefined, failed: undefined }]) {
+    const journal = afterPass(...Array.from({ length: 9 }, () => one));
+    assert.equal(campaignExitCode(journal), 2);
+    assert.match(renderCampaignSummary(journal), /Messages were missing in 9 schedules.*\n.*run-2/);
+  }
+});
+
+test('a known issue accounts only for the missing messages of the step that it explains', () => {
+  const known = { ...failedStepWith([{ check: 'no-acknowledged-loss' }]), credit: { issues: ['x'], isComplete: true } };
+  const codeOf = (...steps: ScenarioResult['steps']) =>
+    campaignExitCode(afterPass(entryOf({ ...scenarioWith('x', ...steps), verdict: 'deviates', deviation: 'x' })));
+  assert.deepEqual([codeOf(known), codeOf(known, late)], [0, 2]);
+});
+
+test("a search's record has each failed check and the allowed losses, unless its journal lacks them", () => {
+  const entry = {
+    ...entryOf(scenarioWith('x', failedStepWith([{ check: 'replica-log', id: 'differs' }]))),
+    allowed: 51,
+  };
+  const { failures, allowed } = searchFigures([entry]);
+  assert.deepEqual(
+    [failures, allowed],
+    [[{ after: ['killed'], failed: ['replica-log differs'], issues: [], diverged: true }], 51],
+  );
+  assert.equal(searchFigures([entry, { ...entry, failed: undefined }]).allowed, undefined);
 });

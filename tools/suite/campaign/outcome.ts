@@ -4,6 +4,7 @@ import { counted } from '../../base/text/units.ts';
 import type { FaultCase } from './enumerations.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry } from './journal.ts';
 import { progressLines } from './progress.ts';
+import { isOrdinary } from './search-record.ts';
 import { stepText } from './action.ts';
 
 export function renderCampaignSummary(
@@ -24,6 +25,7 @@ export function renderCampaignSummary(
   ];
   return [
     `${counted(entries.length, 'schedule')} run: ${counted(findings.length, 'violation')} found.`,
+    ...missingLines(entries.filter(hasOpenLoss), place),
     ...(undecided === 0
       ? []
       : [`${undecided} inconclusive, because the machine was too busy or a check could not be completed.`]),
@@ -40,6 +42,21 @@ export function renderCampaignSummary(
   ].join('\n');
 }
 
+/** Whether messages were missing, and neither a known issue, a finding nor artificial damage accounts for them. */
+function hasOpenLoss(entry: JournalEntry): boolean {
+  const { cause, loss, missing = !cause && (loss === 'suspected' || loss === 'yes') } = entry;
+  return missing && cause?.isKnown !== false && isOrdinary(entry);
+}
+
+function missingLines(entries: readonly JournalEntry[], place: (name: string) => string): string[] {
+  if (entries.length === 0) return [];
+  const checks = [...new Set(entries.flatMap(({ failed = [] }) => failed))].join(', ');
+  return [
+    `Messages were missing in ${counted(entries.length, 'schedule')}${checks && ` (${checks})`}, and no known issue explains that. They may be lost or only late: run a new campaign on an idle machine.`,
+    ...entries.flatMap(({ evidence }) => (evidence === undefined ? [] : `   Evidence: ${place(evidence)}`)),
+  ];
+}
+
 function failedCasesText(entries: readonly JournalEntry[]): string {
   const failed = entries.flatMap(({ cases = [] }) => cases.filter(({ result }) => result === 'failed'));
   return Array.from(new Set(failed.map(({ id }) => id)), (id) => `\n   Seen after ${id}`).join('');
@@ -49,7 +66,7 @@ export function campaignExitCode({ entries, findings }: Pick<CampaignJournal, 'e
   if (findings.length > 0) return 1;
   const hasResult = ({ verdict, faults, cause }: JournalEntry) =>
     !['inconclusive', 'unsupported'].includes(verdict) && faults !== 0 && !cause?.isArtificial;
-  return entries.some(hasResult) ? 0 : 2;
+  return entries.some(hasResult) && !entries.some(hasOpenLoss) ? 0 : 2;
 }
 
 function findingText(

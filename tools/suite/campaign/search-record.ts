@@ -10,18 +10,31 @@ export type CheckedEntry = JournalEntry & TimedProgress & Required<Pick<JournalE
 /** A schedule ends at its first failed check, so its loss, or the doubt about one, belongs to its last faults. */
 export function searchFigures(
   entries: readonly CheckedEntry[],
-): Pick<Search, 'started' | 'minutes' | 'settings' | 'faults' | 'unchecked' | 'losses' | 'cleanRuns'> {
+): Pick<
+  Search,
+  'started' | 'minutes' | 'settings' | 'faults' | 'unchecked' | 'losses' | 'failures' | 'allowed' | 'cleanRuns'
+> {
   const faults: Record<string, number> = {};
   const losses: Search['losses'] = [];
+  const failures: Search['failures'] = [];
+  const ordinary = entries.filter(isOrdinary);
   const cleanRuns = [0];
   let unchecked = 0;
-  for (const { injected, loss, verdict, knownIssues = [], cause } of entries.filter(isOrdinary)) {
+  for (const { injected, loss, verdict, knownIssues = [], cause, failed = [], diverged, missing } of ordinary) {
     const last = loss === 'no' ? [] : (injected.at(-1) ?? []);
     const clean = (loss === 'no' ? injected : injected.slice(0, -1)).flat();
     for (const kind of [...clean, ...(loss === 'yes' ? last : [])]) faults[kind] = (faults[kind] ?? 0) + 1;
     cleanRuns.push(cleanRuns.pop()! + clean.length);
     // A check that fails before it reads the messages, as on unequal replicas, may have found the start of a loss.
-    const isDoubted = loss === 'suspected' || (loss === 'unknown' && (verdict === 'fail' || verdict === 'deviates'));
+    const hasFailed = missing === true || loss === 'suspected' || verdict === 'fail' || verdict === 'deviates';
+    const isDoubted = diverged === true || (hasFailed && loss !== 'no');
+    if (loss !== 'yes' && (hasFailed || isDoubted))
+      failures.push({
+        after: [...(injected.at(-1) ?? [])],
+        failed: [...failed],
+        issues: [...knownIssues],
+        ...(diverged && { diverged }),
+      });
     if (loss === 'yes' || isDoubted) cleanRuns.push(0);
     if (loss !== 'yes') unchecked += last.length;
     else
@@ -36,10 +49,24 @@ export function searchFigures(
     .filter(([key, value]) => entries.every(({ schedule }) => schedule.settings[key] === value))
     .map(([key, value]) => `${key}=${value}`)
     .sort();
-  return { started, minutes: Math.round(busyMs(entries) / 60_000), settings, faults, unchecked, losses, cleanRuns };
+  // Old journals name no checks and count no allowed losses, which must not read as none.
+  const details = ordinary.every(({ failed }) => failed !== undefined) && {
+    failures,
+    allowed: ordinary.reduce((sum, { allowed = 0 }) => sum + allowed, 0),
+  };
+  return {
+    started,
+    minutes: Math.round(busyMs(entries) / 60_000),
+    settings,
+    faults,
+    unchecked,
+    losses,
+    ...details,
+    cleanRuns,
+  };
 }
 
 /** Damage that no ordinary event causes counts neither for nor against a build. */
-function isOrdinary({ schedule }: JournalEntry): boolean {
+export function isOrdinary({ schedule }: JournalEntry): boolean {
   return schedule.actions.every((action) => action.kind !== 'damage' || !isArtificial(action.damages));
 }

@@ -6,17 +6,16 @@ import { patchTrial } from '../../model/known-issues/fix-proofs.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
-import type { Failover } from '../../model/known-issues/failovers.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
+import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
 import type { RunReport } from '../report/types.ts';
-import { claimOf } from './claim.ts';
-import { chineseClaim, englishClaim } from './claim-text.ts';
-import { withClaim } from './pages.ts';
+import { withTable } from './pages.ts';
 import { publishableRun } from './publishable.ts';
 import { unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
+import { compactResult } from './record.ts';
 import { resultsPage } from './results-page.ts';
 import { publishedBuilds } from './standing.ts';
 import { lackingScenarios, summaryTable } from './summary.ts';
@@ -49,7 +48,7 @@ const searchOf = (fields: Partial<Search>): Search => ({
 });
 function pageOf(runs: readonly RecordedRun[], searches: readonly Search[] = []): string {
   const published = publishedBuilds(hashes, runs);
-  return resultsPage(published, searches, claimOf(searches, [], published));
+  return resultsPage(published, searches);
 }
 const publish = (fields: Partial<RunReport>) =>
   publishableRun(
@@ -99,7 +98,7 @@ test('in every build, a later pass hides no current loss', () => {
     [{ fixes: ['a'] }, { fixes: ['a', 'b'] }],
   ] as const) {
     const published = publishedBuilds(hashes, [runOf(first, lost), runOf(later, {})]);
-    assert.match(summaryTable(published)[2]!, /\| \d+ \| 1 \| 0 \| 1 \| 0 \| 0 \| 0 \| 1 \|$/);
+    assert.match(summaryTable(published)[2]!, /\| \d+ \| 1 \| 0 \| 1 \| 0 \| 0 \| 0 \| 1 \| 0 \|$/);
   }
 });
 
@@ -107,7 +106,7 @@ test('a result of an edited scenario, or without a hash, is only evidence of its
   for (const hash of ['before', undefined]) {
     const runs = [runOf({}, { ...lost, hash })];
     const published = publishedBuilds(hashes, runs);
-    assert.match(summaryTable(published)[2]!, /(\| 0 ){7}\|$/);
+    assert.match(summaryTable(published)[2]!, /(\| 0 ){8}\|$/);
     assert.ok(lackingScenarios('5.5.1', published[0]!.standings).includes(scenario));
     assert.match(pageOf(runs), /lone-master-acknowledges\S* \| earlier \|/);
   }
@@ -134,99 +133,59 @@ test('the results page has one row for each cause, and names a loss that has non
 test('the results page lists the losses that have no patch, no rules, or incomplete rules', () => {
   const [ofPatches, ofRules] = pageOf([runOf({}, {})])
     .split('\n## ')
-    .slice(-2);
+    .slice(-3);
   assert.equal(ofPatches!.match(/^- /gm)!.length, unpatchedCauses().length);
   assert.match(ofRules!, /\[No rules\]\S*timer-progress-overtakes-log/);
   assert.match(ofRules!, /\[The rules are incomplete\]\S*replaced-master-skips-its-slaves/);
   assert.doesNotMatch(ofPatches! + ofRules!, /lone-master-acknowledges/);
 });
 
-test('without a search of exactly the current patches, nothing is claimed', () => {
-  const others = [{}, { ...patched, series: 'other' }, { ...patched, fixes: fixIds() }].map(searchOf);
-  const claim = claimOf(others, [], []);
-  assert.match(englishClaim(claim), /^No \[search\].* nothing is claimed/);
-  assert.match(chineseClaim(claim), /不作任何结论/);
-  assert.doesNotMatch(englishClaim(claim), /lost no/);
-});
-
-test('the claim names the build, the faults since the last loss, all other losses, and the remaining causes', () => {
+test('the row of a build adds up only its own searches, and names only the settings that all of them had', () => {
   const loss = { after: ['killed'], issues: ['lone-master-acknowledges'] };
   const searches = [
-    searchOf({ ...patched, started: '2026-01-02T00:00:00Z' }),
-    searchOf({ ...patched, losses: [loss], cleanRuns: [32, 7] }),
-    searchOf({ losses: [loss], cleanRuns: [30, 9] }),
+    searchOf({ ...patched, started: '2026-01-02T00:00:00Z', settings: ['a=1', 'b=2'] }),
+    searchOf({ ...patched, losses: [loss], cleanRuns: [32, 7], settings: ['b=2'] }),
+    searchOf({ ...patched, fixes: fixIds() }),
+    searchOf({}),
   ];
-  const runs = [runOf(patched, lost)];
-  const claim = claimOf(searches, [], publishedBuilds(hashes, runs));
-  const figures = (text: string) =>
-    text
-      .replaceAll(seriesDigest(), 'X')
-      .replaceAll('5.5.1', '')
-      .match(/\d+|X|`\w+`/g)!;
-  const causes = String(unpatchedCauses().length);
-  const wanted = ['X', '47', '80', '2', '`killed`', '`paused`', '1', '4', '1', '1', causes, '30', '40'];
-  assert.deepEqual(figures(englishClaim(claim)), wanted);
-  assert.deepEqual(figures(chineseClaim(claim)), wanted);
-  assert.match(pageOf(runs, searches), /patches \w+ \| 2 \| 80 \| 1 \| 4 \| 47 \| 47 \|[^]*1 × \[lone-master/);
+  const page = pageOf([runOf({}, {})], searches);
+  assert.ok(page.includes(`${seriesDigest()} | 2 | 80 | 1 | 0 | 0 | 4 | unknown | 47 |`));
+  assert.match(page, /1 × \[lone-master.* \| `b=2`;/);
 });
 
-test('the claim names only the settings that every search of the build had', () => {
-  const named = (...all: Search['settings'][]) => {
-    const claim = claimOf(
-      all.map((settings) => searchOf({ ...patched, settings })),
-      [],
-      [],
-    );
-    return [englishClaim(claim), chineseClaim(claim)].map((text) => text.match(/\w+=\w+/g)?.join());
-  };
-  assert.deepEqual(named(['a=1', 'b=2'], ['b=2']), ['b=2', 'b=2']);
-  assert.deepEqual(named(['a=1'], undefined), [undefined, undefined]);
+test('every build shows its diverged replicas and allowed losses, which are unknown in an old search', () => {
+  const failures = [{ after: [], failed: ['replica-log differs'], issues: [], diverged: true as const }];
+  for (const build of [{}, patched]) {
+    const page = (fields: Partial<Search>) =>
+      pageOf([runOf({}, {})], [searchOf({ ...build, cleanRuns: [3, 4], ...fields })]);
+    assert.ok(page({}).includes('| 40 | 0 | 1 | unknown | 2 | unknown | 4 |'));
+    assert.match(page({ failures, allowed: 51 }), /\| 40 \| 0 \| 1 \| 1 \| 2 \| 51 \| 4 \|[^]*replica-log differs/);
+  }
 });
 
 test('only the marked block of a README is replaced, and a README without one is an error', () => {
-  const readme = (claim: string) => `a\n<!-- claim: generated -->\n${claim}\n<!-- end of claim -->\nb`;
-  assert.equal(withClaim(readme('old\n\nlines'), 'new $&'), readme('new $&'));
-  assert.throws(() => withClaim('a', 'new'), /README/);
+  const readme = (table: string) => `a\n<!-- table: generated -->\n${table}\n<!-- end of table -->\nb`;
+  assert.equal(withTable(readme('old\n\nlines'), 'new $&'), readme('new $&'));
+  assert.throws(() => withTable('a', 'new'), /README/);
 });
 
-test('the claim counts neither an unknown nor a suspected loss, nor lost topics, as no loss', () => {
-  const searches = [searchOf({ ...patched, cleanRuns: [3, 4] })];
-  const longLived = { ordinal: 1, hasTypedTopics: true, oneCopy: 'unknown' } as const;
-  const event = { release: '5.5.1', ...patched, layout: 'pair', failure: 'master killed', lost: 'unknown' };
-  const events = [12, 'unknown'].map((lostTopics) => Object.assign({ longLived: { ...longLived, lostTopics } }, event));
-  const runs = [runOf(patched, { verdict: 'deviates', loss: 'unknown' })];
-  const text = englishClaim(claimOf(searches, events as unknown as Failover[], publishedBuilds(hashes, runs)));
-  assert.match(
-    text,
-    /In 1 check, something else failed or messages were missing.* in 1 of 1 measured failovers\..*could not be checked: 2\./,
-  );
-  assert.doesNotMatch(text, /of 1 scenarios/);
-});
-
-test('a failover that kept its messages is unchecked if its topics could not be read', () => {
-  const event = { release: '5.5.1', layout: 'pair', failure: 'master killed', lost: 0 };
-  const events = [{}, patched].flatMap((build) =>
-    [0, 'unknown'].map((lostTopics) => Object.assign({ longLived: { lostTopics } }, event, build)),
-  );
-  const { failovers, bestStock } = claimOf([], events as unknown as Failover[], []);
-  assert.deepEqual([failovers.runs, failovers.unchecked, bestStock!.runs, bestStock!.unchecked], [1, 1, 1, 1]);
-});
-
-test('the claim does not count a scenario that ran only the old release', () => {
+test('a scenario that ran only the old release does not count', () => {
   const runs = [runOf(patched, { ...lost, releases: ['4.9.7'] })];
-  assert.equal(claimOf([], [], publishedBuilds(hashes, runs)).scenarios.of, 0);
+  assert.match(summaryTable(publishedBuilds(hashes, runs))[2]!, /(\| 0 ){8}\|$/);
 });
 
-test('the claim names stops of writes and unexplained failures, and that typed topics were left out', () => {
-  const event = { layout: 'pair', failure: 'master killed', lost: 0, stopped: 'unending', unexplained: true };
-  const events = [
-    { ...event, release: '5.5.1', ...patched },
-    { ...event, release: '5.3.3' },
-  ];
-  const claim = claimOf([], events as unknown as Failover[], []);
-  assert.equal(englishClaim(claim).match(/did not resume in 1\. A failure is unexplained in 1\./g)?.length, 2);
-  assert.equal(chineseClaim(claim).match(/1 次写入没有恢复。有 1 次出现原因不明/g)?.length, 2);
-  assert.match(englishClaim(claim), /two replicas and no typed topics/);
+test('no later result hides unexplained missing messages', () => {
+  const step = failedStepWith([{ check: 'pop-delivered', count: 40, dependsOnTiming: true }], 'ConditionFailure', true);
+  const recorded = compactResult(scenarioWith(scenario, step));
+  for (const missing of [recorded, { ...recorded, missing: undefined }])
+    for (const later of [{}, lost]) {
+      const runs = [runOf({}, missing), runOf({}, later)];
+      const published = publishedBuilds(hashes, runs);
+      assert.notEqual(published[0]!.standings.get(scenario)!.verdict, 'pass');
+      assert.match(summaryTable(published)[2]!, /\| 1 \|$/);
+      assert.match(pageOf(runs), /killed` on 5\.5\.1, in which \*\*messages were missing/);
+      assert.ok(!lackingScenarios('5.5.1', published[0]!.standings).includes(scenario));
+    }
 });
 
 test("a patch's runs count only if the build had today's text of its patches", () => {
@@ -238,8 +197,7 @@ test("a patch's runs count only if the build had today's text of its patches", (
   assert.deepEqual([patched, alone, { patches }, { patches, series: 'older' }, {}].map(countOn), [1, 1, 0, 0, 0]);
 });
 
-test('the search of an earlier series has a row of its own, and adds nothing to the claim', () => {
+test('the search of an earlier series has a row of its own', () => {
   const page = pageOf([runOf({}, {})], [searchOf({ patches, series: 'older' })]);
   assert.match(page, /\| 5\.5\.1 with patches older \(an earlier series\) \| 1 \| 40 \|/);
-  assert.match(page, /nothing is claimed for that build/);
 });

@@ -19,7 +19,7 @@ import { issueLink } from '../../model/known-issues/page.ts';
 import { patchOf, type SourcePatch } from '../../model/known-issues/patches.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { lossTraces } from '../../model/known-issues/traces.ts';
-import { pageUrl, upstreamStatus } from '../../model/known-issues/upstream.ts';
+import { pageUrl, referenceLink, upstreamStatus } from '../../model/known-issues/upstream.ts';
 import { readRequirements } from '../report/scenarios/requirements.ts';
 
 /** The text of each page, by file. */
@@ -51,13 +51,16 @@ function causePage(issue: KnownIssue): string {
     `# ${title.replace(/\.$/, '')}`,
     `*Generated from ${issueLink(id, 'the known issue')} and \`matrix/results\`.*`,
     markdownTable(['', ''], factsOf(issue)).join('\n'),
+    issue.upstream === undefined
+      ? []
+      : `Others found this bug first: see ${referenceLink(issue)}. Switchlab reproduces it.`,
     '## What happens',
     cause,
     analysis.history.map((event, i) => `${i + 1}. ${event}`).join('\n'),
     issue.note ?? [],
     '## Reproduce it',
     analysis.reproduction ?? [],
-    `In a checkout of [Switchlab](../../README.md), the test lab that found this, these commands run its scenario without and with the fix.${hiding.join('')}`,
+    `In a checkout of [Switchlab](../../README.md), a test lab for RocketMQ, these commands run its scenario without and with the fix.${hiding.join('')}`,
     shell(trials.map(command)),
     resultsOf({ 'without a fix': without, ...fixed }),
     isComplete ? [] : `**The proof is incomplete:** it takes ${proofRuns} of ${proofRuns} runs in each row.`,

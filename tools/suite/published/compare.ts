@@ -49,7 +49,9 @@ export function compared(
     if (run === undefined && (result.id === undefined || !result.uri.startsWith('features/'))) return result;
     const before = standings.get(key);
     const change = changeOf(before, compactResult(result), buildIssues);
-    const published = { release, ...(run === undefined ? {} : { run }), verdict: before?.verdict ?? null, change };
+    // The gate asks whether the baseline ever decided the scenario, also if its worst result is undecided.
+    const decided = before && ([before, ...before.results].find(isDecided) ?? before);
+    const published = { release, ...(run === undefined ? {} : { run }), verdict: decided?.verdict ?? null, change };
     return Object.assign({}, result, { published });
   });
 }

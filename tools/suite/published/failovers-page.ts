@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
+import { counted } from '../../base/text/units.ts';
 import { buildName, byBuild } from '../../model/known-issues/builds.ts';
 import { measuredAnswer, outcomeText } from '../../model/known-issues/failover-advice.ts';
 import {
@@ -14,7 +15,6 @@ import {
   measuredFailures,
   recordedFailovers,
   wantedEvents,
-  unrecordedEvents,
 } from '../../model/known-issues/failovers.ts';
 import { causeLink } from './cause-link.ts';
 import { longLivedTable } from './long-lived-table.ts';
@@ -49,7 +49,7 @@ node tools/suite/published/publish.ts test-results/failovers-5.5.1-pair
 The first command runs only the events that the published table and its own folder lack: ${wantedEvents.pair} in each cell of a pair, and ${wantedEvents.three} for \`three\`.
 An event takes one to three minutes. After \`--for\`, it starts no further cluster, and a part can be published. \`--row\` and \`--events\` select other
 cells and numbers, and \`--without typed-topics\` measures a line of its own. For the patched build, add \`--fixes patches\`, or name a patched
-distribution with \`--target dist:<folder>\`. The exit code is 1 after an unexplained failure, and otherwise 2 while events are lacking.
+distribution with \`--target dist:<folder>\`. The exit code is 1 after an unexplained failure, and otherwise 2 if events are lacking or messages were missing.
 
 By its source code, 5.3.4 has fixes that 5.3.3 lacks, and not the bug that 5.4.0 introduced. It is untested, because its servers were not
 available from Maven. \`--target dist:/opt/rocketmq-5.3.4\` measures an unpacked distribution.
@@ -64,26 +64,26 @@ function answerForTypedTopics(all: readonly Failover[]): string {
 }
 
 function longLivedSection(events: readonly Failover[]): string {
-  const unexplained = events.filter((one) => one.unexplained).length;
-  const omitted = Object.entries(unrecordedEvents)
-    .filter(([series]) => events.some((one) => one.series === series))
-    .map(
-      ([series, count]) =>
-        `\n\nThe table lacks ${count} events with patches ${series}. They lost no message, but failed the check of the routes, probably because of a stall in Switchlab.`,
-    );
+  const unexplained = events.filter((one) => one.unexplained ?? one.missing).length;
+  const noted = Map.groupBy(
+    events.filter(({ note }) => note),
+    (one) => `${buildName(one)}: ${one.note}`,
+  );
+  const notes = Array.from(noted, ([text, { length }]) => `\n\n${counted(length, 'event')} on ${text}`);
   return `A cluster runs the production workload on small log files, with \`timerEnableRetryUntilSuccess=true\`, and gets one event after another.
 A fault lasts until writes have resumed and every timeout has passed, which takes at least 20 s. A site stays cut off for up to a minute, or
 longer on a busy machine. The lab then clears the fault, and checks topics, messages and
 replicas. Most recorded events did not compare the queues of the producers that measure the stop, so one can reveal a loss that an earlier one caused.
-After a failed check, the event counts, and a new cluster takes over. A rolling restart restarts the slaves, elects one, and restarts the
+After a failed check, that event counts as failed, the earlier ones keep the results of their own checks, and a new cluster takes over. A rolling restart restarts the slaves, elects one, and restarts the
 former master.
 
-${longLivedTable(events).join('\n')}${omitted.join('')}
+${longLivedTable(events).join('\n')}${notes.join('')}
 
 "Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. If in-sync replicas diverge, the next failover
 can lose messages, so the advice ranks that like a loss; the workload's messages are then not counted. Small log files make some causes of it,
 such as ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')}, far likelier than the default size does.
 So does the simulated power loss: it discards all unflushed data, even what Linux would have written back after about 30 s.
+A power loss has "?" unless its record says that no missing message was excused as unflushed, which old records do not.
 
 "Stop" is the longest time without an
 acknowledgement, and "one copy" the time for which the SyncStateSet had one member, the fault included; its "∞" means that the cluster was given up

@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { patchedBuild } from '../../model/known-issues/builds.ts';
 import { measuredAnswer, measuredText } from '../../model/known-issues/failover-advice.ts';
@@ -17,6 +15,7 @@ import {
 } from '../../model/known-issues/failovers.ts';
 import type { RunReport } from '../report/types.ts';
 import { failoversPage } from './failovers-page.ts';
+import { findingsTable } from './findings-table.ts';
 import { publishableFailovers } from './publishable.ts';
 
 const failures = Object.keys(measuredFailures);
@@ -68,7 +67,9 @@ test('the table shows every run, and a failure without one as not run', () => {
 const longLived = { ordinal: 1, hasTypedTopics: false, lostTopics: 0, oneCopy: 30_000 };
 const events = (release: string, times: number, fields: Partial<Failover> = {}): Failover[] =>
   eventNames.flatMap((failure) =>
-    Array.from({ length: times }, () => Object.assign(measured(release)[0]!, { failure, longLived }, fields)),
+    Array.from({ length: times }, () =>
+      Object.assign(measured(release)[0]!, { failure, longLived, allowed: 0 }, fields),
+    ),
   );
 const patched = { patches: ['x'], series: patchedBuild().series };
 
@@ -88,18 +89,18 @@ test('a line that only new clusters have tested does not outrank one that lost a
 
 test('the advice counts an unexplained failure, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', unexplained: true })[0]!];
-  assert.match(measuredAnswer(all), /lost no message in 7 .*unexplained failures: 1\)/);
+  assert.match(measuredAnswer(all), /had no proven loss in 8 .*unexplained failures: 1/);
 });
 
 test('the advice counts a stop of writes, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', stopped: 'unending', issues: ['x'] })[0]!];
-  assert.match(measuredAnswer(all), /in 7 .*\(1 more could not be checked\), and writes did not resume in 1\./);
+  assert.match(measuredAnswer(all), /in 8 .*\(1 unknown\), and writes did not resume in 1\./);
 });
 
 test('replicas that differ rank like a loss, and the advice and the table name them', () => {
   const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
   const own = [...events('1', 1), ...diverged];
-  assert.match(measuredAnswer(own), /^The least harmful .* in 7 .* replicas diverged in 2 more\.$/);
+  assert.match(measuredAnswer(own), /^The least harmful .* in 9 .* replicas diverged in 2\.$/);
   assert.ok(failoversPage(own).includes('events: 3<br>lost: 0, ? in 2 (**replicas diverged in 2**)'));
   assert.equal(measuredChoices([...own, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
 });
@@ -144,7 +145,13 @@ test('the time with one copy is unknown if overload spoiled the measurement', ()
 });
 
 test('only rows of a measured layout with default timeouts are published, and only once', async () => {
-  const scenarios = [...failures, 'slave killed'].map((name) => ({ name, durationMs: 1, commit: 'abc' }));
+  const scenarios = [...failures, 'slave killed'].map((name) => ({
+    name,
+    steps: [],
+    observations: [],
+    durationMs: 1,
+    commit: 'abc',
+  }));
   const fields = { run: 'r', target: 'apache:5.5.1', guest: null, profile: 'documented', seed: 1, startedMs: 0 };
   const report = { ...fields, scenarios } as unknown as RunReport;
   const cells = [
@@ -169,12 +176,21 @@ test('only rows of a measured layout with default timeouts are published, and on
   assert.throws(() => publishableFailovers({ ...report, profile: 'tuned' }, table), /profile documented/);
 });
 
-test('both READMEs name the best measured release with its risk, and cite the table', () => {
-  const { release } = measuredChoices()[0]!;
-  for (const readme of ['README.md', 'README.zh-CN.md']) {
-    const text = readFileSync(path.join(projectRoot, readme), 'utf8');
-    assert.equal(/([\d.]+\d) (?:did best|表现最好)/.exec(text)?.[1], release);
-    assert.ok(text.includes('topics-with-attributes-vanish-from-slaves'));
-    assert.ok(text.includes('(docs/reference/failovers.md)'));
-  }
+test('every build is counted by one rule, and what a record cannot tell is unknown', () => {
+  const kinds: Partial<Failover>[] = [
+    {},
+    { failure: 'master loses power' },
+    { lost: 'unknown', longLived: { ...longLived, lostTopics: 12 } },
+    { longLived: { ...longLived, diverged: true } },
+    { failure: 'master loses power', allowed: undefined },
+    { allowed: 51 },
+    { lost: 'unknown', missing: true },
+    { longLived: { ...longLived, lostTopics: 'unknown' } },
+  ];
+  const all = [{}, patched].flatMap((build) => kinds.map((kind) => events('5.5.1', 1, { ...build, ...kind })[0]!));
+  assert.deepEqual(findingsTable(all).split('\n').slice(2), [
+    '| 5.5.1 | 8 | 1 | 1 | 4 |',
+    '| 5.5.1 with our patches | 8 | 1 | 1 | 4 |',
+  ]);
+  assert.match(failoversPage(all), /messages missing in 1.*lost as the settings allow: 51/);
 });

@@ -9,6 +9,7 @@ import {
   hasLostTopics,
   isCounted,
   layouts,
+  mayHideLoss,
   measuredEvents,
 } from '../../model/known-issues/failovers.ts';
 
@@ -59,11 +60,19 @@ function cellText(cell: readonly Failover[]): string {
 
 function lostText(cell: readonly Failover[]): string {
   const loss = harmText(
-    cell.map(({ lost }) => lost),
+    cell.map((one) => (one.lost === 0 && mayHideLoss(one) ? 'unknown' : one.lost)),
     cell.filter(hasLost).length,
   );
-  const { length } = cell.filter(hasDiverged);
-  return length === 0 ? loss : `${loss} (**replicas diverged in ${length}**)`;
+  const counts = {
+    'replicas diverged in': cell.filter(hasDiverged).length,
+    'messages missing in': cell.filter(({ missing }) => missing).length,
+    'lost as the settings allow:': cell.reduce(
+      (sum, { allowed }) => sum + (typeof allowed === 'number' ? allowed : 0),
+      0,
+    ),
+  };
+  const remarks = Object.entries(counts).flatMap(([what, count]) => (count === 0 ? [] : `(**${what} ${count}**)`));
+  return [loss, ...remarks].join(' ');
 }
 
 const topicsText = (cell: readonly Failover[]) =>

@@ -13,3 +13,11 @@ test('--lacking prints every scenario for a release without results, and needs a
   );
   assert.equal(refused.exitCode, 3);
 });
+
+test('--retract needs a reason, and --correct needs fields', async () => {
+  const place = 'matrix/failovers.ndjson:1';
+  const [retracted, corrected] = await Promise.all([publish('--retract', place), publish('--correct', place, 'why')]);
+  assert.deepEqual([retracted.exitCode, corrected.exitCode], [3, 3]);
+  assert.match(retracted.stderr, /reason/);
+  assert.match(corrected.stderr, /fields/);
+});

@@ -3,6 +3,8 @@
 //
 //   node tools/suite/published/publish.ts test-results/<run or campaign>
 //   node tools/suite/published/publish.ts --lacking <release, or "patched">
+//   node tools/suite/published/publish.ts --retract <file>:<line> <reason>
+//   node tools/suite/published/publish.ts --correct <file>:<line> <reason> <fields as JSON>
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { valid } from 'semver';
@@ -19,6 +21,7 @@ import { CampaignJournal } from '../campaign/journal.ts';
 import { publishableEvents, publishableSearch } from '../campaign/publishable.ts';
 import { currentHashes } from '../conformance/current-hashes.ts';
 import { readReport } from '../report/outputs/write.ts';
+import { amend } from './amendments.ts';
 import { writePages } from './pages.ts';
 import { type MeasuredTable, publishableFailovers, publishableRun } from './publishable.ts';
 import { publishedBuilds } from './standing.ts';
@@ -26,13 +29,16 @@ import { lackingScenarios } from './summary.ts';
 
 const hashes = await currentHashes();
 try {
-  const [place, build = ''] = process.argv.slice(2);
+  const [place, subject = '', reason = '', fields = '{}'] = process.argv.slice(2);
   if (place === undefined) throw new SetupError('Specify the folder of a run, such as test-results/apache-5.5.1.');
   if (place === '--lacking') {
-    if (build !== 'patched' && valid(build) === null) throw new SetupError('--lacking needs a release, or "patched".');
-    printLacking(build === 'patched' ? patchedBuild() : { release: build });
+    if (subject !== 'patched' && valid(subject) === null)
+      throw new SetupError('--lacking needs a release, or "patched".');
+    printLacking(subject === 'patched' ? patchedBuild() : { release: subject });
   } else {
-    if (existsSync(path.join(place, 'played.ndjson'))) await publishSearch(place);
+    if (place === '--retract') amend(subject, reason);
+    else if (place === '--correct') amend(subject, reason, fields);
+    else if (existsSync(path.join(place, 'played.ndjson'))) await publishSearch(place);
     else if (existsSync(path.join(place, 'failovers.ndjson'))) publishEvents(place);
     else publishRun(place);
     writePages(hashes);

@@ -14,6 +14,7 @@ import {
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { RunOrigin } from '../report/origin.ts';
 import type { RunReport } from '../report/types.ts';
+import { failedChecksOf, hasUnexplainedMissing } from './failed-checks.ts';
 import { compactRun } from './record.ts';
 import { publishedProfile } from './standing.ts';
 
@@ -47,10 +48,12 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
   const names = Object.keys(layouts) as Layout[];
   const layout = names.find((name) => layoutFile(name) === path.normalize(table.cluster ?? ''));
   if (layout === undefined) throw refusal(report, `--cluster must be ${names.map(layoutFile).join(' or ')}`);
-  return endedScenarios(report).flatMap(({ name, knownIssues, commit }) => {
+  return endedScenarios(report).flatMap((scenario) => {
+    const { name, verdict, knownIssues, commit, messages } = scenario;
     const row = table.rows.find(({ failure }) => failure === name);
     if (!(name in measuredFailures) || row === undefined) return [];
-    if (row.loss === 'unknown' && row.writesContinue === 'unknown') return [];
+    const [failed, isMissing] = [failedChecksOf(scenario), row.loss !== 'yes' && hasUnexplainedMissing(scenario)];
+    if (row.loss === 'unknown' && row.writesContinue === 'unknown' && !isMissing && verdict !== 'fail') return [];
     return {
       release,
       fixes,
@@ -60,6 +63,10 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
       failure: name,
       lost: row.loss === 'no' ? 0 : row.loss === 'yes' ? (row.lostMessages ?? 'some') : 'unknown',
       stopped: row.writesContinue === 'no' ? 'unending' : (row.stoppedMs ?? 'unknown'),
+      missing: isMissing || undefined,
+      allowed: messages?.allowed,
+      failed: failed.length === 0 ? undefined : failed,
+      unexplained: verdict === 'fail' || undefined,
       issues: knownIssues && [...knownIssues],
       started: new Date(startedMs).toISOString(),
       seed,

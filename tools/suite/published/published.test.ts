@@ -210,5 +210,5 @@ test('a loss in the final audit is listed apart, and that of other servers is no
   assert.doesNotMatch(page, /## Acknowledged messages were lost/);
   assert.match(page, /## The final audit\n[^#]*\*\*lost messages\*\*.*consumer-offsets-not-copied/);
   const ofOthers = publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]);
-  assert.match(summaryTable(ofOthers)[2]!, /^\| 5\.5\.0 \| \d+ (\| 0 ){7}\|$/);
+  assert.match(summaryTable(ofOthers)[2]!, /^\| 5\.5\.0 \| \d+ (\| 0 ){8}\|$/);
 });

@@ -8,6 +8,7 @@ import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import { shortened } from '../report/text/readable-json.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { isFlaky, reasonOf } from '../report/verdict.ts';
+import { hasUnexplainedMissing } from './failed-checks.ts';
 
 const reasonLengthMax = 300;
 
@@ -33,6 +34,7 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
     ...(noted.length === 0 ? {} : { noted }),
     ...(answer === 'no' ? {} : { loss: answer }),
     ...(parts.length === 0 ? {} : { losses: [...parts] }),
+    ...(answer !== 'yes' && hasUnexplainedMissing(result) ? { missing: true } : {}),
     ...(result.messages?.allowed ? { allowed: result.messages.allowed } : {}),
     ...(isFlaky(result) ? { flaky: true } : {}),
     ...(verdict === 'fail' ? { findings: findingsOf(result) } : {}),

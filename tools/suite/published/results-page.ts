@@ -18,11 +18,10 @@ import { refersTo } from '../report/scenarios/scenario-ids.ts';
 import { markdownText } from '../report/text/markdown.ts';
 import { patchOf } from '../../model/known-issues/patches.ts';
 import { causeLink } from './cause-link.ts';
-import type { Claim } from './claim.ts';
-import { englishClaim } from './claim-text.ts';
-import { losesInControllerMode, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
+import { amendmentsTable } from './amendments.ts';
+import { losesInControllerMode, observedCauses, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { searchesSection } from './searches-section.ts';
-import { hasFailed, type PublishedBuild, rankOf, type Standing } from './standing.ts';
+import { hasFailed, missedMessages, type PublishedBuild, rankOf } from './standing.ts';
 import { summaryTable } from './summary.ts';
 
 export const resultsPageFile = path.join(projectRoot, 'docs/reference/apache-results.md');
@@ -35,10 +34,8 @@ interface Cause {
   readonly earlier: readonly (readonly RecordedResult[])[];
 }
 
-export function resultsPage(published: readonly PublishedBuild[], searches: readonly Search[], claim: Claim): string {
-  const failures = published.map(({ release, standings }) =>
-    [...standings.values()].filter((one) => isResultOf(release, one) && hasFailed(one)),
-  );
+export function resultsPage(published: readonly PublishedBuild[], searches: readonly Search[]): string {
+  const observed = observedCauses();
   const causes = knownIssues()
     .map((issue) => causeOf(issue, published))
     .filter((cause) => [...cause.failures, ...cause.earlier].flat().length > 0)
@@ -57,15 +54,14 @@ export function resultsPage(published: readonly PublishedBuild[], searches: read
 
 *Generated from \`matrix/results\` and \`matrix/searches.ndjson\`.*
 
-${englishClaim(claim, (file) => path.posix.relative('docs/reference', file))}
-
 This page shows why [scenarios](../conformance.md) failed on Apache's releases. The scenarios inject faults on purpose, and one cause can fail
-many of them, so the counts are neither failure rates nor numbers of bugs. [Results by statement](statements.md) has the details and the runs.
+many of them, so the counts are neither failure rates nor numbers of bugs. [Results by statement](statements.md) has the details and the runs, and
+[measured failovers](failovers.md) compares the builds under ordinary failures.
 
 ${summaryTable(published).join('\n')}
 
 Every build is counted by one rule. A result is current if the scenario's steps, files and profile have not changed since, and a scenario counts with
-its worst current result: a later pass hides no loss. Patches count only for the series that they were run with. The runs with
+its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. Patches count only for the series that they were run with. The runs with
 [Byteman rules](../targets.md#fixes-and-planted-regressions) had different sets of rules, and say nothing about the [source patches](../patches.md).
 
 **A zero does not mean that a build is safe.** [Endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
@@ -83,7 +79,7 @@ These can lose messages or the progress of consumers. The columns of the builds 
 scenario can have several causes. "Earlier" means that only results which are not current show the cause. "Not seen" refers to the published runs of the suite only.
 
 ${markdownTable(['Cause', ...releases, 'Scenario', 'Upstream'], lossRows).join('\n')}
-${unexplainedOf(failures.flat())}
+${unexplainedOf(published)}
 ## Other causes
 
 [Known issues](known-issues.md) describes these, with their workarounds.
@@ -96,7 +92,8 @@ ${searchesSection(searches)}
 
 ## What the patches leave
 
-These known causes of data loss in controller mode have no [source patch](../patches.md). The page of each patched cause says what its patch leaves.
+Of the ${observed.stock} causes of data loss in controller mode that affect ${fixedRelease} and were seen on a server, ${observed.patched} have no [source patch](../patches.md).
+This list also has those that were only read in the source or in a report. The page of each patched cause says what its patch leaves.
 
 ${unpatchedCauses()
   .map((issue) => `- ${markdownText(titleWithEvidence(issue))} ${causeLink(issue.id, 'Details')}`)
@@ -105,6 +102,12 @@ ${unpatchedCauses()
 ## What the fixes leave
 
 ${leftByFixes(published)}
+
+## Retractions and corrections
+
+No record is deleted or edited. A later line retracts or corrects it, and the pages count it accordingly.
+
+${amendmentsTable().join('\n')}
 `;
 }
 
@@ -159,12 +162,14 @@ function scenarioOf({ issue: { proof }, failures, earlier }: Cause): string {
   return `\`${(own ?? all[0]!).scenario}\``;
 }
 
-function unexplainedOf(failures: readonly Standing[]): string {
-  const lines = failures
-    .filter(({ verdict }) => verdict === 'fail')
-    .map(
-      ({ scenario, run, loss }) =>
-        `- \`${scenario}\` on ${buildName(run)}${loss === 'yes' ? ', which **lost messages**' : ''}\n`,
-    );
+function unexplainedOf(published: readonly PublishedBuild[]): string {
+  const lines = published.flatMap(({ release, standings }) =>
+    [...standings.values()].flatMap(({ scenario, run, results }) => {
+      const own = results.filter((one) => isResultOf(release, one) && (one.verdict === 'fail' || missedMessages(one)));
+      const doubt = own.some(missedMessages) ? ', in which **messages were missing**' : '';
+      const harm = own.some(({ loss }) => loss === 'yes') ? ', which **lost messages**' : doubt;
+      return own.length === 0 ? [] : `- \`${scenario}\` on ${buildName(run)}${harm}\n`;
+    }),
+  );
   return lines.length === 0 ? '' : `\nNo known cause explains these failures:\n\n${lines.join('')}`;
 }

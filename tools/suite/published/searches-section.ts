@@ -14,10 +14,19 @@ export function searchesSection(searches: readonly Search[]): string {
     totals: totalsOf(own),
   }));
   if (builds.length === 0) return 'No [search](../campaigns.md) is recorded.';
-  const figures = builds.map(({ own, name, totals: { checked, losses, unchecked, longestRun, lastRun } }) =>
-    [name, own.reduce((sum, one) => sum + one.minutes, 0), checked, losses.length, unchecked, longestRun, lastRun].map(
-      String,
-    ),
+  const figures = builds.map(
+    ({ own, name, totals: { checked, losses, failed, diverged, allowed, unchecked, longestRun } }) =>
+      [
+        name,
+        own.reduce((sum, one) => sum + one.minutes, 0),
+        checked,
+        losses.length,
+        failed,
+        diverged,
+        unchecked,
+        allowed,
+        longestRun,
+      ].map(String),
   );
   const details = builds.map(({ own, name, totals: { kinds, losses, settings } }) => {
     const causes = Map.groupBy(losses, ({ issues, unexplained }) =>
@@ -30,15 +39,26 @@ export function searchesSection(searches: readonly Search[]): string {
     return [
       name,
       kinds.map(([kind, count]) => `${count} ${kind}`).join(', '),
-      Array.from(causes, ([cause, { length }]) => `${length} × ${cause}`).join('<br>'),
+      Array.from(causes, ([cause, { length }]) => `${length} × ${cause}`)
+        .concat(own.flatMap(otherFailures))
+        .join('<br>'),
       `${settings.map((one) => `\`${one}\``).join(', ') || 'varying settings'}; seed ${all((one) => one.seeds)}; commit ${all((one) => one.commits)}; ${all((one) => [one.hardware])}`,
     ];
   });
   return `A [search](../campaigns.md) injects one fault after another, and checks the messages that the settings protect. Faults that share a check count
 as one loss. An inconclusive check adds nothing to a run of faults without a loss, and ends the run if it failed or messages were missing. A search avoids the
-triggers of bugs that it has seen, so these are not failure rates.
+triggers of bugs that it has seen, so these are not failure rates, and do not rank builds. Where the allowed losses are unknown, so is the outcome of
+each power loss.
 
-${markdownTable(['Build', 'Minutes', 'Checked faults', 'Losses', 'Inconclusive', 'Longest run without a loss', 'Last run'], figures).join('\n')}
+${markdownTable(['Build', 'Minutes', 'Checked faults', 'Losses', 'Other failed checks', 'Of those, replicas diverged', 'Unchecked faults', 'Messages lost as allowed', 'Longest run without a proven loss'], figures).join('\n')}
 
-${markdownTable(['Build', 'Faults', 'Causes of the losses', 'Run with'], details).join('\n')}`;
+${markdownTable(['Build', 'Faults', 'Losses and failures', 'Run with'], details).join('\n')}`;
+}
+
+function otherFailures({ failures = [], note }: Search): string[] {
+  const checks = failures.map(
+    ({ failed, issues }) =>
+      `failed: ${failed.join(', ')} (${issues.map((id) => causeLink(id, id)).join(', ') || '**unexplained**'})`,
+  );
+  return [...new Set(checks), ...(note === undefined ? [] : [markdownText(note)])];
 }

@@ -11,7 +11,7 @@ import { namesScenario } from '../report/credit.ts';
 import { refersTo } from '../report/scenarios/scenario-ids.ts';
 import { verdictRank, verdicts } from '../report/verdicts.ts';
 
-/** The worst result that a scenario had on a release. A later pass does not cancel a failure. */
+/** The worst result that a scenario had on a release. A later pass cancels neither a failure nor missing messages. */
 export interface Standing extends RecordedResult {
   /** Its results in all runs. */
   readonly results: readonly RecordedResult[];
@@ -37,13 +37,19 @@ export type ScenarioHashes = ReadonlyMap<string, string>;
 
 export const publishedProfile = 'tuned';
 
-type Outcome = Pick<RecordedResult, 'verdict' | 'loss'>;
+type Outcome = Pick<RecordedResult, 'verdict' | 'loss' | 'losses' | 'missing'>;
 
-/** Orders results by severity; lower is worse. Data loss comes first, and inconclusive and unsupported results come last. */
-export function rankOf({ verdict, loss }: Outcome): number {
-  const tier = loss === 'yes' ? 0 : isDecided({ verdict }) ? 1 : 2;
-  return tier * verdicts.length + verdictRank(verdict);
+/** Orders results by severity; lower is worse: data loss, other failures, missing messages, a pass, and no result. */
+export function rankOf(result: Outcome): number {
+  const tier = [result.loss === 'yes', hasFailed(result), missedMessages(result), isDecided(result), true].indexOf(
+    true,
+  );
+  return tier * verdicts.length + verdictRank(result.verdict);
 }
+
+/** Whether messages were missing that no known issue explains, although no loss was proven. Old results lack `missing`. */
+export const missedMessages = ({ missing, verdict, loss, losses }: Outcome): boolean =>
+  missing ?? (verdict !== 'deviates' && loss === 'unknown' && losses !== undefined);
 
 export const hasFailed = ({ verdict, loss }: Outcome) => verdict === 'fail' || verdict === 'deviates' || loss === 'yes';
 export const isDecided = (result: Outcome) => result.verdict === 'pass' || hasFailed(result);

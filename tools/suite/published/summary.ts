@@ -4,7 +4,7 @@ import { buildName } from '../../model/known-issues/builds.ts';
 import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios, type DefinedScenario } from '../report/scenarios/scenario-ids.ts';
 import { excludedTagsOf } from '../report/scenarios/excluded-scenarios.ts';
-import type { PublishedRelease, Standing } from './standing.ts';
+import { missedMessages, type PublishedRelease, type Standing } from './standing.ts';
 
 /** The scenarios that a run of the whole suite on a release selects. */
 export function scenariosFor(release: string): DefinedScenario[] {
@@ -17,12 +17,12 @@ export function lackingScenarios(release: string, standings: PublishedRelease['s
   return scenariosFor(release)
     .map(({ id }) => id!)
     .filter(
-      (id) => (standings.get(id)?.verdict ?? 'inconclusive') === 'inconclusive' && standings.get(id)?.loss !== 'yes',
+      (id) => !standings.get(id)?.results.some(({ verdict, loss }) => verdict !== 'inconclusive' || loss === 'yes'),
     );
 }
 
 /** The result of each scenario that tests the release, or undefined if it has none. Some scenarios run only the old release. */
-export function ownResults({ release, standings }: PublishedRelease): (Standing | undefined)[] {
+function ownResults({ release, standings }: PublishedRelease): (Standing | undefined)[] {
   const all = scenariosFor(release).map(({ id }) => standings.get(id!));
   return all.filter((result) => result === undefined || isResultOf(release, result));
 }
@@ -37,6 +37,7 @@ const headings = [
   'Inconclusive',
   'Not supported',
   'Lost messages',
+  'Missing, unexplained',
 ];
 
 /** The number of scenarios with each result, by build. */
@@ -47,7 +48,8 @@ export function summaryTable(published: readonly PublishedRelease[]): string[] {
     const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported'];
     const counts = verdicts.map((verdict) => results.filter((result) => result.verdict === verdict).length);
     const losing = results.filter(({ loss }) => loss === 'yes').length;
-    return [buildName(build.runs[0]!), own.length, results.length, ...counts, losing].map(String);
+    const missing = results.filter((one) => one.results.some(missedMessages)).length;
+    return [buildName(build.runs[0]!), own.length, results.length, ...counts, losing, missing].map(String);
   });
   return markdownTable(headings, rows);
 }

@@ -70,12 +70,12 @@ test('the legend explains only the columns and marks that the table has', () => 
 });
 
 test('the share of harmful failovers includes diverged replicas, and names the measured layout', () => {
-  const { losing, diverging, runs } = measuredChoices().find(
+  const { losing, diverging, total } = measuredChoices().find(
     (one) => one.release === '5.3.3' && one.layout === 'pair',
   )!;
   assert.ok(diverging > 0);
   const text = renderReleases(comparedReleases(groupOf(2), '5.3.3'), '5.3.3', 1000);
-  assert.equal(/^5\.3\.3\* .* (\d+\/\d+) /m.exec(text)![1], `${losing + diverging}/${runs + diverging}`);
+  assert.equal(/^5\.3\.3\* .* (\d+\/\d+) /m.exec(text)![1], `${losing + diverging}/${total}`);
   // The advice for 5.5.1 adds a replica, but three replicas have not had every event.
   assert.match(text, /lossy: failovers of pairs with/);
 });

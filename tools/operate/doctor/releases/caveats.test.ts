@@ -27,7 +27,7 @@ const condition = /Avoid 5\.3\.3 if a topic has a message type.* 5\.3\.4 has the
 test('with a Proxy, the answer says what 5.3.3 would add, and that the release with the fix is unmeasured', () => {
   const text = answer(withProxy({ version: '5.3.1' }), '5.3.1');
   assert.match(text, /^Use 5\.3\.4.*No measured release is safe.*Failovers of 5\.3\.4 were not measured/);
-  assert.match(text, /For comparison, 5\.5\.1 .*patches \w+ .*power loss.* \d+ known causes of loss/);
+  assert.match(text, /For comparison, 5\.5\.1 .*patches \w+ .*unknown.* \d+ observed causes remain/);
   assert.match(text, /Why not 5\.3\.3: .*message type.*Compared with 5\.3\.1, 5\.3\.3 adds [^.]*\(2 with data loss\)/);
 });
 

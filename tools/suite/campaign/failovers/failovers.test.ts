@@ -9,6 +9,7 @@ import type { ScenarioResult, StepResult } from '../../report/types.ts';
 import { failoversOf } from './journal.ts';
 import { lineOf } from './measure.ts';
 import { measurementsOf } from './measurements.ts';
+import { failoversExitCode, unexplainedLines } from './outcome.ts';
 import { failoverScenario, planEvents } from './plan.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
 
@@ -121,4 +122,29 @@ test('a cell counts each checked event of its own line once, whether published o
       'master killed',
     );
   assert.deepEqual([lacking(true), lacking(false)], [7, 10]);
+});
+
+test('an event with missing messages is not replaced, is named, and gives exit code 2', () => {
+  const violations = [{ check: 'pop-delivered', count: 40, dependsOnTiming: true }];
+  const step = {
+    status: 'FAILED',
+    verdict: 'inconclusive',
+    failureDetails: { kind: 'violation', message: '', violations },
+  };
+  const events = measure(7, { verdict: 'inconclusive' }, undefined, step);
+  const origin = { target: 'apache:5.5.1', profile: 'documented', seed: 1 };
+  const own = failoversOf({ started: 'a', origin, events }, { release: '5.5.1' });
+  assert.equal(lackingEvents(own, 2).get('master killed'), 0);
+  assert.match(
+    unexplainedLines(own).join(),
+    /^Messages were missing \(pop-delivered\) after the event "master killed"/,
+  );
+  assert.deepEqual([failoversExitCode(own, 0), failoversExitCode(own.slice(0, 1), 0)], [2, 0]);
+});
+
+test('allowed losses are recorded, and leave no event of their cluster clean', () => {
+  const allowedOf = (allowed: number) =>
+    measure(13, { messages: { ...messages!, lost: 0, allowed } }).map((one) => one.allowed);
+  assert.deepEqual(allowedOf(0), [0, 0, 0]);
+  assert.deepEqual(allowedOf(51), ['unknown', 'unknown', 51]);
 });

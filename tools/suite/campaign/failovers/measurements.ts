@@ -3,9 +3,7 @@ import { lostTopicsNote } from '../../../lab/actions/faults/failover-check.ts';
 import { outageNote } from '../../../lab/assertions/messages/outage-meter.ts';
 import { spoiledMeasurement } from '../../../lab/run/outage.ts';
 import type { Failover } from '../../../model/known-issues/failovers.ts';
-import { failureParts } from '../../../model/known-issues/signature.ts';
-import { failedSteps } from '../../report/decide.ts';
-import { detailsOfStep } from '../../report/failure-details.ts';
+import { failedChecksOf, hasUnexplainedMissing, haveReplicasDiverged } from '../../published/failed-checks.ts';
 import { lossOf } from '../../report/loss.ts';
 import type { Observation, ScenarioResult } from '../../report/types.ts';
 import type { PlannedEvent, TableLine } from './plan.ts';
@@ -13,7 +11,7 @@ import type { Timed } from '../../../lab/judge/history/events.ts';
 
 export type Measurement = Pick<
   Failover,
-  'layout' | 'failure' | 'lost' | 'stopped' | 'longLived' | 'issues' | 'unexplained'
+  'layout' | 'failure' | 'lost' | 'missing' | 'allowed' | 'failed' | 'stopped' | 'longLived' | 'issues' | 'unexplained'
 >;
 
 interface Period {
@@ -32,6 +30,8 @@ export function measurementsOf(
   timeline: readonly Timed[],
 ): Measurement[] {
   const happened = periodsOf(events, scenario).filter((period) => within(period, timeline).some(isFault));
+  const [failed, allowed = 'unknown' as const] = [failedChecksOf(scenario), scenario.messages?.allowed];
+  const isMissing = lossOf(scenario).answer !== 'yes' && hasUnexplainedMissing(scenario);
   return happened.map((period, i) => {
     const isLast = i === happened.length - 1;
     const notes = within(period, scenario.observations);
@@ -40,6 +40,9 @@ export function measurementsOf(
       layout,
       failure: period.name,
       lost: isLast ? lostIn(scenario) : 0,
+      missing: isLast && isMissing ? true : undefined,
+      allowed: isLast || allowed === 0 ? allowed : 'unknown',
+      failed: isLast && failed.length > 0 ? failed : undefined,
       stopped: stoppedIn(notes),
       longLived: {
         ordinal: i + 1,
@@ -72,13 +75,6 @@ function lostIn(scenario: ScenarioResult): Measurement['lost'] {
   return { no: 0, yes: scenario.messages?.lost || ('some' as const), unknown: 'unknown' as const }[
     lossOf(scenario).answer
   ];
-}
-
-/** A replica that was only behind might have caught up. */
-function haveReplicasDiverged({ steps }: ScenarioResult): boolean {
-  return failedSteps(steps)
-    .flatMap((step) => failureParts(detailsOfStep(step)))
-    .some(({ check, id }) => (check === 'replica-log' || check === 'replica-queues') && id !== 'behind');
 }
 
 /** The longest stop among the sites whose clients could write again. */

@@ -37,8 +37,12 @@ export function publishedComparison(
     ...ifAny('not-compared', 'not compared'),
   ];
   const groups = Object.entries(titles).map(([change, title]) => ({ title, scenarios: withChange(change) }));
+  const lacking = scenarios.filter(
+    ({ published }) => published?.run !== undefined && published.verdict === null,
+  ).length;
+  const remedy = ` The baseline lacks ${counted(lacking, 'scenario')} of this run. To record it again, run the same scenarios on its build (${baseline.release}) with --name <new name> and without --baseline and --fail-on, then pass --baseline <new name>.`;
   return {
-    summary: `Compared with ${name}: ${counts.join(', ')}.`,
+    summary: `Compared with ${name}: ${counts.join(', ')}.${lacking === 0 ? '' : remedy}`,
     groups: groups.filter((group) => group.scenarios.length > 0),
   };
 }

@@ -1,0 +1,16 @@
+import type { Failover } from '../../../model/known-issues/failovers.ts';
+
+/** Names each event with a failure or missing messages that no known issue explains. */
+export function unexplainedLines(line: readonly Failover[]): string[] {
+  return line
+    .filter(({ missing, unexplained }) => missing ?? unexplained)
+    .map(({ missing, failure, failed, started }) => {
+      const what = `${missing ? 'Messages were missing' : 'A check failed'}${failed ? ` (${failed.join(', ')})` : ''}`;
+      return `${what} after the event "${failure}" on the cluster of ${started}, and no known issue explains that.`;
+    });
+}
+
+export function failoversExitCode(line: readonly Failover[], lacking: number): number {
+  if (line.some(({ unexplained }) => unexplained)) return 1;
+  return lacking > 0 || line.some(({ missing }) => missing) ? 2 : 0;
+}

@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { execaSync } from 'execa';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { recordFiles } from '../../model/known-issues/record-lines.ts';
+
+const git = (...args: string[]) => execaSync('git', args, { cwd: projectRoot, lines: true }).stdout;
+const skip = !existsSync(path.join(projectRoot, '.git')) && 'needs a git checkout';
+
+/** The lines that a file had in a commit, and has less often now. */
+function removedSince(commit: string, file: string): string[] {
+  const place = path.join(projectRoot, file);
+  const present = Map.groupBy(existsSync(place) ? readFileSync(place, 'utf8').split('\n') : [], (line) => line);
+  return git('show', `${commit}:${file}`).filter((line) => present.get(line)?.pop() === undefined);
+}
+
+test('no committed record has been deleted or edited', { skip }, () => {
+  // The rule holds from the commit that added this test.
+  const first = git('log', '--follow', '--diff-filter=A', '--format=%H', '--', import.meta.filename).at(-1) ?? 'HEAD';
+  const commits = git('rev-list', `${first}..HEAD`, '--', ...recordFiles);
+  for (const commit of [first, ...commits])
+    for (const change of git('diff', '--numstat', '--no-renames', commit, '--', ...recordFiles)) {
+      const [, deleted, file] = change.split('\t');
+      const remedy = `${file} lacks records of ${commit}. Restore them, and use publish.ts --retract or --correct.`;
+      if (deleted !== '0') assert.deepEqual(removedSince(commit, file!), [], remedy);
+    }
+});
