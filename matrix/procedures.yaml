@@ -8,7 +8,7 @@ rebuild-queues:
     fixed-roles: [4.9.7, 5.3.3, 5.5.1]
   before:
     - text: Check that the broker keeps its queues in files (storeType is not set, or is default), and does not use tiered storage.
-    - text: Note the offsets that `mqadmin topicStatus` shows for your topics. Stop the broker.
+    - text: Note the offsets that `mqadmin topicStatus` shows for your topics. Stop the broker, and wait until it has exited.
   commands:
     - run: ls -d "$STORE/lock" "$STORE/commitlog"
     # After an unclean stop, recovery starts at the file that the checkpoint covers, and skips all older messages.
@@ -42,7 +42,8 @@ resync-replica:
     - { text: Check that a majority of the group runs without this member., modes: [dledger] }
     - text: >-
         Check that no storePath setting of this replica points outside its store. The folders commitlog, consumequeue, index, config and
-        dledger-* can be symbolic links or mount points, if they hold nothing else. The commands stop at any other link. Stop the replica.
+        dledger-* can be symbolic links or mount points, if they hold nothing else. The commands stop at any other link. Stop the replica,
+        and wait until it has exited.
     - { text: 'Wait until `mqadmin getSyncStateSet` no longer lists it as in sync, or it could be elected without messages.', modes: [controller] }
     - modes: [fixed-roles]
       text: >-
@@ -109,7 +110,7 @@ restore-file:
   before:
     - text: Find the copy. A table can come from another replica of the group or from a backup; changes since that copy are lost.
     - { text: "The epoch file can come only from its own .bak file, and brokerIdentity only from another store of this same broker.", modes: [controller] }
-    - text: Stop the broker.
+    - text: Stop the broker, and wait until it has exited.
   commands:
     - run: ls -d "$STORE/lock"
     - run: grep -q . "${COPY:?}"
@@ -123,7 +124,7 @@ remove-empty-log-file:
   testedOn:
     fixed-roles: [4.9.7]
   before:
-    - text: Check with `ls -l` that only the last file in the commitlog folder has length 0, and that the broker is stopped.
+    - text: Check with `ls -l` that only the last file in the commitlog folder has length 0, and that the broker has exited.
   commands:
     - run: LAST=$(ls "$STORE/commitlog" | tail -n 1)
     - run: test ! -s "$STORE/commitlog/$LAST"
@@ -140,7 +141,7 @@ move-store:
     dledger: [4.9.7, 5.3.3, 5.5.1]
   keepsOriginal: true
   before:
-    - text: Check that the commit log and, in controller mode, epochFileCheckpoint and brokerIdentity are inside the store. Stop the broker.
+    - text: Check that the commit log and, in controller mode, epochFileCheckpoint and brokerIdentity are inside the store. Stop the broker, and wait until it has exited.
     - text: If the store has symbolic links to other disks, the new folder gets their contents instead. Check that it has room for them.
   commands:
     - { run: ls -d "$NEW/commitlog", modes: [fixed-roles, controller] }
@@ -157,7 +158,7 @@ move-controller-data:
     controller: [5.3.3, 5.5.1]
   keepsOriginal: true
   before:
-    - text: Check that controllerType is not set, or is DLedger. Stop this controller only.
+    - text: Check that controllerType is not set, or is DLedger. Stop this controller only, and wait until it has exited.
   settings:
     - set: { controllerStorePath: $NEW }
   after:

@@ -993,8 +993,8 @@
   "以平时的用户执行平时的启动命令，并带上全部参数。"
 "Point your start command, and ROCKETMQ_HOME if it is set, to the folder of the {0} release.":
   "把启动命令和 ROCKETMQ_HOME（如已设置）指向{0}版本的目录。"
-"mqshutdown stops every {0} on this host. If the host runs more than one, use kill <PID> instead (without -9).":
-  "mqshutdown 会停止本机上的所有 {0}。如果本机运行了不止一个，请改用 kill <PID>（不要加 -9）。"
+"mqshutdown stops every {0} on this host. If the host runs more than one, use kill <PID> instead (without -9), and wait for the exit.":
+  "mqshutdown 会停止本机上的所有 {0}。如果本机运行了不止一个，请改用 kill <PID>（不要加 -9），并等待进程退出。"
 "mqshutdown would stop {0}, too. Run this as the server's user; it signals only the process on its port:":
   "mqshutdown 会同时停止 {0}。请以该服务的用户执行下面的命令，它只向监听其端口的进程发送信号："
 "Leave the settings as they are: servers that still run the new release read the same configuration. The rollback of step {0} undoes them. A server that starts before that has them until its next restart.":
@@ -1427,6 +1427,22 @@
   "没有 NameServer 列出它"
 "the runbook has it stopped at this point, and it is unreachable while other servers respond":
   "按操作手册它此时应已停止，而且其他服务有响应，它却无法访问"
+"{0} Wait until its process has exited.":
+  "{0}请等待其进程退出。"
+"With the KillMode of this unit, systemctl can return while {0} still runs.":
+  "由于该 unit 的 KillMode，systemctl 返回时 {0} 可能仍在运行。"
+"Watch the pod of {0}.":
+  "请观察 {0} 的 Pod。"
+"Continue only when the process of {0} has exited: follow sees only its port.":
+  "请等 {0} 的进程退出后再继续：follow 只能看到它的端口。"
+"Do not start {0} until its previous process has exited.":
+  "{0} 之前的进程退出之前，不要启动它。"
+"A rollback has begun, and is not known to be complete.":
+  "回滚已开始，尚不确定是否完成。"
+"The upgrade was rolled back.":
+  "升级已回滚。"
+"| Entry | Host | Servers | Commands in the runbook | Done at (UTC) |":
+  "| 条目 | 主机 | 服务 | 操作手册中的命令 | 完成时间（UTC） |"
 "Assuming that {0} has stopped: {1}. Verify that it has exited.":
   "假定 {0} 已停止：{1}。请确认它已退出。"
 "Not checked: {0} {1}. follow continues without it.":

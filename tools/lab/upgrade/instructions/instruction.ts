@@ -2,6 +2,7 @@
 // tools.
 
 import { z } from 'zod';
+import { t } from '../../../base/text/language.ts';
 
 const argv = z.array(z.string()).min(1);
 
@@ -110,7 +111,8 @@ export const isFileChange = (part: InstructionPart): part is FileChange =>
 export const textPart = (text: string): InstructionPart => ({ kind: 'text', text });
 
 export function manualWork(task: ManualWork['task'], text: string, path?: string): InstructionPart {
-  return { kind: 'manual', task, text, ...(path !== undefined && { path }) };
+  const whole = task === 'stop' ? t`${text} Wait until its process has exited.` : text;
+  return { kind: 'manual', task, text: whole, ...(path !== undefined && { path }) };
 }
 
 export function command(

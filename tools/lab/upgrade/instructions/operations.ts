@@ -9,6 +9,7 @@ import {
 } from './instruction.ts';
 import type { Role } from '../../settings/role.ts';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
+import { roleExitWait, stopByPort } from './exit-wait.ts';
 
 export interface ServerState {
   /** The server's start files point to the new release. */
@@ -89,21 +90,22 @@ export function withoutStartFile(server: HostServer): PlatformOperations {
   };
 }
 
-/** Stops one server. `mqshutdown` stops every server of a role on the host, so it is used only if there is just one. */
+/**
+ * Stops one server, and waits for its exit. `mqshutdown` stops every server of a role on the host, so it is used only if there is just
+ * one. It fails for a broker with a Proxy although it stops it, so the wait ignores its exit code.
+ */
 export function shutdownParts({ host, role, address, neighbours }: HostServer, mqshutdown: string): InstructionPart[] {
   if (neighbours.length === 0)
     return [
       textPart(
-        t`mqshutdown stops every ${role === 'namesrv' ? 'NameServer' : role} on this host. If the host runs more than one, use kill <PID> instead (without -9).`,
+        t`mqshutdown stops every ${role === 'namesrv' ? 'NameServer' : role} on this host. If the host runs more than one, use kill <PID> instead (without -9), and wait for the exit.`,
       ),
-      command(host, ['sh', mqshutdown, role]),
+      command(host, ['sh', mqshutdown, role], { followedBy: [roleExitWait(role)] }),
     ];
-  // With the quotes, kill fails unless exactly one process listens on the port.
-  const pid = `ss -Hltnp sport = :${parseAddress(address).port} | grep -o "pid=[0-9]*" | cut -d= -f2 | sort -u`;
   return [
     textPart(
       t`mqshutdown would stop ${neighbours.join(', ')}, too. Run this as the server's user; it signals only the process on its port:`,
     ),
-    command(host, ['sh', '-c', `kill "$(${pid})"`]),
+    command(host, stopByPort(parseAddress(address).port)),
   ];
 }

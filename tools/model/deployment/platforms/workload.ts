@@ -193,6 +193,8 @@ export interface Pods {
   readonly size: FileLocation;
   /** The pod names, if they are known in advance, as for a StatefulSet. */
   readonly names: readonly string[];
+  /** The labels of the pods, such as `app=broker`; absent where the operator chooses them. */
+  readonly labels?: readonly string[];
   /** The Service that gives each pod a DNS name; null without one. */
   readonly serviceName: string | null;
   readonly namespace: string | null;

@@ -18,6 +18,7 @@ import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import type { Position } from './position.ts';
 import { aheadOfMasterText, remediesFor, whyToGoBack } from './remedies.ts';
 import { blocks, isManual, meaningOf, reasonsText } from './step-conditions.ts';
+import { beforeStartNotice } from './exit-notices.ts';
 
 interface Context {
   readonly position: Position;
@@ -116,6 +117,9 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
   const unmet = verify.filter(blocks);
   const open = position.outline.runbook.steps[position.done];
   const section = position.outline.sectionOf(step);
+  const restarted = servers.filter((name) =>
+    position.outline.track(name).restarts.some(({ stop, start }) => start === step && stop !== null),
+  );
   const isSwapped =
     step.verb === 'stop' && open?.verb === 'stop' && !section.includes(open) && !position.hasBegun(section);
   return [
@@ -137,6 +141,7 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
       ...new Set(verify.filter(isManual).map((result) => t`Before step ${number}, verify that ${meaningOf(result)}.`)),
       ...(noReturn === null ? [] : [t`NO ROLLBACK AFTER STEP ${number}: ${noReturn}`]),
       ...(harm === undefined ? [] : [t`DATA LOSS WITH STEP ${number}: ${harm}`]),
+      ...(restarted.length === 0 ? [] : [beforeStartNotice(restarted)]),
       ...downtimeNotices(position.outline.runbook, step, servers, now),
     ].map(next),
     stepLine(action, previous, context),
@@ -182,19 +187,16 @@ function waitLines(action: Wait, context: Context): OperatorMessage[] {
 function startLines(name: string, { step, cause }: Of<'start' | 'stop'>, context: Context): OperatorMessage[] {
   const { position, now, led } = context;
   const how = howToStart(name, position);
+  const why = `${causeText(cause, name, context)} ${beforeStartNotice([name])}`;
   if (cause.kind !== 'stopped' && cause.kind !== 'early')
-    return [
-      once(
-        deviationMessage(t`${causeText(cause, name, context)} Undo step ${step.number} for ${name}:${how}`),
-        `${name} stopped`,
-      ),
-    ];
+    return [once(deviationMessage(t`${why} Undo step ${step.number} for ${name}:${how}`), `${name} stopped`)];
   const [reason = t`${name} is not running`] = evaluate('serves', now, { servers: [name] }).reasons;
   const group = led.get(name) ?? null;
   const text = [
     `${reason}.`,
     ...(group === null ? [] : [t`It was master of ${group}.`]),
     cause.kind === 'early' ? t`It should not be stopped until step ${step.number}.` : t`No later step stops it.`,
+    beforeStartNotice([name]),
     t`Before you continue:${how}`,
   ].join(' ');
   const lines = [once(deviationMessage(text), `${name} stopped`)];

@@ -11,6 +11,7 @@ import { deviationMessage, MessageFilter, type OperatorMessage } from './operato
 import type { Position } from './position.ts';
 import type { Change } from './reconcile.ts';
 import { blocks, isManual, isManualStep, meaningOf, reasonsText } from './step-conditions.ts';
+import { afterStopNotice } from './exit-notices.ts';
 
 /** What a broker does once a step with this verb is no longer in effect. */
 const undoneSwitches = (): Readonly<Record<string, string>> => ({
@@ -91,6 +92,7 @@ export class Narrator {
       return isHidden ? t`${name} runs ${release} (it does not report its release)` : [];
     });
     const checks = [...results.filter(isManual).map(meaningOf), ...releases].map((what) => t` Verify that ${what}.`);
+    if (step.verb === 'stop') checks.push(` ${afterStopNotice(step.servers)}`);
     const unmet = results.filter(blocks);
     const took = tookMs === null ? '' : t`, ${durationText(tookMs)} after it was shown`;
     const done: OperatorMessage = { kind: 'done', text: t`Step ${step.number} is done${took}.${checks.join('')}` };

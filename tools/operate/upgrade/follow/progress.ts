@@ -87,6 +87,20 @@ const progressFile = z.strictObject({
   baseline: baseline.optional(),
   /** Present while a guided rollback is under way. */
   rollback: rollback.optional(),
+  /** The steps that were complete when a rollback or `--done` reset the position. Not all of them have `times`. */
+  formerSteps: z.array(z.number().int()).optional(),
+  /** The finished entries of every guided rollback, in order. */
+  undone: z
+    .array(
+      z.strictObject({
+        atMs: z.number(),
+        title: z.string(),
+        servers: z.array(z.string()),
+        hosts: z.array(z.string().nullable()),
+        commands: z.array(z.string()),
+      }),
+    )
+    .optional(),
   /** Deviations from the runbook. */
   events: z.array(z.strictObject({ atMs: z.number(), text: z.string() })),
 });
@@ -97,7 +111,13 @@ export const initialProgress: UpgradeProgress = { version: 1, done: 0, times: []
 
 /** The progress after `--done`: the steps up to `done` are complete, and nothing is known about later ones. */
 export function progressAfter(progress: UpgradeProgress, done: number): UpgradeProgress {
-  return { ...progress, done, executed: undefined, position: undefined, rollback: undefined };
+  const formerSteps = [...new Set([...(progress.formerSteps ?? []), ...completeSteps(progress)])];
+  return { ...progress, done, formerSteps, executed: undefined, position: undefined, rollback: undefined };
+}
+
+export function completeSteps({ done, position: stored }: UpgradeProgress): Set<number> {
+  const later = stored?.steps.flatMap(({ number, isComplete }) => (isComplete ? number : [])) ?? [];
+  return new Set([...Array.from({ length: done }, (_, i) => i + 1), ...later]);
 }
 
 const fileIn = (folder: string) => path.join(folder, 'progress.json');

@@ -2,42 +2,23 @@ import { t } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { commandsOf, hostsOf } from './instruction.ts';
-import type { UpgradeProgress } from './progress.ts';
+import { completeSteps, type UpgradeProgress } from './progress.ts';
 
-export function upgradeRecordMarkdown(
-  { title, from, to, steps, warnings = [] }: StepsFile,
-  { done, position, times, events }: UpgradeProgress,
-): string {
-  const isComplete = (number: number) =>
-    number <= done || position?.steps.some((step) => step.number === number && step.isComplete);
-  const complete = steps.filter(({ number }) => isComplete(number));
-  const rows = complete.map(({ number, hand, verb, servers, ms }) => {
-    const time = times.findLast((one) => one.number === number);
-    const hosts = hostsOf(hand)
-      .filter((host) => host !== null)
-      .join(', ');
-    const commands = commandsOf(hand)
-      .map((command) => `\`${command}\``)
-      .join(', ');
-    const what = `${verb} ${servers.join(', ')}`;
-    const took =
-      time === undefined
-        ? ['', '']
-        : [timeOf(time.typedMs), secondsText(time.heldMs - (time.offeredMs ?? time.typedMs))];
-    const cells = [String(number), hosts, what, commands, ...took, ms === null ? '' : secondsText(ms)];
-    return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-  });
-  const end = done === steps.length ? t`All steps are done.` : t`${complete.length} of ${steps.length} steps are done.`;
+/** The history of an upgrade: every step that was completed, even if it was undone later, and every rollback. */
+export function upgradeRecordMarkdown(runbook: StepsFile, progress: UpgradeProgress): string {
+  const { title, from, to, steps, warnings = [] } = runbook;
+  const { events } = progress;
   return [
     `# ${title}`,
     '',
-    t`From ${from ?? t`the old release`} to ${to ?? t`the new one`}. ${end}`,
+    t`From ${from ?? t`the old release`} to ${to ?? t`the new one`}. ${stateText(steps.length, progress)}`,
     '',
     ...warnings.flatMap((warning) => [t`The runbook warned: ${warning}`, '']),
     t`| Step | Host | What | Commands in the runbook | At (UTC) | Took | In the rehearsal |`,
     '|---|---|---|---|---|---|---|',
-    ...rows,
+    ...stepRows(runbook, progress),
     '',
+    ...rollbackSection(progress),
     t`## Events`,
     '',
     ...(events.length === 0
@@ -47,4 +28,46 @@ export function upgradeRecordMarkdown(
   ].join('\n');
 }
 
+function stateText(total: number, progress: UpgradeProgress): string {
+  const { size } = completeSteps(progress);
+  if (progress.rollback !== undefined) return t`A rollback has begun, and is not known to be complete.`;
+  if (size === 0 && progress.undone !== undefined) return t`The upgrade was rolled back.`;
+  return size === total ? t`All steps are done.` : t`${size} of ${total} steps are done.`;
+}
+
+/** One row for each time that a step was completed. */
+function stepRows({ steps }: StepsFile, progress: UpgradeProgress): string[] {
+  const { times, formerSteps = [] } = progress;
+  const complete = completeSteps(progress);
+  return steps.flatMap(({ number, hand, verb, servers, ms }) => {
+    const timed = times
+      .filter((time) => time.number === number)
+      .map(({ typedMs, heldMs, offeredMs = typedMs }) => [timeOf(typedMs), secondsText(heldMs - offeredMs)]);
+    const runs = timed.length === 0 && (complete.has(number) || formerSteps.includes(number)) ? [['', '']] : timed;
+    return runs.map((took, i) => {
+      const isInEffect = complete.has(number) && i === runs.length - 1;
+      const what = `${verb} ${servers.join(', ')}${isInEffect ? '' : ` (${t`undone`})`}`;
+      const rehearsed = ms === null ? '' : secondsText(ms);
+      return row([String(number), hostsCell(hostsOf(hand)), what, commandsCell(commandsOf(hand)), ...took, rehearsed]);
+    });
+  });
+}
+
+function rollbackSection({ undone = [] }: UpgradeProgress): string[] {
+  if (undone.length === 0) return [];
+  return [
+    `## ${t`Rollback`}`,
+    '',
+    t`| Entry | Host | Servers | Commands in the runbook | Done at (UTC) |`,
+    '|---|---|---|---|---|',
+    ...undone.map(({ title, hosts, servers, commands, atMs }) =>
+      row([title, hostsCell(hosts), servers.join(', '), commandsCell(commands), timeOf(atMs)]),
+    ),
+    '',
+  ];
+}
+
+const row = (cells: readonly string[]) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+const hostsCell = (hosts: readonly (string | null)[]) => hosts.filter((host) => host !== null).join(', ');
+const commandsCell = (commands: readonly string[]) => commands.map((command) => `\`${command}\``).join(', ');
 const timeOf = (ms: number) => new Date(ms).toISOString().slice(0, 19).replace('T', ' ');

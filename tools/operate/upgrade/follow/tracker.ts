@@ -55,6 +55,7 @@ export class UpgradeTracker {
   readonly #quietMs: number;
   readonly #reachability: Reachability;
   readonly #narrator: Narrator;
+  readonly #history: Pick<UpgradeProgress, 'formerSteps' | 'undone'>;
   readonly #times: StepTimes;
   readonly #restartedLogs = new RestartedLogs();
   readonly #watched = new Set<string>();
@@ -74,6 +75,7 @@ export class UpgradeTracker {
     this.#position = new Position(new Outline(runbook), progress);
     this.#reachability = new Reachability(runbook);
     this.#narrator = new Narrator(this.#position);
+    this.#history = { formerSteps: progress.formerSteps, undone: progress.undone };
     this.#times = new StepTimes(progress.times);
     [this.#baseline, this.#events, this.#quietMs] = [progress.baseline ?? [], progress.events, quietMs];
   }
@@ -85,7 +87,15 @@ export class UpgradeTracker {
 
   get progress(): UpgradeProgress {
     const { done, stored: position } = this.#position;
-    return { version: 1, done, position, times: this.#times.all, baseline: this.#baseline, events: this.#events };
+    return {
+      version: 1,
+      done,
+      position,
+      times: this.#times.all,
+      baseline: this.#baseline,
+      events: this.#events,
+      ...this.#history,
+    };
   }
 
   get isOver(): boolean {

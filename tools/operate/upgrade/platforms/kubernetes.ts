@@ -94,6 +94,35 @@ export function shutdownPod(
   ];
 }
 
+/** @param selection the names of the pods, or a label selector with its option */
+export function untilGone(server: DeployedServer, name: string, selection: readonly string[]): InstructionPart[] {
+  return [
+    textPart(t`Wait until the old ${name} is gone:`),
+    kubectl(server, 'wait', '--for=delete', readyTimeout, 'pod', ...selection),
+  ];
+}
+
+/** Waits for the pods that scaling down from `running` to `stopped` removes. */
+function untilScaledDown(
+  server: DeployedServer,
+  stopped: number,
+  running: number,
+  { servers }: PlatformContext,
+): InstructionPart[] {
+  const { workload, index, name } = server.container!;
+  const { names, owner, labels = [] } = workload.pods!;
+  // Only the last server waits, or the others would be killed before they get their shutdown commands.
+  if (server.role !== 'namesrv' && index < running - 1) return [];
+  const removed = names.slice(stopped, running);
+  if (removed.length > 0) return untilGone(server, removed.join(', '), removed);
+  const selectsOthers = servers
+    .flatMap(({ container }) => container?.workload.pods ?? [])
+    .some((other) => other.owner !== owner && labels.every((label) => other.labels?.includes(label)));
+  return labels.length === 0 || selectsOthers
+    ? [manualWork('stop', t`Watch the pod of ${name}.`)]
+    : untilGone(server, name, ['-l', labels.join(',')]);
+}
+
 export function inPod(
   server: DeployedServer,
   pod: string,
@@ -118,12 +147,6 @@ export function podsOneByOne(
   // A terminating pod can be Ready, and its replacement has the same name. The label tells the two apart.
   const label = (pod: string) => `switchlab-old-pod=${pod}`;
   const ready = (pod: string) => [
-    ...(isAwaited
-      ? []
-      : [
-          textPart(t`Wait until the old ${pod} is gone:`),
-          kubectl(server, 'wait', '--for=delete', readyTimeout, 'pod', '-l', label(pod)),
-        ]),
     textPart(t`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
   ];
@@ -134,6 +157,7 @@ export function podsOneByOne(
           kubectl(server, 'label', '--overwrite', 'pod', pod, label(pod)),
           kubectl(server, 'delete', 'pod', pod, '--wait=false'),
           ...shutdownPod(server, pod, container, state),
+          ...untilGone(server, pod, ['-l', label(pod)]),
         ];
   return {
     stop: (state: ServerState) =>
@@ -163,7 +187,12 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   // A StatefulSet stops the pods with the highest numbers first, and starts them last.
   const [stopped, running] = server.role === 'broker' ? [Math.min(index, 1), index === 0 ? 1 : count] : [0, count];
   const pod = names.length === 0 ? workloadName : name;
-  const ending = (state: ServerState) => shutdownPod(server, pod, container, state);
+  const ending = (state: ServerState) => [
+    ...shutdownPod(server, pod, container, state),
+    ...(context.joins
+      ? untilScaledDown(server, 0, count, context)
+      : untilScaledDown(server, stopped, running, context)),
+  ];
   const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container, context) : null;
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
   const isEdited =

@@ -2,7 +2,15 @@ import { t } from '../../../base/text/language.ts';
 import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform, PlatformContext, PlatformTask } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { checkImagePullTask, commonPodPlatform, inPod, podsOneByOne, shutdownPod, sharedByPods } from './kubernetes.ts';
+import {
+  checkImagePullTask,
+  commonPodPlatform,
+  inPod,
+  podsOneByOne,
+  shutdownPod,
+  untilGone,
+  sharedByPods,
+} from './kubernetes.ts';
 import { kubectl, kubectlOnManifests } from './kubectl.ts';
 import { onDeleteStrategy } from './update-strategy.ts';
 import { containerRelease } from './release-edits.ts';
@@ -37,7 +45,11 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
   const commands =
     role === 'broker'
       ? {
-          stop: (state: ServerState) => [scale(0), ...shutdownPod(server, pod, container, state)],
+          stop: (state: ServerState) => [
+            scale(0),
+            ...shutdownPod(server, pod, container, state),
+            ...untilGone(server, pod, [pod]),
+          ],
           start: () => [kubectlOnManifests(server, 'apply'), scale(1)],
           switchTo: (release: 'old' | 'new') => [...setImage(release), ...setNamesrvs(server, set, context)],
         }

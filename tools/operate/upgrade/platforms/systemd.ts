@@ -7,6 +7,7 @@ import { command, manualWork, textPart } from '../../../lab/upgrade/instructions
 import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { stopSecondsOf, withRaisedStopLimit } from './unit-stop-limit.ts';
+import { roleExitWait } from '../../../lab/upgrade/instructions/exit-wait.ts';
 
 /** The server is stopped with `systemctl`, because systemd would restart it after `mqshutdown`. */
 export function systemdPlatform(server: DeployedServer, given: HostLaunch, context: PlatformContext): Platform {
@@ -82,10 +83,16 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
         ['disable', '--now'],
       ]
     : [['start'], ['stop']];
+  // With these modes, systemctl returns when the start script has exited, while its java process may still run.
+  const leavesChildren = /^\s*KillMode\s*=\s*(process|none)\b/m.test(text);
+  const exitWait =
+    neighbours.length === 0
+      ? command(host, roleExitWait(server.role))
+      : manualWork('stop', t`With the KillMode of this unit, systemctl can return while ${server.name} still runs.`);
   const platform: Platform = {
     ...base,
     lastingEdits: editBetween(unit.path, unit.text, text),
-    stop: () => [isAlone ? systemctl(...stop, unit.name) : byHand('stop')],
+    stop: () => (isAlone ? [systemctl(...stop, unit.name), ...(leavesChildren ? [exitWait] : [])] : [byHand('stop')]),
     start: ({ isSwitched }) => [
       ...(context.joins ? [reload] : []),
       ...(isAlone ? [systemctl(...start, unit.name), ...running(base.home(isSwitched))] : [byHand('start')]),

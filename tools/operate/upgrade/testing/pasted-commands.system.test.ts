@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
@@ -66,3 +66,28 @@ test('a block does not go on after mqadmin has failed with exit code 0', async (
   for (const subcommand of ['updateBrokerConfig', 'deleteTopic'])
     assert.equal(await goesOn(subcommand, 'echo SubCommandException >&2'), false, subcommand);
 });
+
+for (const [how, neighbours] of [
+  ['mqshutdown', []],
+  ['kill', ['b']],
+] as const)
+  test(`a stop with ${how} returns only when a server that closes its port early has exited`, {
+    skip: !hasSs && 'install ss (iproute2)',
+  }, async (t) => {
+    await using folder = await temporaryFolder();
+    const slow = `const s = net.createServer().listen(0, '127.0.0.1', () => console.log(String(s.address().port)));
+      process.on('SIGTERM', () => s.close(() => setTimeout(() => fs.writeFileSync('flushed', ''), 1500)))`;
+    const args = ['-e', slow.replace('\n', ''), 'org.apache.rocketmq.broker.BrokerStartup'];
+    const child = spawn(process.execPath, args, { argv0: 'java', cwd: folder.path });
+    t.after(() => child.kill('SIGKILL'));
+    const address = `127.0.0.1:${Number(String(await once(child.stdout, 'data')))}`;
+    // Both scripts are limited to this process, because other tests run brokers too. The exit code is that for a broker with a Proxy.
+    writeFileSync(path.join(folder.path, 'mqshutdown'), `kill ${child.pid}; exit 255`);
+    writeFileSync(path.join(folder.path, 'ps'), `#!/bin/sh\n/bin/ps "$@" | grep -E "^ *(${child.pid}|$PPID) "`, {
+      mode: 0o755,
+    });
+    const parts = shutdownParts({ host: '', role: 'broker', address, file: '', neighbours }, 'mqshutdown');
+    const env = { PATH: `${folder.path}:${process.env.PATH}` };
+    await execa('sh', ['-c', commandsAmong(parts).join('\n')], { cwd: folder.path, env });
+    assert.ok(existsSync(path.join(folder.path, 'flushed')));
+  });

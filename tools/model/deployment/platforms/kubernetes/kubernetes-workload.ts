@@ -57,6 +57,7 @@ export function workloadOf(
       ...strategyOf(resource),
       size: { path: file, line: pods.sizeLine },
       names: pods.podNames,
+      labels: pods.metadata.at('labels').entries.map(([name, { text }]) => `${name}=${text}`),
       serviceName: resource.tree.at('spec', 'serviceName').text || null,
       namespace: resource.namespace,
       home: homeOf(run, pods),

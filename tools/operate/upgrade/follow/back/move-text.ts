@@ -11,6 +11,7 @@ import { adviceDelayMs, remedyFor } from '../remedies.ts';
 import { isHopeless, meaningOf, reasonsText, type RequirementResult } from '../step-conditions.ts';
 import { isManualMove } from './move-state.ts';
 import { type Move, moveInstructions, moveTitle } from './moves.ts';
+import { afterStopNotice, beforeStartNotice } from '../exit-notices.ts';
 
 /** `verify` lists the conditions that only the operator can check. */
 export type MoveStatus = { readonly move: Move } & (
@@ -59,7 +60,8 @@ export function statusMessages(status: MoveStatus, now: Snapshot, isInteractive:
   const verify = status.verify.map((result) => t` Verify that ${meaningOf(result)}.`).join('');
   if (status.kind === 'done') {
     const text = isManualMove(move) ? t`Assuming that this was done: ${title}.` : t`Done: ${title}.`;
-    return [{ kind: 'done', text: text + verify }];
+    const exit = move.verb === 'stop' ? ` ${afterStopNotice(move.servers)}` : '';
+    return [{ kind: 'done', text: text + verify + exit }];
   }
   const lines = [
     ...notices(move, now),
@@ -75,6 +77,7 @@ function notices({ verb, servers, steps: [{ groups }] }: Move, now: Snapshot): s
     return [t`Downtime begins: writes to ${group} stop with this entry.`];
   if (verb === 'stop' && master !== undefined && servers.includes(master.name))
     return [t`${master.name} is now the master of ${group}.`];
+  if (verb === 'start') return [beforeStartNotice(servers)];
   if (verb !== 'elect' || record === undefined) return [];
   const id = replicasAt(record, addressNamed(now, servers[0]!)).at(-1)?.brokerId ?? firstBrokerId;
   return id === firstBrokerId ? [] : [t`${servers[0]} has the brokerId ${id}.`];

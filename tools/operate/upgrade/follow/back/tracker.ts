@@ -32,6 +32,7 @@ import {
 import { closingMessage, unclearServers, movePrompt, type MoveStatus, statusMessages } from './move-text.ts';
 import { type Move, movesOf, moveTitle } from './moves.ts';
 import { observedEntries } from './observed-entries.ts';
+import { commandsOf, hostsOf, instructionsFor } from '../instruction.ts';
 
 /**
  * Guides a rollback. It finds the moves from the cluster, and then takes them in order: a move is offered while its
@@ -133,6 +134,7 @@ export class RollbackTracker {
       statuses.push(status);
       if (status.kind === 'due') this.#noteOffer(status.move, status.servers, now);
       if (status.kind === 'needless' && this.#state.done < i) continue;
+      if (status.kind === 'done') this.#recordMoves(statuses, now.atMs);
       if (status.kind === 'done' || status.kind === 'needless') this.#state.done = i + 1;
       else if (status.kind !== 'due' || this.isInteractive || !isManualMove(status.move)) return statuses;
     }
@@ -259,8 +261,20 @@ export class RollbackTracker {
 
   #pass(): boolean {
     if (this.#current === undefined) return false;
+    this.#recordMoves([this.#current], this.#previous!.atMs);
     [this.#state.done, this.#current, this.#hasBegun] = [this.#moves.indexOf(this.#current.move) + 1, undefined, true];
     return true;
+  }
+
+  /** Adds the moves that are about to count as done to the record. */
+  #recordMoves(statuses: readonly MoveStatus[], atMs: number): void {
+    const entries = statuses.flatMap(({ kind, move }) => {
+      if (kind === 'needless' || this.#moves.indexOf(move) < this.#state.done) return [];
+      const { task, steps, servers } = move;
+      const hand = task?.hand ?? steps.flatMap((step) => instructionsFor(servers, step, step.back!.hand));
+      return { atMs, title: moveTitle(move), servers: [...servers], hosts: hostsOf(hand), commands: commandsOf(hand) };
+    });
+    this.#progress = { ...this.#progress, undone: [...(this.#progress.undone ?? []), ...entries] };
   }
 
   #record(atMs: number, text: string): void {

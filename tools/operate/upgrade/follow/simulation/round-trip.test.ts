@@ -7,6 +7,7 @@ import { SimulatedRun } from './run.fixture.ts';
 import { type SimulatedSite, siteFor, siteOf, withOlderRunbook } from './sites.fixture.ts';
 import { casesFolder } from '../../testing/cases.fixture.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
+import { upgradeRecordMarkdown } from '../record.ts';
 
 const size = { groups: 1, replicas: 2 };
 const group = 'broker-a';
@@ -129,4 +130,38 @@ test('each prepared file is installed and reverted once, with one confirmation',
 test('the runbook names the controllers even if no step acts on them', async () => {
   const { runbook } = await siteFor('master-slave-aligned', size);
   assert.deepEqual(runbook.controllers, ['ctl-0:9878', 'ctl-1:9878', 'ctl-2:9878']);
+});
+
+for (const isInteractive of [true, false]) {
+  const mode = isInteractive ? 'on a terminal' : 'without a terminal';
+
+  test(`${mode}, the record keeps the upgrade and its rollback, also after a second upgrade`, () => {
+    const run = upgraded(moving, isInteractive);
+    const rowsOf = (progress: typeof initialProgress, row: RegExp) =>
+      upgradeRecordMarkdown(moving.runbook, progress).match(row) ?? [];
+    const [step, undo] = [/^\| \d+ \|/gm, /^\| Undo step.*/gm];
+    const steps = rowsOf(run.tracker.progress, step);
+    const progress = run.obeyRollback(run.tracker.progress);
+    assert.deepEqual(rowsOf(progress, step), steps);
+    const entries = rowsOf(progress, undo);
+    assert.ok(entries.length > 4 && new Set(entries).size === entries.length, entries.join('\n'));
+    run.startFollow(progress);
+    run.obeyUntil();
+    assert.deepEqual(rowsOf(run.tracker.progress, undo), entries);
+    assert.ok(rowsOf(run.tracker.progress, step).length > steps.length);
+  });
+
+  test(`${mode}, follow says in both directions that a stopped broker has to exit before it starts again`, () => {
+    const run = upgraded(moving, isInteractive);
+    const forward = run.transcript.splice(0);
+    run.obeyRollback(run.tracker.progress);
+    for (const lines of [forward, run.transcript])
+      for (const { name } of moving.runbook.servers.filter(({ role }) => role === 'broker'))
+        assert.match(lines.join('\n'), new RegExp(`the process of ${name} has exited[^]*Do not start ${name} until`));
+  });
+}
+
+test('steps that only --done has recorded stay in the record when the position is reset', () => {
+  const record = upgradeRecordMarkdown(moving.runbook, progressAfter(progressAfter(initialProgress, 3), 0));
+  assert.equal(record.match(/^\| \d .*\(undone\)/gm)?.length, 3);
 });

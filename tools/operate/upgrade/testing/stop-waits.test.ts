@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { commandsAmong, runbookFor, runbookForFiles } from './cases.fixture.ts';
+import { nightSite } from './night-site.fixture.ts';
+
+const waits = /STILL RUNNING|^systemctl (stop|disable)|^docker.* stop |wait --for=delete|delete pod \S+$/;
+
+for (const site of ['two-hosts-with-accounts', 'units-execstop', 'compose-two-files', 'statefulsets', 'operator'])
+  test(`${site}: every stop of the upgrade and the rollback ends with a command that waits for the exit`, async () => {
+    const { files } = await runbookFor({ paths: [site], to: '5.3.1' });
+    const stops = files.script.flatMap((step) => [step, step.rollback].filter((one) => one?.action?.verb === 'stop'));
+    assert.ok(stops.length >= 4);
+    for (const stop of stops) assert.match(commandsAmong(stop!.hand.flatMap(({ parts }) => parts)).at(-1)!, waits);
+  });
+
+test('a unit whose KillMode leaves the java process running gets a wait of its own', async () => {
+  const site = Object.entries(nightSite()).map(([name, text]) => [
+    name,
+    text.replace('[Service]', '$&\nKillMode=process'),
+  ]);
+  const { files } = await runbookForFiles(Object.fromEntries(site), { plan: 'cluster-to-controller-mode' });
+  const stop = files.script.find(({ action, members }) => action.verb === 'stop' && members[0]!.role === 'broker')!;
+  assert.match(commandsAmong(stop.hand[0]!.parts).join('\n'), /^systemctl stop .*\n.*BrokerStartup.*STILL RUNNING/);
+});
