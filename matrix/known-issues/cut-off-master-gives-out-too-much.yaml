@@ -4,6 +4,7 @@ trigger: a master and one slave are cut off from the others
 role: broker
 hits:
   modes: [controller]
+  replicas: 3
 affected: '>=5.0.0 <=5.1.0'
 seen: [5.1.0]
 fixed: 5.1.1

@@ -9,7 +9,7 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (adds the master's offsets to its own and removes none)
 avoid:
-  text: Delete the consumer group and its offsets on every broker in the group, including the slaves.
+  text: Check that the consumer group and its offsets are deleted on every broker in the group, including the slaves.
 cause: A slave merges the offset table of its master into its own. An entry that the master has deleted stays on the slave.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
 note: >-

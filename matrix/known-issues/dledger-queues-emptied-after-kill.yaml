@@ -1,5 +1,6 @@
 title: A DLedger broker that was killed restarts with truncated consume queues, and messages that are in its log are not delivered.
 harm: lost
+trigger: a broker is killed
 role: broker
 hits:
   modes: [dledger]
@@ -13,4 +14,4 @@ cause: >-
   Crash recovery expects each message to have a property that is written only when duplication is enabled. The first message fails this
   check, recovery treats it as the end of the log, and the consume queues are truncated to that offset.
 references: [https://github.com/apache/rocketmq/issues/8032]
-note: Found in the source; not observed on a release.
+note: The reporter saw it on 5.2.0 after killing a pod. Switchlab has not reproduced it.

@@ -15,8 +15,8 @@ source:
 avoid:
   text: >-
     No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave,
-    but a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica.
-    Writes can then still stop for over a minute after a failover. Releases before 5.4.0 do not have this issue, and docs/patches.md has a patch for 5.5.1.
+    but a group of two brokers then refuses writes after a failover until its second replica is back.
+    With three replicas, writes can stop for over a minute after a failover. Releases before 5.4.0 do not have this issue, and docs/patches.md has a patch for 5.5.1.
   settings: { minInSyncReplicas: 2 }
 cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the

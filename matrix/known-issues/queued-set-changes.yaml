@@ -3,6 +3,7 @@ harm: late
 role: broker
 hits:
   modes: [controller]
+  replicas: 3
 affected: '>=5.0.0 <=5.5.1'
 seen: [5.1.0, 5.5.0]
 fixed: null

@@ -3,6 +3,7 @@ harm: stopped
 role: broker
 hits:
   modes: [controller]
+  replicas: 3
 affected: '>=5.0.0 <=5.5.1'
 seen: [5.3.3, 5.5.0, 5.5.1]
 fixed: null

@@ -3,6 +3,7 @@ harm: lost
 role: broker
 hits:
   modes: [fixed-roles]
+  awaited: 2
 affected: '>=4.0.0 <=5.5.1'
 seen: []
 fixed: null

@@ -3,6 +3,7 @@ harm: late
 role: broker
 hits:
   modes: [controller]
+  replicas: 3
 affected: '>=5.0.0 <=5.3.4'
 seen: [5.3.3]
 fixed: 5.4.0

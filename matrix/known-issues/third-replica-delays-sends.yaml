@@ -3,6 +3,8 @@ harm: late
 role: broker
 hits:
   modes: [controller, fixed-roles]
+  replicas: 3
+  awaited: 3
 affected: '>=5.0.0 <=5.1.1'
 seen: [5.1.1]
 fixed: 5.1.2

@@ -12,7 +12,7 @@ source:
 avoid:
   text: >-
     For a pair, set minInSyncReplicas=2 and allAckInSyncStateSet=true; a group of two brokers then refuses writes after a failover until
-    its second replica is back, so add a third replica and upgrade to a fixed release. A master that believes it has no slave refuses
+    its second replica is back, so upgrade to a fixed release. A master that believes it has no slave refuses
     sends.
 cause: >-
   The master asks the controllers to add a slave to the SyncStateSet, and keeps using the old set until they respond. If the response is

@@ -351,3 +351,11 @@
   cause: The DLedger leader throttles a follower that is catching up, at peerPushQuota (20 MB/s by default).
   remedy: Wait. The follower catches up only if messages arrive more slowly than that.
   confirm: Its index in the "watermarks" line approaches ledgerEnd.
+
+- id: dledger-queues-emptied
+  impact: data
+  mode: dledger
+  fragments:
+    - { text: 'DupInfo in properties check failed', class: [CommitLog], releases: '5.2.0' }
+  issue: dledger-queues-emptied-after-kill
+  confirm: The line follows an unclean stop, and `mqadmin topicStatus` shows lower maximum offsets than before it.

@@ -83,8 +83,6 @@
   "推荐版本：{0}。在本方案能升级到的版本中，它最适合你的配置。{1}{2}"
 "{0} A failover can lose messages unless masters wait for their slaves: --configure allAckInSyncStateSet=true has the runbook set that.":
   "{0}除非 Master 等待 Slave，否则主备切换可能丢消息：加上 --configure allAckInSyncStateSet=true，操作手册就会设置它。"
-"a single broker refuses all writes with that setting; {0}":
-  "单个 Broker 在该配置下会拒绝所有写入；{0}"
 "Switchlab has no data on the known issues of {0}.":
   "Switchlab 没有 {0} 的已知问题数据。"
 " Use {0}.":
@@ -209,7 +207,7 @@
   "Master 和一个 Slave 与其他节点断开"
 "The offsets of a deleted consumer group reappear after a failover. A new group with the same name then skips messages.":
   "已删除的消费者组的位点会在主备切换后重新出现，同名的新消费者组因此跳过消息。"
-"Delete the consumer group and its offsets on every broker in the group, including the slaves.":
+"Check that the consumer group and its offsets are deleted on every broker in the group, including the slaves.":
   "在副本组的每个 Broker（包括 Slave）上删除该消费者组及其位点。"
 "A DLedger broker that is leader right after its restart can give new messages the queue offsets of old ones. They are never delivered.":
   "重启后立即成为 Leader 的 DLedger Broker 可能把旧消息的队列位点分配给新消息，这些新消息永远不会被投递。"
@@ -239,8 +237,8 @@
   "失去最后一个 Slave 的 Master 仍继续确认消息；如果该 Slave 成为 Master，这些消息会丢失。"
 "a master is cut off from the network":
   "Master 断网"
-"No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave, but a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica. Writes can then still stop for over a minute after a failover. Releases before 5.4.0 do not have this issue, and docs/patches.md has a patch for 5.5.1.":
-  "目前没有已知的配置能避免这种丢失。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；但只有两个 Broker 的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本。即便如此，主备切换后写入仍可能中断一分钟以上。5.4.0 之前的版本没有此问题；5.5.1 的补丁见 docs/patches.md。"
+"No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave, but a group of two brokers then refuses writes after a failover until its second replica is back. With three replicas, writes can stop for over a minute after a failover. Releases before 5.4.0 do not have this issue, and docs/patches.md has a patch for 5.5.1.":
+  "目前没有已知的配置能避免这种丢失。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；但只有两个 Broker 的副本组在主备切换后会拒绝写入，直到第二个副本恢复。即使有三个副本，主备切换后写入仍可能中断一分钟以上。5.4.0 之前的版本没有此问题；5.5.1 的补丁见 docs/patches.md。"
 "When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.":
   "Master 和 Controller Leader 同时故障时，新消息可能占用旧消息的队列位点，旧消息永远不会被投递。"
 "With SYNC_FLUSH, consumers can get messages that a crash then removes; they then skip the new messages at those offsets.":
@@ -379,8 +377,8 @@
   "被替换的 Master 截断 CommitLog 时，不会把保留下来但尚未确认的消息放入队列。如果它再次成为 Master，这些消息不会被投递。"
 "A slave that has just caught up can be elected without the latest acknowledged messages.":
   "刚追上进度的 Slave 可能在缺少最新已确认消息的情况下当选。"
-"For a pair, set minInSyncReplicas=2 and allAckInSyncStateSet=true; a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica and upgrade to a fixed release. A master that believes it has no slave refuses sends.":
-  "对于双副本，请设置 minInSyncReplicas=2 和 allAckInSyncStateSet=true；但这样的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本，并升级到已修复的版本。认为自己没有 Slave 的 Master 会拒绝发送。"
+"For a pair, set minInSyncReplicas=2 and allAckInSyncStateSet=true; a group of two brokers then refuses writes after a failover until its second replica is back, so upgrade to a fixed release. A master that believes it has no slave refuses sends.":
+  "对于双副本，请设置 minInSyncReplicas=2 和 allAckInSyncStateSet=true；但这样的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请升级到已修复的版本。认为自己没有 Slave 的 Master 会拒绝发送。"
 "With SYNC_FLUSH, a master in controller mode can deliver messages that a power loss then removes; consumers then skip the new messages at those offsets.":
   "使用 SYNC_FLUSH 时，Controller 模式的 Master 可能投递随后因断电而消失的消息；消费者之后会跳过这些位点上的新消息。"
 "A master that is replaced and soon elected again can acknowledge messages that were truncated meanwhile.":
@@ -877,8 +875,8 @@
   "行"
 "known issue":
   "个已知问题"
-"observed issue":
-  "个已观察到的问题"
+"confirmed issue":
+  "个已确认的问题"
 "DLedger mode":
   "DLedger 模式"
 "controller mode":
@@ -1443,6 +1441,58 @@
   "升级已回滚。"
 "| Entry | Host | Servers | Commands in the runbook | Done at (UTC) |":
   "| 条目 | 主机 | 服务 | 操作手册中的命令 | 完成时间（UTC） |"
+"{0} stops, because it has no other replica":
+  "{0} 没有其他副本，因此停止服务"
+"all replicas of {0} stop together":
+  "{0} 的所有副本同时停止"
+"writes to {0} stop, because only learners remain":
+  "{0} 只剩 Learner，写入中断"
+"writes to {0} stop, because it has no majority":
+  "{0} 失去多数派，写入中断"
+"{0} cannot fail over, so its writes stop if the master was there or waits for a slave there":
+  "{0} 无法主备切换；如果 Master 在该处，或在等待该处的 Slave，写入就会中断"
+"writes to {0} stop, including the acknowledgements of POP and gRPC consumers":
+  "{0} 的写入中断，POP 和 gRPC 消费者的确认也无法写入"
+"sends to {0} fail, because the master waits for a slave there":
+  "{0} 的 Master 要等待该处的 Slave，因此发送失败"
+"sends to {0} fail, because too few replicas remain":
+  "{0} 剩余的副本不足，因此发送失败"
+"writes to {0} can pause, and resume without an operator":
+  "{0} 的写入可能暂停，随后自动恢复"
+"the only controller stops, so no master can be elected":
+  "唯一的 Controller 停止，无法选举 Master"
+"the controllers have no majority, so no master can be elected":
+  "Controller 失去多数派，无法选举 Master"
+"the only NameServer stops, so clients get no new routes":
+  "唯一的 NameServer 停止，客户端无法获取新路由"
+"all NameServers stop, so clients get no new routes":
+  "所有 NameServer 停止，客户端无法获取新路由"
+"nothing stops":
+  "服务不受影响"
+"host {0}":
+  "主机 {0}"
+"pod {0}":
+  "Pod {0}"
+"the host of {0}":
+  "{0} 所在的主机"
+"If {0} is lost, {1}.":
+  "如果失去{0}：{1}。"
+"After the upgrade: {0}":
+  "升级之后：{0}"
+"The loss of one host or pod does not stop what has a spare server":
+  "失去一台主机或一个 Pod 不会使有冗余的服务停止"
+"Decide before you begin: the upgraded cluster does not survive every loss of one host or pod. {0} {1}":
+  "开始之前请决定：升级后的集群不能承受任意一台主机或一个 Pod 的故障。{0}{1}"
+"Run three controllers on three hosts, and each replica of a group on another host; or accept that.":
+  "请在三台主机上运行三个 Controller，并把同一组的各副本放在不同主机上；或者接受这一点。"
+"Spread these servers over more hosts, or accept that.":
+  "请把这些服务分散到更多主机上，或者接受这一点。"
+"a broker is killed":
+  "Broker 被强制杀掉"
+"confirmed by Apache's fix, not reproduced":
+  "Apache 已修复确认，未复现"
+"minInSyncReplicas will be above 1, so a new master refuses writes until a slave is in sync. Keep that for the second copy, or rehearse again with --configure minInSyncReplicas=1.":
+  "minInSyncReplicas 将大于 1，因此新 Master 在有 Slave 同步之前会拒绝写入。可为保证第二份数据而保留，或用 --configure minInSyncReplicas=1 重新演练。"
 "Assuming that {0} has stopped: {1}. Verify that it has exited.":
   "假定 {0} 已停止：{1}。请确认它已退出。"
 "Not checked: {0} {1}. follow continues without it.":
@@ -1563,12 +1613,12 @@
   " {0} 有一个已知问题：{1}"
 "{0} Rehearse again with --configure minInSyncReplicas={1}, or accept the risk.":
   "{0}请加上 --configure minInSyncReplicas={1} 重新演练，或接受此风险。"
-"{0} minInSyncReplicas={1} on every replica limits that to the sends already waiting for a slave, but {2} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas={3}, or accept the risk.":
-  "{0}在每个副本上设置 minInSyncReplicas={1}，可把影响限制在已在等待 Slave 的发送，但{2}（本次升级后使用 --goal more-replicas）。请用 --configure minInSyncReplicas={3} 设置，或接受此风险。"
-"The best measured choice accepts that risk.":
-  "实测结果最好的方案接受了这一风险。"
-"the group then refuses writes while any replica is down, so add a replica":
-  "此后任一副本宕机时副本组都会拒绝写入，因此请增加一个副本"
+"{0} minInSyncReplicas={1} on every replica limits that to the sends already waiting for a slave, but {2}. Set it with --configure minInSyncReplicas={3}, or accept the risk.":
+  "{0}在每个副本上设置 minInSyncReplicas={1}，可把影响限制在已在等待 Slave 的发送，但{2}。请用 --configure minInSyncReplicas={3} 设置，或接受此风险。"
+"The recommended configuration accepts that risk.":
+  "推荐配置接受了这一风险。"
+"the group then refuses writes while any replica is down":
+  "此后任一副本宕机时副本组都会拒绝写入"
 ", and the plan keeps your value in {0}":
   "，而方案会保留你在 {0} 中的值"
 "{0} needs {1}={2} on every replica{3}":
@@ -3009,8 +3059,8 @@
   "请检查两个存储目录中哪一个的 commitlog 目录有你的消息。停止该 Broker，不要删除任何东西，也不要执行 cleanBrokerMetadata。如果是先前的存储目录，请用它启动 Broker；否则绝不要再用先前的存储目录启动。"
 "Even with three replicas, that setting stopped writes for over a minute in measured failovers: see docs/reference/failovers.md.":
   "即使有三个副本，该设置在实测的主备切换中也曾使写入中断一分钟以上，见 docs/reference/failovers.md。"
-"a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica":
-  "两副本的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本"
+"a group of two brokers then refuses writes after a failover until its second replica is back":
+  "两副本的副本组在主备切换后会拒绝写入，直到第二个副本恢复"
 "message":
   "条消息"
 "acknowledged message":

@@ -65,7 +65,7 @@ test('a usage error exits with 3, and prints the reason to stderr', async () => 
 });
 
 test('the entries that --strict offers accept its warnings once they have reasons', async () => {
-  const args = ['configs/samples/production', '--version', '5.3.3', '--strict'];
+  const args = ['configs/samples/production', '--version', '5.5.0', '--strict'];
   const before = await doctor(...args);
   assert.equal(before.exitCode, 1);
   assert.doesNotMatch(before.stdout, /Not checked: known issues/);

@@ -138,6 +138,10 @@ export function inControllerMode(broker: ConfFile): boolean {
   return broker.role === 'broker' && broker.release === 'new' && broker.flag('enableControllerMode');
 }
 
+export function isLearner(broker: ConfFile): boolean {
+  return inControllerMode(broker) && broker.flag('asyncLearner');
+}
+
 export function hasEmbeddedController(file: ConfFile): boolean {
   return file.role === 'namesrv' && file.release === 'new' && file.flag('enableControllerInNamesrv');
 }

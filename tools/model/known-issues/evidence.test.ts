@@ -9,7 +9,15 @@ import { type RecordedResult, type RecordedRun, recordedRuns, recordRun } from '
 import { trackRecordPage } from './track-record-page.ts';
 import { outcomeOf } from './track-record.ts';
 
-const issue = { id: 'one', role: 'broker', affected: '>=5.1.0 <=5.3.3', seen: [], proof: { scenario: 'proof' } };
+const issue = {
+  id: 'one',
+  role: 'broker',
+  affected: '>=5.1.0 <=5.3.3',
+  seen: [],
+  fixed: null,
+  references: [],
+  proof: { scenario: 'proof' },
+};
 const runOn = (release: string, ...results: RecordedResult[]): RecordedRun => ({
   release,
   purpose: 'suite',
@@ -73,4 +81,10 @@ test('the track record and the evidence agree on which issues are reproduced', (
   const page = trackRecordPage();
   for (const one of knownIssues())
     assert.equal(page.includes(`| \`${one.id}\` |`), evidenceOf(one).level === 'reproduced', one.id);
+});
+
+test('an issue that was reported to Apache is confirmed only once Apache has fixed it', () => {
+  const references = ['https://github.com/apache/rocketmq/issues/1'];
+  assert.match(textOf([], { references, fixed: '5.3.4' }), /^confirmed by Apache's fix/);
+  for (const changes of [{ references }, { fixed: '5.3.4' }]) assert.match(textOf([], changes), /^found in the source/);
 });

@@ -11,6 +11,8 @@ export interface Evidence {
    */
   readonly level: 'reproduced' | 'observed' | 'read';
   readonly releases: readonly string[];
+  /** For `read`: the issue was reported to Apache, and fixed there. */
+  readonly isFixedUpstream?: boolean;
 }
 
 /** Keeps each answer, because it takes a scan of all results, and a ranking of releases asks for it many times. */
@@ -29,8 +31,16 @@ export const evidenceOf = fromRuns((issue, runs): Evidence => {
     results.some((one) => isResultOf(release, one) && showsIssue(one, issue.id)),
   );
   const observed = sort([...new Set([...issue.seen, ...affectedAmong(credited)])]);
-  return { level: observed.length > 0 ? 'observed' : 'read', releases: observed };
+  if (observed.length > 0) return { level: 'observed', releases: observed };
+  const isReported = issue.references.some((url) => /\/issues\/\d+|CVE-/.test(url));
+  return { level: 'read', releases: [], isFixedUpstream: isReported && issue.fixed !== null };
 });
+
+/** Whether an issue is known to be real. Advice must not depend on whether Switchlab has a scenario for it. */
+export function isConfirmed(issue: KnownIssue): boolean {
+  const { level, isFixedUpstream = false } = evidenceOf(issue);
+  return level !== 'read' || isFixedUpstream;
+}
 
 /** Whether recorded runs show that the settings of the workaround prevent the harm. Without a run, they do not. */
 export const isWorkaroundProven = fromRuns(({ id, avoid, affected }, runs): boolean => {
@@ -45,7 +55,8 @@ export const isWorkaroundProven = fromRuns(({ id, avoid, affected }, runs): bool
 });
 
 /** For example `reproduced on 5.3.3`. */
-export function evidenceText({ level, releases }: Evidence): string {
+export function evidenceText({ level, releases, isFixedUpstream }: Evidence): string {
+  if (isFixedUpstream) return t`confirmed by Apache's fix, not reproduced`;
   if (level === 'read') return t`found in the source code, not reproduced`;
   return level === 'reproduced' ? t`reproduced on ${releases.join(', ')}` : t`observed on ${releases.join(', ')}`;
 }

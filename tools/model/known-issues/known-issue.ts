@@ -114,6 +114,10 @@ const issueFile = z.strictObject({
      * present.
      */
     settings,
+    /** The fewest replicas that a group must have, if a pair is not enough. */
+    replicas: z.int().min(3).optional(),
+    /** The fewest replicas that a send must wait for, including the master. */
+    awaited: z.int().min(2).optional(),
     /** Another process or feature that the cluster must also have. */
     beside: z
       .enum(['proxy', 'learner', 'ha-probe', 'dashed-peer', 'old-compressing-broker', 'small-log-files'])

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { evidenceOf, evidenceText } from './evidence.ts';
+import { evidenceOf, evidenceText, isConfirmed } from './evidence.ts';
 import { type HarmLevel, harmLevels, type KnownIssue, knownIssues, rangeText, workaroundText } from './known-issue.ts';
 import { upstreamStatus } from './upstream.ts';
 
@@ -16,8 +16,7 @@ const modeNames = {
 } as const;
 
 /** Only read in the source, and not confirmed by an upstream report or a security advisory. */
-const isSuspected = (issue: KnownIssue) =>
-  evidenceOf(issue).level === 'read' && issue.upstream === undefined && !issue.references[0]!.includes('CVE-');
+const isSuspected = (issue: KnownIssue) => !isConfirmed(issue) && issue.upstream === undefined;
 
 export function knownIssuesPage(): string {
   const issues = knownIssues().filter((issue) => !isSuspected(issue));
@@ -36,7 +35,7 @@ npm run releases -- configs/samples/production --from 5.3.3
 The command names the issue that decided, and what the choice costs. Issues that always occur weigh most, and then a loss through one
 ordinary failure, whatever its timing. Only these two can make an older release than yours the better one. Next, a release with
 [published results](apache-results.md) is preferred, because few issues have been observed on the others. Then come the
-[measured failovers](failovers.md), and the observed issues by their harm. Suspected ones break ties, and \`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows
+[measured failovers](failovers.md), and the confirmed issues by their harm. Suspected ones break ties, and \`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows
 that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` use the same ranking.
 
 "Releases" lists the releases whose code has the issue. The issue's file has its cause and its location in the source. The
@@ -88,7 +87,10 @@ function cellsOf(issue: KnownIssue, subject: string): Cells {
   return [
     ['Releases', `${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}`],
     [subject, `${title} ${issueLink(id, requirement)}`],
-    ['Applies to', [where, ...set].join('; ')],
+    [
+      'Applies to',
+      [where, ...(hits.replicas === undefined ? [] : [`${hits.replicas} replicas or more`]), ...set].join('; '),
+    ],
     ['Workaround', workaroundText(issue) ?? ''],
     ['Upstream', upstreamStatus(issue)],
   ];

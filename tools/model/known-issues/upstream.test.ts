@@ -26,7 +26,8 @@ test('an issue that was only read in the source is listed as suspected, and ever
     const listedOn = Object.entries(pages).flatMap(([name, page]) =>
       page.includes(`/${issue.id}.yaml`) ? [name] : [],
     );
-    const isConfirmed = issue.upstream !== undefined || issue.id.startsWith('advisory-');
+    const isConfirmed =
+      issue.upstream !== undefined || issue.id.startsWith('advisory-') || evidenceOf(issue).isFixedUpstream;
     assert.deepEqual(listedOn, [evidenceOf(issue).level === 'read' && !isConfirmed ? 'suspected' : 'known'], issue.id);
   }
 });

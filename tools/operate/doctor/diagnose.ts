@@ -110,7 +110,8 @@ function findingOf(
   const advice = diagnostic.remedy === undefined ? known : diagnostic;
   const scope = advice.procedures === undefined ? unknownScope : scopeAt(file.path, deployment);
   const { remedy, procedures } = withProcedures(advice.remedy!, advice.procedures, scope);
-  const certain = { about: { ...known, remedy, consequence }, text: diagnostic.text };
+  const severity = diagnostic.isUnavoidable ? 'note' : known.severity;
+  const certain = { about: { ...known, severity, remedy, consequence }, text: diagnostic.text };
   const { about: raw, text } =
     assumption === undefined ? certain : qualifiedByAssumption(certain.about, certain.text, assumption);
   const about = { ...raw, remedy: said(raw.remedy), consequence: said(raw.consequence) };

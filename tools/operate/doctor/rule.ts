@@ -70,6 +70,8 @@ export interface Diagnostic {
   readonly line: number;
   /** The problem, with the actual values from the files. */
   readonly text: string;
+  /** True if the operator has no better choice in this deployment. The finding is then only a note. */
+  readonly isUnavoidable?: boolean;
   /** Overrides the case's remedy where that would do harm. */
   readonly remedy?: string;
   /** The procedures for the overriding `remedy`, which does not inherit those of the case. */

@@ -1,6 +1,6 @@
 /** A caveat to include wherever minInSyncReplicas=2 is recommended to a group that may have only two brokers. */
 export const twoReplicaCaveat =
-  'a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica';
+  'a group of two brokers then refuses writes after a failover until its second replica is back';
 
 /** What minInSyncReplicas=2 costs a larger group, because of the known issue `slave-stays-with-former-master`. */
 export const threeReplicaCaveat =

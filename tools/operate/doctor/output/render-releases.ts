@@ -90,8 +90,8 @@ function riskOf(release: ReleaseHits): string {
     (issue) => issue.harm === 'lost' && classOf(issue, release) !== 'unseen',
   );
   return losses.length === 0
-    ? 'Risk: no observed cause of data loss applies, which does not prove it safe.'
-    : `Risk: ${release.version} is not safe. It keeps ${counted(losses.length, 'observed cause')} of data loss.`;
+    ? 'Risk: no confirmed cause of data loss applies, which does not prove it safe.'
+    : `Risk: ${release.version} is not safe. It keeps ${counted(losses.length, 'confirmed cause')} of data loss.`;
 }
 
 function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {

@@ -82,7 +82,7 @@ function issuesOf(cluster: Deployment): string[] {
   const first = cluster.files.some(({ path }) => isServerAddress(path))
     ? `--save ${unsavedFolder} writes the files, and `
     : '';
-  return [oneLine(`${count.text}: ${first}${command} lists them.`)];
+  return [oneLine(`${count.text}: ${first}${command} --all lists them.`)];
 }
 
 const demoText = (scenario: string) =>

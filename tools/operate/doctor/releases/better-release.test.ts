@@ -10,7 +10,7 @@ import { leastHarmful, scoresOf } from './ranking.ts';
 import { comparedReleases, laterReleases, releaseAdvice, upgradeVerdict } from './better-release.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
-const cost = /refuses writes after a failover until its second replica is back.* third replica/;
+const cost = /refuses writes after a failover until its second replica is back/;
 
 const sentencesOf = (text: string) => text.split(/\.\s/).filter((sentence) => recommendation.test(sentence));
 
@@ -23,16 +23,16 @@ function recommendations(cluster: Deployment): string[] {
   const [headline] = renderReleases(laterReleases(cluster, '5.4.0'), '5.4.0', 1000).split('\n');
   const texts = [headline!, upgradeVerdict(cluster, '5.5.1').text];
   for (const text of texts)
-    assert.match(text, /5\.5\.1 lost messages in .* (best measured|least harmful stock) choice is 5\.3\.3 /);
-  const all = texts.flatMap(sentencesOf).filter((sentence) => !sentence.includes('measured failovers'));
-  assert.equal(all.length, 2);
-  return all;
+    assert.match(
+      text,
+      /5\.5\.1 (lost messages in|were not measured) .* (best measured|least harmful stock) choice is 5\.3\.3 /,
+    );
+  return texts.flatMap(sentencesOf).filter((sentence) => !sentence.includes('measured failovers'));
 }
 
-test('a recommendation of minInSyncReplicas=2 to a two-broker group states its cost in the same sentence', () => {
-  for (const sentence of [groupOf(2), groupOf(2, 1)].flatMap(recommendations)) assert.match(sentence, cost);
-  for (const sentence of recommendations(groupOf(1))) assert.match(sentence, /single broker refuses all writes/);
-  for (const sentence of recommendations(groupOf(3))) assert.doesNotMatch(sentence, /refuses/);
+test('minInSyncReplicas=2 is recommended only to a group with a spare replica', () => {
+  assert.deepEqual([groupOf(1), groupOf(2), groupOf(2, 1)].flatMap(recommendations), []);
+  assert.equal(recommendations(groupOf(3)).length, 2);
 });
 
 test('every workaround and remedy that sets minInSyncReplicas=2 states the cost for a pair', () => {

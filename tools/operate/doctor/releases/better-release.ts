@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { gte, lt, major } from 'semver';
-import { t, translated } from '../../../base/text/language.ts';
+import { t } from '../../../base/text/language.ts';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
@@ -8,7 +8,6 @@ import { type Layout, measuredChoices } from '../../../model/known-issues/failov
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { twoReplicaCaveat } from '../analysis/pair-cost.ts';
 import { isServerAddress } from '../place-text.ts';
 import { cautionsAbout, caveatsOf, issueClause, moveText, uncapitalized, usageWarningsOf } from './caveats.ts';
 import { asRelease, hasWorkaround, issueHitsOf } from './known-issues.ts';
@@ -64,9 +63,13 @@ function hitsOfReleases(
     if (switches && read.controllerModeBrokers.length === 0) return [];
     const hits = issueHitsOf(read);
     const open = hits.filter(({ issue, files }) => !files.every((file) => hasWorkaround(file, issue)));
-    const settings = Object.assign({}, ...open.map(({ issue }) => issue.avoid?.settings)) as Settings;
+    // Without a spare replica, a higher minimum would stop the writes after every failover.
+    const affordable = open
+      .map(({ issue }) => issue.avoid?.settings)
+      .filter((one) => Number(one?.minInSyncReplicas ?? 0) < fewestReplicas);
+    const settings = Object.assign({}, ...affordable) as Settings;
     const layout = switches ? layoutOf(read, settings, fewestReplicas) : undefined;
-    return [{ version, hits, settings, fewestReplicas, layout, current, unsafeMeasured }];
+    return [{ version, hits, settings, layout, current, unsafeMeasured }];
   });
 }
 
@@ -79,8 +82,7 @@ function layoutOf({ controllerModeBrokers }: Deployment, advised: Settings, repl
   if (!brokers.every((broker) => broker.flag('allAckInSyncStateSet'))) return null;
   const requires = (count: number) =>
     brokers.every((broker) => (advised.minInSyncReplicas ?? broker.number('minInSyncReplicas')) === count);
-  // A pair that is advised to set it is also told to add a third replica.
-  if (requires(2)) return replicas >= 3 || advised.minInSyncReplicas !== undefined ? 'three' : null;
+  if (requires(2)) return replicas >= 3 ? 'three' : null;
   return requires(1) && replicas === 2 ? 'pair' : null;
 }
 
@@ -91,13 +93,10 @@ function fewestReplicasOf({ groups, controllerModeBrokers }: Deployment): number
   );
 }
 
-/** `5.5.1 with minInSyncReplicas = 2`, and what that setting costs a group without a spare replica. */
-export function releaseText({ version, settings, fewestReplicas }: ReleaseHits): string {
+/** `5.5.1 with minInSyncReplicas = 2`. */
+export function releaseText({ version, settings }: ReleaseHits): string {
   const set = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);
-  if (set.length === 0) return version;
-  const text = version + t` with ${set.join(t` and `)}`;
-  if (fewestReplicas > Number(settings.minInSyncReplicas ?? 0)) return text;
-  return `${text} (${fewestReplicas === 1 ? t`a single broker refuses all writes with that setting; ${translated(twoReplicaCaveat)}` : translated(twoReplicaCaveat)})`;
+  return set.length === 0 ? version : version + t` with ${set.join(t` and `)}`;
 }
 
 /** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
@@ -108,7 +107,7 @@ export function entersControllerMode({ controllers, brokers, controllerModeBroke
 /** Follows advice for a cluster that is not in controller mode, because that mode has other known issues. */
 export const otherModeText = 'Controller mode can need another release: add --goal controller-mode.';
 
-export const pointlessMoveText = 'the release that ranks best removes none of its observed issues, and adds data loss';
+export const pointlessMoveText = 'the release that ranks best removes none of its confirmed issues, and adds data loss';
 
 /** Recommends a release in place of `version`. */
 export function releaseAdvice(

@@ -71,11 +71,14 @@ test("every recommended move is first compared with the user's release, and 5.3.
   for (const release of [undefined, '5.3.3', '5.5.1']) assert.match(adviceAfterDledger(release), condition);
 });
 
-test('a move that removes no observed issue and adds data loss is not recommended', () => {
-  const cluster = new Deployment(pair({ version: '5.3.1' }));
+test('a move that removes no confirmed issue and adds data loss is not recommended', () => {
+  // The only confirmed issue that this move removes concerns timers.
+  const withoutTimers = (facts: Facts) =>
+    new Deployment([0, 1].map((i) => broker(i, { timerWheelEnable: false }, facts)));
+  const cluster = withoutTimers({ version: '5.3.1' });
   assert.match(answer(cluster, '5.3.1'), /^Stay with 5\.3\.1[^]*Why not 5\.3\.3: Compared with 5\.3\.1/);
   assert.match(releaseAdvice(cluster, '5.3.1'), /^Stay with 5\.3\.1/);
-  const { text } = upgradeVerdict(new Deployment(pair({ version: '5.3.3', from: '5.3.1' })), '5.3.3');
+  const { text } = upgradeVerdict(withoutTimers({ version: '5.3.3', from: '5.3.1' }), '5.3.3');
   assert.match(text, /^Do not upgrade to 5\.3\.3.* Stay with 5\.3\.1/);
 });
 

@@ -23,7 +23,7 @@ export function caveatsOf(release: ReleaseHits): string {
   ]);
 }
 
-/** The observed issues that a move from the user's release adds and removes, the most serious first. */
+/** The confirmed issues that a move from the user's release adds and removes, the most serious first. */
 export function changesOf(release: ReleaseHits): Record<'added' | 'removed', KnownIssue[]> {
   const onlyIn = (one: ReleaseHits['current'], other: ReleaseHits['current']) =>
     bySeverity(one).filter(
@@ -49,7 +49,7 @@ export function moveText(release: ReleaseHits, named?: KnownIssue): string | nul
 
 function countText(issues: readonly KnownIssue[]): string {
   const losing = issues.filter(({ harm }) => harm === 'lost').length;
-  return `${translatedCount(issues.length, 'observed issue')}${losing === 0 ? '' : t` (${losing} with data loss)`}`;
+  return `${translatedCount(issues.length, 'confirmed issue')}${losing === 0 ? '' : t` (${losing} with data loss)`}`;
 }
 
 /** What a reader must know who learns that `release` fixes an issue. Each sentence begins with a space. */

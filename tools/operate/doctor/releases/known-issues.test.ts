@@ -21,6 +21,7 @@ import { issueHitsOf } from './known-issues.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { rules } from '../rules/index.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
+import { diagnose } from '../diagnose.ts';
 
 const releases = listedReleases().toSorted(compare);
 
@@ -36,9 +37,14 @@ function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment 
   const facts = { version };
   const ofBroker = role === 'broker' ? own : {};
   const learner: Keys = hits.beside === 'learner' ? { asyncLearner: true } : {};
+  const slaves = Array.from({ length: (hits.replicas ?? 2) - 1 }, (_, i) => i + 1);
+  const waiting: Keys = hits.awaited === undefined ? {} : { brokerRole: 'SYNC_MASTER', inSyncReplicas: hits.awaited };
   const brokers: Readonly<Record<Mode, () => ConfFile[]>> = {
-    controller: () => [broker(0, { ...ofBroker, ...learner }, facts), broker(1, ofBroker, facts)],
-    'fixed-roles': () => [fixedBroker(0, ofBroker, facts), fixedBroker(1, ofBroker, facts)],
+    controller: () => [broker(0, { ...ofBroker, ...learner }, facts), ...slaves.map((i) => broker(i, ofBroker, facts))],
+    'fixed-roles': () => [
+      fixedBroker(0, { ...waiting, ...ofBroker }, facts),
+      ...slaves.map((i) => fixedBroker(i, ofBroker, facts)),
+    ],
     dledger: () => [0, 1, 2].map((i) => dledgerBroker(i, ofBroker, facts)),
     single: () => [fixedBroker(0, ofBroker, facts)],
   };
@@ -104,7 +110,7 @@ for (const sample of ['production', 'production-4.9']) {
       const taken = later.find(({ version }) => version === named);
       // Skip releases without controller mode if the files use it.
       if (taken === undefined) continue;
-      // Staying is also right if the best ranked release removes no observed issue.
+      // Staying is also right if the best ranked release removes no confirmed issue.
       const isPointless = named === from && changesOf(later.toSorted(compareHarm)[0]!).removed.length === 0;
       for (const other of isPointless ? [] : later)
         assert.ok(compareHarm(taken, other) <= 0, `from ${from}: ${named}, not ${other.version}`);
@@ -129,4 +135,24 @@ test('the releases command names a folder that contains all files, even those ou
   const command = (...places: readonly string[]) => releasesCommand(new Deployment(places.map(at)), '5.3.3');
   assert.match(command('conf/a/b.conf', 'conf/c.conf'), / -- conf --from 5\.3\.3$/);
   assert.match(command('mq1/b.conf', '../c.conf'), / -- \.\. --from/);
+});
+
+test('the doctor warns about every loss that one failure causes, with or without a scenario', () => {
+  for (const issue of knownIssues().filter(({ trigger, usage }) => trigger !== undefined && usage === undefined)) {
+    const version = releases.findLast((one) => satisfies(one, issue.affected))!;
+    const found = diagnose(clusterFor(issue, issue.hits.modes[0]!, version));
+    assert.equal(found.find(({ text }) => text.includes(issue.title.slice(0, -1)))?.severity, 'warning', issue.id);
+  }
+});
+
+test('an issue of three replicas needs three that can be in sync, and a master that waits for them', () => {
+  const facts = { version: '5.1.0' };
+  const isHit = (...brokers: ConfFile[]) =>
+    issueHitsOf(new Deployment(brokers)).some(({ issue }) => issue.id === 'third-replica-delays-sends');
+  const pair = [0, 1].map((i) => broker(i, {}, facts));
+  assert.equal(isHit(...pair, broker(2, {}, facts)), true);
+  assert.equal(isHit(pair[0]!), true, 'the size of the group is unknown');
+  assert.equal(isHit(...pair), false);
+  assert.equal(isHit(...pair, broker(2, { asyncLearner: true }, facts)), false);
+  assert.equal(isHit(...[0, 1, 2].map((i) => fixedBroker(i, {}, facts))), false);
 });

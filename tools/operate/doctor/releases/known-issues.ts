@@ -1,11 +1,12 @@
 import { compare, lt, satisfies } from 'semver';
 import { t, translatedCount } from '../../../base/text/language.ts';
-import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
+import { isConfirmed, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
 import { harmLevels, type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
+import { Deployment, inControllerMode, isLearner } from '../../../model/deployment/deployment.ts';
 import { membersOf } from '../../../model/deployment/raft-members.ts';
 import { showsUsage } from './shown-usages.ts';
+import { acknowledgementsOf } from '../../../model/deployment/acknowledgements.ts';
 
 export interface IssueHit {
   readonly issue: KnownIssue;
@@ -16,9 +17,9 @@ export interface IssueHit {
 
 let ranked: readonly KnownIssue[] | undefined;
 
-/** The known issues that affect these files, most harmful first. Within one harm level, observed issues come first. */
+/** The known issues that affect these files, most harmful first. Within one harm level, confirmed issues come first. */
 export function issueHitsOf(deployment: Deployment): IssueHit[] {
-  const isOnlyRead = (issue: KnownIssue) => Number(evidenceOf(issue).level === 'read');
+  const isOnlyRead = (issue: KnownIssue) => Number(!isConfirmed(issue));
   ranked ??= [...Map.groupBy(knownIssues(), ({ harm }) => harm).values()].flatMap((same) =>
     same.sort((a, b) => isOnlyRead(a) - isOnlyRead(b)),
   );
@@ -32,7 +33,9 @@ export function issueHitsOf(deployment: Deployment): IssueHit[] {
     if (when.during === 'mode-change' || when.during === 'way-back') return [];
     const files = deployment.files.filter(
       (file) =>
-        (role === 'controller' ? controllers.has(file) : role === file.role) && isHit(issue, file, modes.get(file)!),
+        (role === 'controller' ? controllers.has(file) : role === file.role) &&
+        isHit(issue, file, modes.get(file)!) &&
+        fitsLayout(issue, file, deployment),
     );
     if (files.length === 0 || (when.beside !== undefined && !preconditions[when.beside](deployment))) return [];
     return [{ issue, files, isConditional: issue.usage !== undefined && !showsUsage[issue.usage.id](deployment) }];
@@ -78,6 +81,19 @@ function isHit(issue: KnownIssue, file: ConfFile, modes: readonly Mode[]): boole
   // An upgrade issue applies only when coming from an unaffected release.
   if (hits.during === 'upgrade' && (from === undefined || issuesOf(from).has(issue))) return false;
   return holds(file, hits.settings) && !(hasWorkaround(file, issue) && isWorkaroundProven(issue));
+}
+
+/** Whether the broker's group, or any group for another server, has the replicas that the issue needs. */
+function fitsLayout({ hits }: KnownIssue, file: ConfFile, { groups }: Deployment): boolean {
+  if (hits.replicas === undefined && hits.awaited === undefined) return true;
+  return groups
+    .filter(({ replicas }) => file.role !== 'broker' || replicas.includes(file))
+    .some(({ replicas }) => {
+      // A single file does not show the size of its group.
+      const size = replicas.length === 1 ? Infinity : replicas.filter((one) => !isLearner(one)).length;
+      const awaited = Math.max(...replicas.map((one) => acknowledgementsOf(one, size).awaited));
+      return size >= (hits.replicas ?? 0) && awaited >= (hits.awaited ?? 0);
+    });
 }
 
 /** Whether the file has the settings of the issue's workaround, which may only reduce the harm. */

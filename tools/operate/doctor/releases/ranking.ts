@@ -1,7 +1,7 @@
 // The order in which releases are recommended. The table of `releases` shows exactly these scores, so the best ranked
 // release has the better score in the first column that differs.
 import { memoized } from '../../../base/memoized.ts';
-import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
+import { isConfirmed, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
 import {
   damageRate,
   type Layout,
@@ -52,7 +52,7 @@ interface Ranked {
  */
 export function classOf(issue: KnownIssue, { hits }: Ranked): IssueClass {
   if (issue.always === true) return 'always';
-  if (evidenceOf(issue).level === 'read') return 'unseen';
+  if (!isConfirmed(issue)) return 'unseen';
   const isTriggered = issue.trigger !== undefined && hits.some((hit) => hit.issue === issue && !hit.isConditional);
   return isTriggered ? '1 fault' : classOfHarm[issue.harm];
 }

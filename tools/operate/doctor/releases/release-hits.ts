@@ -12,8 +12,6 @@ export interface ReleaseHits {
   readonly isOlder?: boolean;
   /** The settings that the files lack, and that prevent or reduce the harm of some issues. */
   readonly settings: Settings;
-  /** The number of brokers that can be in sync in the smallest group in controller mode; Infinity without such a group. */
-  readonly fewestReplicas: number;
   /** The measured layout that the files have once `settings` are applied. Null if none, and absent outside controller mode. */
   readonly layout?: Layout | null;
   /** What the user runs now. */

@@ -10,9 +10,13 @@ import { settingText } from '../../../model/deployment/shown.ts';
 const isNoMistake = (kind: string) =>
   kind === 'D26/leave' || rules.find(({ id }) => id === 'D19')!.cases[kind.slice(4)]?.harm === 'release';
 
+const isOfLayout = (kind: string) => kind.startsWith('D98/');
+
 for (const { finds, bad, nearMiss, probes, beside, running, kept } of cases) {
   test(`${finds.join(' and ')} is reported for the bad cluster, and not for its near miss`, () => {
-    const reported = (kinds: readonly string[]) => kinds.filter((kind) => !isNoMistake(kind) || finds.includes(kind));
+    // The clusters of other rules put replicas on one host on purpose, to test their ports and folders.
+    const isIgnored = (kind: string) => isNoMistake(kind) || (isOfLayout(kind) && !finds.some(isOfLayout));
+    const reported = (kinds: readonly string[]) => kinds.filter((kind) => !isIgnored(kind) || finds.includes(kind));
     assert.deepEqual(reported(findingKindsIn(bad, probes, beside?.[0], running?.[0], kept)), finds);
     assert.deepEqual(reported(findingKindsIn(nearMiss, probes, beside?.[1], running?.[1], kept)), []);
   });

@@ -61,9 +61,11 @@ for (const folder of folders) {
     const { id } = rules[ruleFolders.indexOf(folder)]!;
     assert.ok(bad.findings.some(({ rule }) => rule === id));
     // Ignore the known issues (D19) that naming a release brings, except in D19's own sample.
-    // The advice to leave DLedger mode is no mistake either.
+    // The advice to leave DLedger mode is no mistake either, nor is the small layout of a sample (D98).
     const own = (findings: ReturnType<typeof read>) =>
-      findings.filter((one) => (one.rule !== 'D19' || id === 'D19') && `${one.rule}/${one.case}` !== 'D26/leave');
+      findings.filter(
+        (one) => (!['D19', 'D98'].includes(one.rule) || id === one.rule) && `${one.rule}/${one.case}` !== 'D26/leave',
+      );
     const expected = bad.findings.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
     assert.deepEqual(own(read(path.join(samples, folder, 'bad'), optionsOf(bad.arguments))), expected);
     const nearMiss = expectedOf(`${folder}/near-miss`);
@@ -85,12 +87,14 @@ test('every case of every rule is covered by a sample or a test cluster', () => 
   );
 });
 
-test('the samples for users have no findings', () => {
+test('the samples for users have no findings, except for a note on each synchronous pair of 4.9', () => {
   assert.deepEqual(read(configs, { paths: ['namesrv.conf', 'broker-0.conf', 'broker-1.conf'] }), []);
   assert.deepEqual(read(path.join(configs, 'production')), []);
   assert.deepEqual(
-    read(path.join(configs, 'production-4.9'), { versions: ['4.9.7'] }).filter(({ rule }) => rule !== 'D19'),
-    [],
+    read(path.join(configs, 'production-4.9'), { versions: ['4.9.7'] })
+      .filter(({ rule }) => rule !== 'D19')
+      .map((one) => one.case),
+    ['needed-slave', 'needed-slave', 'needed-slave'],
   );
 });
 

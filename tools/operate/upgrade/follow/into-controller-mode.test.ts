@@ -52,7 +52,7 @@ test('stopping a slave while its master still accepts writes is reported as out 
   cluster.stop('broker-a-1');
   assert.match(
     poll().join('\n'),
-    /^broker-a-1 .* It should not be stopped until step 12\. Before you continue: start it again/,
+    /^broker-a-1 .* It should not be stopped until step 12\. Do not start .* has exited\. Before you continue: start it again/,
   );
 });
 

@@ -52,7 +52,10 @@ test('a late message withdraws the offered stop, and stopping anyway is reported
 test('a stop before the quiet minute has passed is reported at the next poll, with the command that undoes it', () => {
   const { polls, run } = after(forbid);
   run(stopSlave);
-  assert.match(polls(1), /until step 6\. Before you continue:\n.*\n {4}nohup sh bin\/mqbroker/);
+  assert.match(
+    polls(1),
+    /until step 6\. Do not start .* has exited\. Before you continue:\n.*\n {4}nohup sh bin\/mqbroker/,
+  );
   assert.equal(polls(10), '');
 });
 

@@ -15,7 +15,7 @@ before(async () => {
 test('the steps file survives a JSON round trip and has the commands and host of each step', () => {
   assert.deepEqual(stepsFileSchema.parse(JSON.parse(JSON.stringify(runbook))), runbook);
   const stop = runbook.steps[stepNumberOf(runbook, 'stop', 'broker-a-1') - 1]!;
-  assert.deepEqual(stop.hand[0]!.commands, ['sh bin/mqshutdown broker']);
+  assert.match(stop.hand[0]!.commands.join('\n'), /^sh bin\/mqshutdown broker; sh -c '.*'$/);
   assert.equal(stop.hand[0]!.host, 'mq-a-1.example.com');
 });
 
@@ -30,7 +30,7 @@ test('an upgrade that goes as planned has no deviations, and every step is recor
   );
   assert.match(
     upgradeRecordMarkdown(runbook, tracker.progress),
-    /All steps are done\.[^]*\| stop broker-a-1 \| `sh bin\/mqshutdown broker` \|/,
+    /All steps are done\.[^]*\| stop broker-a-1 \| `sh bin\/mqshutdown broker; .*` \|/,
   );
 });
 
@@ -81,7 +81,7 @@ test('a master that dies is reported with restart instructions, and blocks the n
   assert.match(
     poll().join('\n'),
     new RegExp(
-      `^broker-b-0 is not running.* It was master of broker-b\\. .* step ${turn}\\. Before you continue: start it again\\.\nbroker-b-1 is now the master of broker-b\\.$`,
+      `^broker-b-0 is not running.* It was master of broker-b\\. .* step ${turn}\\. Do not start .* has exited\. Before you continue: start it again\\.\nbroker-b-1 is now the master of broker-b\\.$`,
     ),
   );
   assert.deepEqual(poll(), []);

@@ -1,19 +1,35 @@
-import { t } from '../../../base/text/language.ts';
+import { t, translated } from '../../../base/text/language.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
+import { threeReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 
-/** Announces the groups in which the plan raises `minInSyncReplicas` to the number of replicas. */
+/** Announces the groups in which the plan raises `minInSyncReplicas`, because that can stop their writes. */
 export function spareReplicaDecisions(files: UserFiles): string[] {
   const { before, after } = deploymentsOf(files);
-  const already = new Set(groupsWithoutSpare(before));
-  const groups = groupsWithoutSpare(after).filter((group) => !already.has(group));
-  const text = t`minInSyncReplicas will equal the number of replicas, so the group refuses writes while any of them is down: after a failover, and during restarts, including those of this runbook. Add a replica (--goal more-replicas), or accept that.`;
-  return groups.length === 0 ? [] : [t`Decide before you begin, for ${groups.join(', ')}: ${text}`];
+  const decision = (applies: MinimumTest, text: string) => {
+    const already = new Set(groupsWith(before, applies));
+    const groups = groupsWith(after, applies).filter((group) => !already.has(group));
+    const whole = `${text} ${translated(threeReplicaCaveat)}`;
+    return groups.length === 0 ? [] : [t`Decide before you begin, for ${groups.join(', ')}: ${whole}`];
+  };
+  return [
+    ...decision(
+      (minimum, replicas) => minimum === replicas,
+      t`minInSyncReplicas will equal the number of replicas, so the group refuses writes while any of them is down: after a failover, and during restarts, including those of this runbook. Add a replica (--goal more-replicas), or accept that.`,
+    ),
+    ...decision(
+      (minimum, replicas) => minimum < replicas,
+      t`minInSyncReplicas will be above 1, so a new master refuses writes until a slave is in sync. Keep that for the second copy, or rehearse again with --configure minInSyncReplicas=1.`,
+    ),
+  ];
 }
 
-function groupsWithoutSpare({ controllerModeBrokers }: Deployment): string[] {
+type MinimumTest = (minimum: number, replicas: number) => boolean;
+
+function groupsWith({ controllerModeBrokers }: Deployment, applies: MinimumTest): string[] {
   const electable = controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner'));
-  return [...Map.groupBy(electable, (broker) => broker.text('brokerName'))].flatMap(([group, own]) =>
-    own.length > 1 && own.some((broker) => broker.number('minInSyncReplicas') === own.length) ? [group] : [],
-  );
+  return [...Map.groupBy(electable, (broker) => broker.text('brokerName'))].flatMap(([group, own]) => {
+    const minimums = own.map((broker) => broker.number('minInSyncReplicas'));
+    return minimums.some((minimum) => minimum > 1 && applies(minimum, own.length)) ? [group] : [];
+  });
 }

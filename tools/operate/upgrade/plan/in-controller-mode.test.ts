@@ -25,7 +25,7 @@ test('later releases are evaluated for the mode that the cluster will have after
   const now = read(['production-4.9', ...sampleControllers]);
   const later = laterReleases(asControllerModeDeployment(now), '4.9.7');
   const settingsFor = (releases: typeof later) => releases.find(({ version }) => version === '5.5.1')!.settings;
-  assert.equal(settingsFor(laterReleases(now, '4.9.7')).minInSyncReplicas, undefined);
-  assert.equal(settingsFor(later).minInSyncReplicas, 2);
+  assert.equal(settingsFor(laterReleases(now, '4.9.7')).timerEnableRetryUntilSuccess, undefined);
+  assert.equal(settingsFor(later).timerEnableRetryUntilSuccess, true);
   assert.ok(later.every(({ version }) => version.startsWith('5.')));
 });

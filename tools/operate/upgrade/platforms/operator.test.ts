@@ -22,6 +22,7 @@ test('each operator-managed broker is upgraded by changing the size, image and N
   assert.deepEqual(commandsAmong(partsOf('stop', 'orders-1-1')), [
     'kubectl -n mq scale statefulset/orders-1-replica-1 --replicas=0',
     'kubectl -n mq exec orders-1-replica-1-0 -c broker -- sh mqshutdown broker',
+    'kubectl -n mq wait --for=delete --timeout=10m pod orders-1-replica-1-0',
   ]);
   assert.deepEqual(commandsAmong(partsOf('upgrade', 'orders-1-1')), [
     'kubectl -n mq set image statefulset/orders-1-replica-1 broker=example.com/broker:5.3.3',
@@ -57,5 +58,6 @@ test('operator-managed controllers are pods of one StatefulSet, each with its ow
     'kubectl -n mq label --overwrite pod controller-1 switchlab-old-pod=controller-1',
     'kubectl -n mq delete pod controller-1 --wait=false',
     'kubectl -n mq exec controller-1 -c controller -- sh mqshutdown controller',
+    'kubectl -n mq wait --for=delete --timeout=10m pod -l switchlab-old-pod=controller-1',
   ]);
 });

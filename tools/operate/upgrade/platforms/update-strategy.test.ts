@@ -20,7 +20,7 @@ const actionsIn = (parts: readonly InstructionPart[]) =>
 test('a StatefulSet gets its new image in the step that deletes a pod, and not in the preparation', async () => {
   const { preparation, partsOf, rollbackOf, runbook } = await withStrategy('{type: RollingUpdate}');
   assert.doesNotMatch([...editsAmong(preparation), ...commandsAmong(preparation)].join('\n'), /image: | apply /);
-  const restart = ['apply', 'label', 'delete', 'exec'];
+  const restart = ['apply', 'label', 'delete', 'exec', 'wait'];
   assert.deepEqual(actionsIn(partsOf('stop', 'broker-a-1')), ['image: apache/rocketmq:5.5.1', ...restart]);
   assert.deepEqual(actionsIn(rollbackOf('start', 'broker-a-1')), ['image: apache/rocketmq:5.1.4', ...restart]);
   assert.match(runbook.decisions.join('\n'), /unplanned restart of broker-a-0\? From the switch of broker-a-1 on/);

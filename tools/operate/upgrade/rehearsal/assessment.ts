@@ -8,6 +8,7 @@ import { generalRunbookNotes, notRehearsedNotes } from './notes.ts';
 import { type ReleaseAdvice, releaseAdviceFor } from './release-advice.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { writeNewConf } from '../plan/new-conf/new-conf.ts';
+import { hostLossNotes } from '../guarantees/host-losses.ts';
 
 /** What is known about an upgrade before anything runs. */
 export interface Assessment extends RunbookSections, ReleaseAdvice {
@@ -38,6 +39,7 @@ export function assessUpgrade(
     ...tlsNotes,
     ...writeNewConf(files, newConf, shown),
     ...doctors('after', 'warning'),
+    ...hostLossNotes(files),
   ];
   return {
     ...sections,

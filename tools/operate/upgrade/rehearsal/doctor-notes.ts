@@ -77,7 +77,14 @@ export function unrehearsedIssueNotes(files: UserFiles): string[] {
 export function doctorNotes(files: UserFiles): DoctorNote[] {
   const { before, after } = deploymentsOf(files);
   const foundNow = diagnose(before);
-  const known = new Set(foundNow.map(kindOf));
+  // A server that the plan adds does not run yet, so its warnings are new. Its errors are listed with those to fix first.
+  const ofRunning = files.members.some(({ joins }) => joins) ? diagnose(comparedDeploymentsOf(files).before) : foundNow;
+  const known = new Set(
+    [
+      ...foundNow.filter(({ severity }) => severity === 'error'),
+      ...ofRunning.filter(({ severity }) => severity !== 'error'),
+    ].map(kindOf),
+  );
   const causes = (findings: readonly Finding[]) => findings.filter(({ follows }) => follows === null);
   return [
     ...causes(foundNow)
@@ -87,6 +94,8 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
     ...diagnose(after)
       .filter(({ severity, follows }) => follows === null || (severity === 'error' && follows.severity !== 'error'))
       .filter((finding) => finding.severity !== 'note' && !known.has(kindOf(finding)))
+      // The runbook has its own account of lost hosts.
+      .filter(({ rule }) => rule.name !== 'host-loss')
       .map((finding) => noteOf('after', finding)),
   ];
 }

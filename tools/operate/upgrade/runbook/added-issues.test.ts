@@ -61,7 +61,7 @@ test('the runbook lists every loss that its verdict counts, and the outages that
   assert.match(page, new RegExp(`This upgrade adds ${rare.length} ways to lose messages`));
   assert.match(listed, /^- .*full disk.*\n- As soon as one topic has a message type/);
   assert.match(listed, /Create topics and consumer groups without attributes/);
-  assert.match(page, /or accept the risk\. The best measured choice accepts that risk/);
+  assert.match(page, /or accept the risk\. The recommended configuration accepts that risk/);
 });
 
 test('an upgrade that keeps a loss adds none, and names the older release without it', async () => {

@@ -1,17 +1,17 @@
 import { t, translated, translatedCount } from '../../../base/text/language.ts';
-import { evidenceOf, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
+import { isConfirmed, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
 import { comparedDeploymentsOf, type UserFiles } from './planned-deployments.ts';
 
-/** The observed known issues that can affect the cluster after the upgrade but not before it. */
+/** The confirmed known issues that can affect the cluster after the upgrade but not before it. */
 export function addedIssuesOf(files: UserFiles): KnownIssue[] {
   if (files.to.rocketmq === null || files.from.rocketmq === null) return [];
   const { before, after } = comparedDeploymentsOf(files);
   const present = new Set(issueHitsOf(before).map(({ issue }) => issue));
   return issueHitsOf(after)
     .map(({ issue }) => issue)
-    .filter((issue) => !present.has(issue) && evidenceOf(issue).level !== 'read');
+    .filter((issue) => !present.has(issue) && isConfirmed(issue));
 }
 
 /** One item for each issue that loses messages, and for each outage that an operator can avoid or end. Those that need no coincidence come first. */

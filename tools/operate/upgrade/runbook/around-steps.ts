@@ -24,6 +24,7 @@ import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 import { leftoverChecks } from './leftover-checks.ts';
 import { plannedFailoverMessages } from './planned-failovers.ts';
+import { hostLossDecisions } from '../guarantees/host-losses.ts';
 
 /** The parts of a runbook other than the numbered steps. */
 export interface RunbookSections {
@@ -110,6 +111,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...announced.decisions,
       ...ofFailovers.decisions,
       ...spareReplicaDecisions(files),
+      ...hostLossDecisions(files),
       ...new Set(unread.map(({ question }) => question)),
       ...new Set(touched.flatMap(({ platform }) => platform.questions)),
       ...earlySwitchDecisions(files),

@@ -77,7 +77,7 @@ test("an ExecStop that would also stop another group's broker is removed in the 
 test("kubectl steps name the broker's container, the grace period and a timeout", async () => {
   const { partsOf } = await runbookFor({ paths: ['pod-with-sidecar'] });
   assert.equal(
-    commandsAmong(partsOf('stop', 'broker-a-0')).at(-1),
+    commandsAmong(partsOf('stop', 'broker-a-0')).at(-2),
     'kubectl -n mq exec broker-a-0 -c broker -- sh mqshutdown broker',
   );
   assert.match(JSON.stringify(partsOf('stop', 'broker-a-0')), /kills the server 30 s after/);
@@ -152,8 +152,8 @@ test('the runbook names the steps of the outage, and the checks that follow it',
 
 test('servers at different loopback addresses share a machine, so none is stopped with mqshutdown', async () => {
   const { partsOf, rollbackOf } = await runbookFor(controllerMode);
-  assert.match(commandsAmong(partsOf('stop', 'broker-a-s')).join(), /^sh -c 'kill .* sport = :21911 [^,]*$/);
-  assert.match(commandsAmong(rollbackOf('start', 'controller-1')).join(), /^sh -c 'kill .* sport = :29871 [^,]*$/);
+  assert.match(commandsAmong(partsOf('stop', 'broker-a-s')).join(), /^sh -c 'pid=.* sport = :21911 [^,]*$/);
+  assert.match(commandsAmong(rollbackOf('start', 'controller-1')).join(), /^sh -c 'pid=.* sport = :29871 [^,]*$/);
 });
 
 test('for stopped replicas, the precondition refers to the earlier comparison of their logs', async () => {

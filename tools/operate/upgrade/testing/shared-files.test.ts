@@ -21,7 +21,7 @@ const actionsIn = (parts: readonly InstructionPart[]) =>
     return part.kind === 'command' ? [commandLine(part).split(' ').slice(0, 2).join(' ')] : [];
   });
 
-const restart = ['kubectl apply', 'kubectl label', 'kubectl delete', 'kubectl exec'];
+const restart = ['kubectl apply', 'kubectl label', 'kubectl delete', 'kubectl exec', 'kubectl wait'];
 
 test('new settings are applied before a pod is deleted and recreated', async () => {
   const { partsOf, rollbackOf } = await runbookForFiles(oneSet, upgrade);

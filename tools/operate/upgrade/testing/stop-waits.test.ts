@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { stringify } from 'yaml';
 import { commandsAmong, runbookFor, runbookForFiles } from './cases.fixture.ts';
 import { nightSite } from './night-site.fixture.ts';
 
@@ -21,4 +22,35 @@ test('a unit whose KillMode leaves the java process running gets a wait of its o
   const { files } = await runbookForFiles(Object.fromEntries(site), { plan: 'cluster-to-controller-mode' });
   const stop = files.script.find(({ action, members }) => action.verb === 'stop' && members[0]!.role === 'broker')!;
   assert.match(commandsAmong(stop.hand[0]!.parts).join('\n'), /^systemctl stop .*\n.*BrokerStartup.*STILL RUNNING/);
+});
+
+test('the pod of a Deployment is awaited by its labels, unless they select another server too', async () => {
+  const stopWith = async (slaveLabel: string) => {
+    const deployments = ['master', 'slave'].map((name, id) => {
+      const conf = `brokerName=a\nbrokerId=${id}\nbrokerRole=${id === 0 ? 'ASYNC_MASTER' : 'SLAVE'}\nnamesrvAddr=10.0.0.9:9876`;
+      const container = {
+        name,
+        image: 'apache/rocketmq:4.9.7',
+        command: ['sh', 'mqbroker', '-c', '/etc/mq/broker.conf'],
+        volumeMounts: [{ name, mountPath: '/etc/mq' }],
+      };
+      const template = {
+        metadata: { labels: { app: id === 0 ? name : slaveLabel } },
+        spec: { containers: [container], volumes: [{ name, configMap: { name } }] },
+      };
+      return [
+        { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { 'broker.conf': conf } },
+        { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec: { replicas: 1, template } },
+      ];
+    });
+    const { partsOf } = await runbookForFiles({
+      'mq.yaml': deployments
+        .flat()
+        .map((one) => stringify(one))
+        .join('---\n'),
+    });
+    return JSON.stringify(partsOf('stop', 'slave').at(-1));
+  };
+  assert.match(await stopWith('slave'), /--for=delete.*"app=slave"/);
+  assert.match(await stopWith('master'), /Wait until its process has exited/);
 });

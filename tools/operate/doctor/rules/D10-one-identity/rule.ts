@@ -119,6 +119,7 @@ export const rule: Rule = {
         "Compare the files with the machines. If the brokers are on different machines, set brokerIP1 (and brokerIP2) to each machine's address. On the same machine, each broker needs its own listenPort and storePathRootDir. If these are two versions of one file, pass only one to the doctor.",
       reason: 'A broker announces brokerIP1 exactly as written.',
       proof: 'no scenario gives two brokers the same address',
+      leadsTo: ['D98/all-replicas', 'D98/dledger-majority', 'D98/one-host'],
     },
     'commit-log': {
       severity: 'error',

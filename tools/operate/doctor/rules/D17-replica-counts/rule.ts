@@ -58,7 +58,7 @@ export const rule: Rule = {
       finds: 'minInSyncReplicas equal to the number of replicas',
       consequence: 'While one replica is down, the group refuses every message.',
       remedy:
-        'Keep it if that is intended; otherwise add a replica. Lowering it by one also keeps the group writable, but weakens its protection against data loss.',
+        'Keep it if that is intended; otherwise lower it by one. That keeps the group writable, but weakens its protection against data loss: see docs/concepts.md#recommended-configuration.',
       requirement: 'CTL-BRK-19',
       proof: { scenario: 'min-in-sync-refuses' },
     },

@@ -3,8 +3,8 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { parseEndpoint, isLoopback, normalizedHost } from '../../../../model/deployment/host.ts';
-import { threeReplicaCaveat, twoReplicaCaveat } from '../../analysis/pair-cost.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { isRecommended } from '../../analysis/recommended.ts';
 
 const allAck = 'allAckInSyncStateSet';
 
@@ -90,6 +90,7 @@ function waitsInVain(master: ConfFile, count: number, slaves: number, { isLive }
 
 function group({ replicas }: ConfiguredGroup, deployment: Deployment) {
   const full = replicas.filter((broker) => inControllerMode(broker) && !broker.flag('asyncLearner'));
+  if (isRecommended(full)) return [];
   const waiting = full.find((broker) => broker.flag(allAck));
   const others = waiting === undefined ? [] : full.filter((broker) => !broker.flag(allAck));
   if (others.length === 0) return full.flatMap((broker) => acknowledged(broker, deployment));
@@ -175,11 +176,14 @@ export const rule: Rule = {
       proof: { scenario: 'default-settings-loss' },
     },
     memory: {
-      severity: 'warning',
-      finds: 'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, not on loopback',
+      severity: 'note',
+      harm: 'advice',
+      finds:
+        'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, except on loopback or in the recommended configuration',
       consequence:
         'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
-      remedy: `Set flushDiskType = SYNC_FLUSH, or set minInSyncReplicas = 2 (${twoReplicaCaveat}). ${threeReplicaCaveat}`,
+      remedy:
+        'No change is needed: the recommended configuration accepts that risk. docs/concepts.md#recommended-configuration has the costs of the alternatives.',
       requirement: 'CTL-PAR-10',
       proof:
         'a power failure cannot be simulated on one machine; CTL-RIP-03 shows that a master without slaves acknowledges messages',

@@ -7,13 +7,14 @@ import {
   knownIssues,
   rangeText,
 } from '../../../../model/known-issues/known-issue.ts';
-import { evidenceOf, evidenceText } from '../../../../model/known-issues/evidence.ts';
+import { evidenceOf, evidenceText, isConfirmed } from '../../../../model/known-issues/evidence.ts';
 import { comparedReleases, releaseAdvice, releaseCautions } from '../../releases/better-release.ts';
 import type { ReleaseHits } from '../../releases/release-hits.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { issueHitsOf, issueCount } from '../../releases/known-issues.ts';
 import { diagnosticAt, type RuleCase, type Harm, type Severity, type Diagnostic } from '../../rule.ts';
+import { leastHarmful } from '../../releases/ranking.ts';
 
 const harms: Readonly<Record<HarmLevel, Harm>> = {
   lost: 'data',
@@ -24,6 +25,8 @@ const harms: Readonly<Record<HarmLevel, Harm>> = {
   late: 'service',
   untidy: 'advice',
 };
+
+const lastingHarms = new Set<HarmLevel>(['lost', 'exposed', 'damaged', 'stopped']);
 
 /** By role, the key whose line is reported if the issue involves no setting. */
 const usualKeys = {
@@ -38,7 +41,9 @@ const safeguards = new Set(['allAckInSyncStateSet', 'flushDiskType']);
 
 /** The issues that the doctor lists. `releases` lists the others, which a healthy deployment has too. */
 const told = knownIssues().filter(
-  (issue) => standsAlone(issue) || (issue.requirement !== undefined && !affectsDefaults(issue) && !isLimitation(issue)),
+  (issue) =>
+    standsAlone(issue) ||
+    (isConfirmed(issue) && !isLimitation(issue) && (!affectsDefaults(issue) || isFixedBreach(issue))),
 );
 
 const cases = Object.fromEntries(
@@ -78,18 +83,24 @@ export const issueCases: Readonly<Record<string, RuleCase>> = {
 
 /** One diagnostic per known issue, and a summary. Only files whose release was given are considered. */
 export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
-  const named = issueHitsOf(deployment).flatMap(({ issue, files }) => {
+  const hits = issueHitsOf(deployment);
+  const isTriggered = (issue: KnownIssue) =>
+    issue.trigger !== undefined && hits.some((hit) => hit.issue === issue && !hit.isConditional);
+  const named = hits.flatMap(({ issue, files }) => {
     const own = files.filter(({ facts }) => facts.versionGiven);
     return own.length === 0 || !told.includes(issue) ? [] : [{ issue, files: own }];
   });
-  // For a running cluster, report only the issues that always occur or that depend on a setting.
-  const reported = deployment.running === null ? named : named.filter(({ issue }) => standsAlone(issue));
+  // For a running cluster, report only the issues that need no coincidence or that depend on a setting.
+  const reported =
+    deployment.running === null ? named : named.filter(({ issue }) => standsAlone(issue) || isTriggered(issue));
   if (reported.length === 0) return [];
   const releases = comparedReleases(deployment, issueCount(deployment)!.version);
+  const ofBest = new Set(leastHarmful(releases)?.hits.map(({ issue }) => issue));
   const diagnostics = reported.map(({ issue, files }) => {
     const { remedy, procedures } = cases[caseOf(issue)]!;
     const cautions = issue.fixed === null ? '' : releaseCautions(deployment, issue.fixed, releases);
-    return Object.assign(observationOf(issue, files), { remedy: remedy + cautions, procedures });
+    const isUnavoidable = !standsAlone(issue) && !isTriggered(issue) && ofBest.has(issue);
+    return Object.assign(observationOf(issue, files), { remedy: remedy + cautions, procedures, isUnavoidable });
   });
   const folded = reported.filter(({ issue }) => !standsAlone(issue)).flatMap(({ files }) => files);
   return folded.length === 0 ? diagnostics : [summary(deployment, folded, releases), ...diagnostics];
@@ -145,6 +156,11 @@ function remedyOf(issue: KnownIssue): string {
   return key === undefined ? workaround : `Check whether this applies to your use of ${key}. ${workaround}`;
 }
 
+/** Whether a later release closes a security hole. Unlike a rare loss, that needs no coincidence. */
+function isFixedBreach({ fixed, harm }: KnownIssue): boolean {
+  return fixed !== null && harm === 'exposed';
+}
+
 function isLimitation({ fixed, harm }: KnownIssue): boolean {
   return fixed === null && harms[harm] !== 'data';
 }
@@ -153,11 +169,11 @@ function caseOf({ id, requirement }: KnownIssue): string {
   return requirement?.replace('CTL-', '').toLowerCase() ?? id;
 }
 
-/** An issue is a warning if the operator can act on it, by a setting or by a release that fixes the regression. */
+/** An issue is a warning if a setting or one failure causes it, or if it does lasting harm and a release fixes it. */
 function severityOf(issue: KnownIssue): Severity {
-  const { always, requirement, fixed } = issue;
+  const { always, trigger, harm, fixed } = issue;
   if (always) return 'error';
-  return standsAlone(issue) || (requirement !== undefined && fixed !== null) ? 'warning' : 'note';
+  return standsAlone(issue) || trigger !== undefined || (lastingHarms.has(harm) && fixed !== null) ? 'warning' : 'note';
 }
 
 function capital(text: string): string {

@@ -216,6 +216,7 @@ export const rule: Rule = {
       consequence:
         'The group tolerates no more failures than it would with one member fewer. With two members, neither may fail.',
       remedy: 'Run three or five members.',
+      leadsTo: ['D98/dledger-majority'],
       link,
       reason: 'A majority is 2 out of 2, or 3 out of 4.',
       proof: noScenario,

@@ -1,0 +1,26 @@
+import type { ConfFile } from './conf-file.ts';
+import { inControllerMode } from './deployment.ts';
+import { inDLedgerMode } from './dledger-groups.ts';
+
+interface Acknowledgements {
+  /** The replicas that a send waits for while all are in sync, including the master. */
+  readonly awaited: number;
+  /** The replicas that must run for a send to succeed. */
+  readonly needed: number;
+}
+
+/** What this broker requires as the master of `size` replicas. */
+export function acknowledgementsOf(broker: ConfFile, size: number): Acknowledgements {
+  if (inDLedgerMode(broker)) return exactly(Math.floor(size / 2) + 1);
+  if (!inControllerMode(broker) && broker.text('brokerRole') !== 'SYNC_MASTER') return exactly(1);
+  if (broker.release === 'old') return exactly(2);
+  const [awaited, minimum] = [broker.number('inSyncReplicas'), broker.number('minInSyncReplicas')];
+  if (inControllerMode(broker))
+    return broker.flag('allAckInSyncStateSet')
+      ? { awaited: size, needed: minimum }
+      : { awaited, needed: Math.max(awaited, minimum) };
+  const adapts = broker.flag('enableSlaveActingMaster') && broker.flag('enableAutoInSyncReplicas');
+  return { awaited, needed: adapts ? minimum : awaited };
+}
+
+const exactly = (count: number): Acknowledgements => ({ awaited: count, needed: count });
