@@ -10,7 +10,7 @@ source:
   - org.apache.rocketmq.store.CommitLog#recoverNormally (like recoverAbnormally, corrects the confirm offset only if there are log files)
   - org.apache.rocketmq.store.DefaultMessageStore#load (takes the confirm offset from the checkpoint since 5.1.1)
 avoid:
-  text: Do not start a replica whose store lacks only the commit log.
+  text: Check the store before you start a replica, and do not start one that lacks only the commit log.
   procedures:
     resync-replica: If another replica is master
 cause: >-

@@ -279,7 +279,7 @@
   "丢失了 CommitLog 的副本会重新复制它，但较早的消息不会进入队列。"
 "After you add, refill or rebuild a replica, send one message to every queue whose messages have all expired, and let the replica copy it before it can become master. Consumers get that message. Clients cannot send to system queues.":
   "新增、重新填充或重建副本后，向每个消息已全部过期的队列发送一条消息，并让该副本在可能成为 Master 之前复制到它。消费者会收到这条消息。客户端无法向系统队列发送消息。"
-"Do not start a replica whose store lacks only the commit log.":
+"Check the store before you start a replica, and do not start one that lacks only the commit log.":
   "不要启动存储目录中仅缺少 CommitLog 的副本。"
 "While an operator elects another master, the old one can acknowledge a message that the new one lacks, or damage its own log.":
   "运维人员选举另一个 Master 期间，原 Master 可能确认新 Master 没有的消息，或损坏自己的 CommitLog。"

@@ -103,8 +103,10 @@ test('the doctor accepts the recommended configuration, and releases changes it 
 
 test('a runbook that raises minInSyncReplicas states the stall, and can be told to keep the recommended value', async () => {
   const pageWith = async (...configure: string[]) => {
-    const options = { from: '4.9.7', to: '5.3.3', controllers: '10.4.0.20,10.4.0.21,10.4.0.22', configure };
-    return String((await dryRun([caseNamed('loss-without-a-scenario')], options)).written.get('runbook.md'));
+    const controllers = [1, 2, 3].map((i) => path.join(projectRoot, production, `controller-${i}.conf`));
+    const options = { plan: 'dledger-with-its-data', from: '5.1.4', to: '5.3.3', configure };
+    const { written } = await dryRun([caseNamed('loss-without-a-scenario'), ...controllers], options);
+    return String(written.get('runbook.md'));
   };
   assert.match(await pageWith(), /minInSyncReplicas will be above 1.* stopped writes for over a minute/);
   assert.doesNotMatch(await pageWith('minInSyncReplicas=1'), /minInSyncReplicas will be above 1/);

@@ -12,7 +12,7 @@ import { fault } from './action.fixture.ts';
 const sample = path.join(projectRoot, 'configs/samples/production');
 const lossy = mkdtempSync(path.join(tmpdir(), 'lossy-'));
 after(() => rmSync(lossy, { recursive: true }));
-const added = 'haMaxTimeSlaveNotCatchup = 9000\ntimerEnableRetryUntilSuccess = true';
+const added = 'haMaxTimeSlaveNotCatchup = 9000\nflushDiskType = SYNC_FLUSH';
 for (const file of readdirSync(sample)) {
   const text = readFileSync(path.join(sample, file), 'utf8');
   writeFileSync(path.join(lossy, file), text.replace(/^allAckInSyncStateSet.*$/m, added));

@@ -29,8 +29,7 @@ export function issueHitsOf(deployment: Deployment): IssueHit[] {
   const candidates = ranked.filter((issue) => ofReleases.some((issues) => issues.has(issue)));
   return candidates.flatMap((issue) => {
     const { role, hits: when } = issue;
-    // The files describe only the current state, so a change of mode or a rollback cannot be predicted.
-    if (when.during === 'mode-change' || when.during === 'way-back') return [];
+    if (!isPredictable(issue)) return [];
     const files = deployment.files.filter(
       (file) =>
         (role === 'controller' ? controllers.has(file) : role === file.role) &&
@@ -40,6 +39,11 @@ export function issueHitsOf(deployment: Deployment): IssueHit[] {
     if (files.length === 0 || (when.beside !== undefined && !preconditions[when.beside](deployment))) return [];
     return [{ issue, files, isConditional: issue.usage !== undefined && !showsUsage[issue.usage.id](deployment) }];
   });
+}
+
+/** The files describe only the current state, so a change of mode or a rollback cannot be predicted. */
+export function isPredictable({ hits }: KnownIssue): boolean {
+  return hits.during !== 'mode-change' && hits.during !== 'way-back';
 }
 
 /** A sentence that counts the known issues of the releases that the user named; null if there are none. */

@@ -81,7 +81,7 @@ test('a master that dies is reported with restart instructions, and blocks the n
   assert.match(
     poll().join('\n'),
     new RegExp(
-      `^broker-b-0 is not running.* It was master of broker-b\\. .* step ${turn}\\. Do not start .* has exited\. Before you continue: start it again\\.\nbroker-b-1 is now the master of broker-b\\.$`,
+      `^broker-b-0 is not running.* It was master of broker-b\\. .* step ${turn}\\. Do not start .* has exited\\. Before you continue: start it again\\.\nbroker-b-1 is now the master of broker-b\\.$`,
     ),
   );
   assert.deepEqual(poll(), []);

@@ -78,5 +78,5 @@ test('a broker that shares its host with another is not stopped with mqshutdown,
   const [a, , c] = stops.map(({ hand }) => instructionText(hand[0]!));
   assert.match(a!, /stop a: mqshutdown would stop b, too\. .* sh -c 'pid=.* sport = :10911 /);
   assert.doesNotMatch(a!, /sh bin\/mqshutdown/);
-  assert.match(c!, /stop c: mqshutdown stops every broker on this host\..* sh bin\/mqshutdown broker\./);
+  assert.match(c!, /stop c: mqshutdown stops every broker on this host\..* sh bin\/mqshutdown broker; /);
 });

@@ -12,7 +12,7 @@ import { comparedReleases, releaseAdvice, releaseCautions } from '../../releases
 import type { ReleaseHits } from '../../releases/release-hits.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { issueHitsOf, issueCount } from '../../releases/known-issues.ts';
+import { isPredictable, issueHitsOf, issueCount } from '../../releases/known-issues.ts';
 import { diagnosticAt, type RuleCase, type Harm, type Severity, type Diagnostic } from '../../rule.ts';
 import { leastHarmful } from '../../releases/ranking.ts';
 
@@ -40,11 +40,13 @@ const usualKeys = {
 const safeguards = new Set(['allAckInSyncStateSet', 'flushDiskType']);
 
 /** The issues that the doctor lists. `releases` lists the others, which a healthy deployment has too. */
-const told = knownIssues().filter(
-  (issue) =>
-    standsAlone(issue) ||
-    (isConfirmed(issue) && !isLimitation(issue) && (!affectsDefaults(issue) || isFixedBreach(issue))),
-);
+const told = knownIssues()
+  .filter(isPredictable)
+  .filter(
+    (issue) =>
+      standsAlone(issue) ||
+      (isConfirmed(issue) && !isLimitation(issue) && (!affectsDefaults(issue) || isFixedBreach(issue))),
+  );
 
 const cases = Object.fromEntries(
   told.map((issue): [string, RuleCase] => {
