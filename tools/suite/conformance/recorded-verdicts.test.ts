@@ -68,6 +68,20 @@ for (const [name, lost] of Object.entries(lostIn))
     assert.deepEqual([exitCodes(unreported), lossOf(unreported).answer], [[1, 1], 'yes']);
   });
 
+for (const [name, issue, lost] of [
+  ['variant-empty-epoch-loss', 'idle-failover-mixes-epochs', 1340],
+  ['variant-slave-stopped-mid-message', 'half-written-message-survives-crash', 1],
+] as const)
+  test(`${name} loses messages despite the patches, and ${issue} explains that only after its trigger`, () => {
+    const { result, recording, runFolder, place } = replayed(name);
+    assert.deepEqual([result.verdict, result.knownIssues, result.messages!.lost], ['deviates', [issue], lost]);
+    assert.deepEqual(exitCodes(result), [0, 1]);
+    const log = path.join(place, 'broker-a-0.log');
+    const trigger = /.*(is not bigger than lastEntry|syncStateSet has been changed into).*/g;
+    writeFileSync(log, recording.files['broker-a-0.log']!.replaceAll(trigger, ''));
+    assert.equal(replay(recording, runFolder).verdict, 'fail');
+  });
+
 test('vanished topics are credited to their issue, and the loss of their messages stays unknown', () => {
   const name = 'topics-with-attributes-vanish-from-slaves';
   const { result } = replayed(name);
