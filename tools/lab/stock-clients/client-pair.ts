@@ -61,31 +61,25 @@ export class ClientPair implements AsyncDisposable {
   /** Runs only the producer, until its first send succeeds or fails. Throws like `produced`. */
   async firstSend(): Promise<SendAttempt> {
     await this.#startProducer(await this.#environment());
-    const look = () => {
-      this.#assertWell();
-      return this.ledger.attempts[0] ?? null;
-    };
-    const first = await until('the first send has completed', look, (attempt) => attempt !== null, producedDeadline);
+    const look = this.#checked(() => this.ledger.attempts[0]);
+    const first = await until('the first send has completed', look, Boolean, producedDeadline);
     await this.#producer[Symbol.asyncDispose]();
     return first!;
   }
 
   /** Resolves when `count` messages are acknowledged. Throws `ProcessExit`, or `ConditionFailure` at the deadline. */
   async produced(count: number): Promise<void> {
-    const look = () => {
-      this.#assertWell();
-      return { acknowledged: this.#acknowledged.size, lastSend: this.ledger.attempts.at(-1) };
-    };
+    const look = this.#checked(() => ({
+      acknowledged: this.#acknowledged.size,
+      lastSend: this.ledger.attempts.at(-1),
+    }));
     const enough = ({ acknowledged }: ReturnType<typeof look>) => acknowledged >= count;
     await until(`${count} messages are acknowledged`, look, enough, producedDeadline);
   }
 
   /** Resolves when the consumer has received a message. Throws like `produced`. */
   async receiving(): Promise<void> {
-    const look = () => {
-      this.#assertWell();
-      return this.#delivered.size;
-    };
+    const look = this.#checked(() => this.#delivered.size);
     await until('a message is delivered', look, (count) => count > 0, deliveredDeadline);
   }
 
@@ -93,10 +87,7 @@ export class ClientPair implements AsyncDisposable {
   async finished(): Promise<void> {
     await this.produced(this.#options.messages);
     await this.#producer.ended;
-    const missing = () => {
-      this.#assertWell();
-      return [...this.#acknowledged].filter((key) => !this.#delivered.has(key)).length;
-    };
+    const missing = this.#checked(() => this.#acknowledged.difference(this.#delivered).size);
     await until('every message was delivered', missing, (count) => count === 0, deliveredDeadline).catch(leaveToJudge);
   }
 
@@ -133,9 +124,13 @@ export class ClientPair implements AsyncDisposable {
     return this.#resources.use(await startProgram(run, protocolReader(onEvent)));
   }
 
-  #assertWell(): void {
-    const failure = this.#producer.failure ?? this.#consumer?.failure ?? null;
-    if (failure !== null) throw failure;
+  /** Makes a poll throw once a program has failed. */
+  #checked<T>(poll: () => T): () => T {
+    return () => {
+      const failure = this.#producer.failure ?? this.#consumer?.failure ?? null;
+      if (failure !== null) throw failure;
+      return poll();
+    };
   }
 }
 

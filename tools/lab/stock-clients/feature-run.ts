@@ -2,14 +2,11 @@ import path from 'node:path';
 import { temporaryFolder } from '../machine/folders.ts';
 import { lastLines } from '../machine/processes.ts';
 import { ProcessExit } from '../../base/errors.ts';
-import { hostsText } from '../settings/hosts-text.ts';
-import { assertParts, installApache } from '../targets/apache-installation.ts';
-import { jarsOfArtifact } from '../targets/apache-library.ts';
 import { cachedJavaBuild } from './cached-build.ts';
 import { startProgram } from './client-program.ts';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { signingEnvironment } from './signing.ts';
-import { javaArguments } from './java-client.ts';
+import { clientJars, javaArguments } from './java-client.ts';
 
 /**
  * The client features that can be tested, by their names in `features/Features.java`. The `grpc` features need a Proxy.
@@ -43,7 +40,6 @@ export interface ClientFeatureRun {
 }
 
 const version = '5.3.3';
-export const grpcVersion = '5.0.8';
 const sourceFolder = path.join(import.meta.dirname, 'features');
 /** Shared with the programs in the `java` folder. */
 const signing = path.join(import.meta.dirname, 'java', 'Signing.java');
@@ -53,12 +49,7 @@ const signing = path.join(import.meta.dirname, 'java', 'Signing.java');
  * @returns the class path
  */
 export async function prepareClientFeatures(): Promise<string[]> {
-  const installation = await installApache(version, 'new');
-  assertParts(version, installation, ['client', 'tools']);
-  // The server jars contain different gRPC classes with the same names, so the gRPC client's jars come first.
-  const jars = [await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion }), installation.lib].map(
-    (lib) => path.join(lib, '*'),
-  );
+  const jars = await clientJars(version, true);
   const classes = await cachedJavaBuild('features', sourceFolder, jars, [signing]);
   return [classes, ...jars];
 }
@@ -73,7 +64,6 @@ export async function runClientFeatures(run: ClientFeatureRun): Promise<boolean>
     mainClass: 'Features',
     args: [namesrvAddr, proxyAddr, ...numbers, String(loseServer !== null), ...features],
     folder: folder.path,
-    hosts: hostsText({}),
   });
   /** The result of `loseServer`. A failure is rethrown after the client has exited. */
   const losing: Promise<PromiseSettledResult<void>[]>[] = [];

@@ -3,12 +3,14 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { hostsText } from '../settings/hosts-text.ts';
 import { assertParts, installApache } from '../targets/apache-installation.ts';
+import { jarsOfArtifact } from '../targets/apache-library.ts';
 import { withoutVerification } from '../targets/class-data-archives.ts';
 import { cachedJavaBuild } from './cached-build.ts';
 import { clientArchiveOptions } from './client-archive.ts';
 import type { StockClient } from './client-program.ts';
 
 type ClientVersion = '4.9.7' | '5.3.3';
+export const grpcVersion = '5.0.8';
 
 /** The programs that must be on the PATH. Maven fetches the jars. */
 export const javaTools: readonly string[] = ['java', 'javac', 'mvn'];
@@ -19,7 +21,7 @@ interface JavaRun {
   /** The working folder and home, which also holds the log files. Created if missing. */
   readonly folder: string;
   /** The content of the hosts file, which is the JVM's only resolver. */
-  readonly hosts: string;
+  readonly hosts?: string;
 }
 
 /** The client and tools jars of one release, with the programs of `java/` compiled against them. */
@@ -47,8 +49,7 @@ const programs = { producer: 'StockProducer', consumer: 'StockConsumer' } as con
 
 /** Fetches the jars and compiles the programs, both into the user's cache. Throws `SetupError`. */
 export async function prepareJavaClient(version: ClientVersion): Promise<JavaClient> {
-  const installation = await installApache(version, version === '4.9.7' ? 'old' : 'new');
-  assertParts(version, installation, ['client', 'tools']);
+  const installation = await installClient(version);
   const { lib, home } = installation;
   const jars = path.join(lib, '*');
   const classes = await cachedJavaBuild(version, sourceFolder, [jars]);
@@ -56,7 +57,7 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
 
   const plain = (run: JavaRun) => javaArguments(version, [jars, classes], run);
   const archive = await clientArchiveOptions(installation, classes, (folder) =>
-    plain({ mainClass: 'Training', args: [], folder, hosts: hostsText({}) }),
+    plain({ mainClass: 'Training', args: [], folder }),
   );
   const commandLine = async (run: JavaRun) => [...archive, ...(await plain(run))];
 
@@ -65,7 +66,7 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
     version,
     routePollMs,
     async command(program, args, folder) {
-      const run = { mainClass: programs[program], args, folder, hosts: hostsText({}) };
+      const run = { mainClass: programs[program], args, folder };
       return { command: 'java', args: await commandLine(run), env };
     },
     async output(run, deadlineMs, own) {
@@ -76,6 +77,20 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
   };
 }
 
+/** Fetches the jars of the remoting client, the gRPC client or both, and returns their class path. Throws `SetupError`. */
+export async function clientJars(version: ClientVersion | null, hasGrpc: boolean): Promise<string[]> {
+  const remoting = version === null ? [] : [(await installClient(version)).lib];
+  const grpc = hasGrpc ? [await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion })] : [];
+  // The server jars contain different gRPC classes with the same names, so the gRPC client's jars come first.
+  return [...grpc, ...remoting].map((lib) => path.join(lib, '*'));
+}
+
+async function installClient(version: ClientVersion) {
+  const installation = await installApache(version, version === '4.9.7' ? 'old' : 'new');
+  assertParts(version, installation, ['client', 'tools']);
+  return installation;
+}
+
 /**
  * Writes the files that the process needs into its folder.
  * @returns the arguments for `java`
@@ -83,7 +98,7 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
 export async function javaArguments(
   version: ClientVersion,
   classPath: readonly string[],
-  { mainClass, args, folder, hosts }: JavaRun,
+  { mainClass, args, folder, hosts = hostsText({}) }: JavaRun,
 ): Promise<string[]> {
   const logback = path.join(folder, 'logback.xml');
   const hostsFile = path.join(folder, 'hosts');

@@ -16,7 +16,7 @@ const times = (change: { attempts?: readonly SendAttempt[]; deliveries?: readonl
     attempts,
     deliveries,
     lostAtMs,
-    isStoredElsewhere: ({ offsetMsgId }) => offsetMsgId === 'new',
+    isRecovered: ({ offsetMsgId }) => offsetMsgId === 'new',
     ...change,
   });
 

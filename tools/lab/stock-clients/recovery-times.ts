@@ -6,23 +6,24 @@ export interface FailoverLedger {
   readonly deliveries: readonly Delivery[];
   /** When the fault began, in ms since the epoch. */
   readonly lostAtMs: number;
-  readonly isStoredElsewhere: (attempt: SendAttempt) => boolean;
+  /** Whether a send was acknowledged without the lost server. */
+  readonly isRecovered: (attempt: SendAttempt) => boolean;
 }
 
 /**
- * The times in ms from the fault to the first send that another broker acknowledged, and to the first delivery of such
+ * The times in ms from the fault to the first recovered send, and to the first delivery of such
  * a message. Throws `Inconclusive` if the fault came after the last send, and `ConditionFailure` if no such message was
  * delivered.
  */
-export function recoveryTimes({ attempts, deliveries, lostAtMs, isStoredElsewhere }: FailoverLedger) {
-  const elsewhere = attempts.filter(({ answeredMs }) => answeredMs >= lostAtMs).filter(isStoredElsewhere);
-  if (elsewhere.length === 0) throw new Inconclusive('Every message was sent before the master was lost.');
-  const keys = new Set(elsewhere.map(({ key }) => key));
+export function recoveryTimes({ attempts, deliveries, lostAtMs, isRecovered }: FailoverLedger) {
+  const recovered = attempts.filter(({ answeredMs }) => answeredMs >= lostAtMs).filter(isRecovered);
+  if (recovered.length === 0) throw new Inconclusive('Every message was sent before the fault.');
+  const keys = new Set(recovered.map(({ key }) => key));
   const delivered = deliveries.filter(({ key, readMs }) => keys.has(key) && readMs >= lostAtMs);
-  if (delivered.length === 0) throw new ConditionFailure('No message that the new master accepted was delivered.');
+  if (delivered.length === 0) throw new ConditionFailure('No message that was accepted after the fault was delivered.');
   const first = (times: readonly number[]) => Math.min(...times) - lostAtMs;
   return {
-    sendMs: first(elsewhere.map(({ answeredMs }) => answeredMs)),
+    sendMs: first(recovered.map(({ answeredMs }) => answeredMs)),
     deliveryMs: first(delivered.map(({ readMs }) => readMs)),
   };
 }

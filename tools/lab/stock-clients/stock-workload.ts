@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { checkTopic } from '../assertions/messages/topic-check.ts';
-import { isLoss } from '../judge/checks.ts';
-import type { Violation } from '../judge/history/ledger.ts';
+import { nothingInvented } from '../judge/invariants/messages.ts';
+import type { SendAttempt, Violation } from '../judge/history/ledger.ts';
 import { faultText, type InjectedFault } from '../cluster/fault-list.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { isStoredElsewhere } from '../assertions/roles/masters.ts';
@@ -12,19 +12,17 @@ import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import { keysOf } from '../judge/presence.ts';
-import { ClientPair } from './client-pair.ts';
+import { ClientPair, type ClientPairOptions } from './client-pair.ts';
 import { checkClientRun, duplicateCount } from '../judge/invariants/stock-clients.ts';
 import { recoveryTimes } from './recovery-times.ts';
-import type { StockClient } from './client-program.ts';
 import { prepareStockClient } from './stock-client.ts';
 import { createStockTopic, stockTopic } from './stock-topic.ts';
 import { checkPresence } from '../run/history-file.ts';
 
-const messages = 10_000;
-/**
- * At this rate, a fault at the halfway point is followed by at least a second of sending, however fast the broker is.
- */
-const perSecond = 4_000;
+type Clients = Pick<ClientPairOptions, 'client' | 'endpoint' | 'messages' | 'perSecond'>;
+
+/** At this rate, a fault at the halfway point is followed by at least a second of sending, however fast the broker is. */
+const load = { messages: 10_000, perSecond: 4_000 };
 /** Matches the error of the Java and Go clients when no NameServer knows the topic. */
 const noRoute = /route info/i;
 
@@ -32,15 +30,22 @@ const noRoute = /route info/i;
 export class StockWorkload implements MessageSource, AsyncDisposable {
   readonly #trial: Trial;
   #isChecked = false;
-  #work: { readonly client: StockClient; readonly pair: ClientPair } | null = null;
+  #work: (Clients & { readonly pair: ClientPair }) | null = null;
 
   constructor(trial: Trial) {
     this.#trial = trial;
   }
 
+  /** Creates the topic, and returns the clients, which have not started yet. */
+  async open(clients: Clients): Promise<ClientPair> {
+    await awaitGroupOnline(this.#trial);
+    await createStockTopic(this.#trial);
+    return this.#prepare(clients);
+  }
+
   async runHalf(clientName: string): Promise<void> {
     await this.#start(clientName);
-    await this.#running.pair.produced(messages / 2);
+    await this.#running.pair.produced(load.messages / 2);
   }
 
   async runAll(clientName: string): Promise<void> {
@@ -53,8 +58,8 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
   }
 
   async assertNoRoute(clientName: string): Promise<void> {
-    await this.#prepare(clientName);
-    const { outcome, code, remark } = await this.#running.pair.firstSend();
+    const pair = this.#prepare({ ...load, client: await prepareStockClient(clientName) });
+    const { outcome, code, remark } = await pair.firstSend();
     const text = `a send of ${clientName} ended with ${outcome}, ${remark ?? `code ${code}`}`;
     this.#trial.observe('no route', outcome === 'refused', text);
     if (outcome !== 'refused' || !noRoute.test(remark ?? '')) throw new ConditionFailure(`Expected no route; ${text}`);
@@ -62,23 +67,23 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
 
   /**
    * Asserts that the remaining messages are acknowledged without intervention, and records the client's recovery time.
+   * @param lost the fault of the master, or the time at which the Proxy was killed
    */
-  async assertRecovers(lost: InjectedFault): Promise<void> {
-    const { server, atMs } = lost;
-    const fault = faultText(lost);
-    const { client, pair } = this.#running;
+  async assertRecovers(lost: InjectedFault | { readonly atMs: number }): Promise<void> {
+    const { client, pair, endpoint } = this.#running;
     await pair.finished();
     const { attempts, deliveries } = pair.ledger;
-    const times = recoveryTimes({
-      attempts,
-      deliveries,
-      lostAtMs: atMs,
-      isStoredElsewhere: (attempt) => isStoredElsewhere(attempt, server),
-    });
+    // The Proxy does not say which broker has stored a message.
+    const isRecovered = (attempt: SendAttempt) =>
+      endpoint === undefined && 'server' in lost
+        ? isStoredElsewhere(attempt, lost.server)
+        : attempt.outcome === 'SEND_OK' && attempt.sentMs > lost.atMs;
+    const times = recoveryTimes({ attempts, deliveries, lostAtMs: lost.atMs, isRecovered });
     const { name, version, routePollMs } = client;
     const { evidenceFolder, observe } = this.#trial.options;
-    writeRecovery({ client: name, version, fault, ...times, routePollMs }, evidenceFolder);
-    const text = `${name}: first send acknowledged ${times.sendMs} ms after the master ${fault}, first delivery from the new master after ${times.deliveryMs} ms`;
+    if ('server' in lost)
+      writeRecovery({ client: name, version, fault: faultText(lost), ...times, routePollMs }, evidenceFolder);
+    const text = `${name}: first send acknowledged ${times.sendMs} ms after the fault, first delivery after ${times.deliveryMs} ms`;
     observe('recovery', times.sendMs, text);
   }
 
@@ -88,14 +93,22 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
    */
   async assertNoLoss(lostAtMs: number | null): Promise<void> {
     const { operator, options } = this.#trial;
-    const { attempts, deliveries } = this.#running.pair.ledger;
+    const { pair, messages, endpoint } = this.#running;
+    const { attempts, deliveries } = pair.ledger;
     const log = await drain(operator, stockTopic.topicName, 'verdict');
     const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${duplicateCount(deliveries)} of them duplicates`;
     options.observe('ledger', messages, text);
     this.#isChecked = true;
-    const found = keysOf(log).intersection(keysOf(deliveries));
-    const lost = checkPresence(options.evidenceFolder, { kind: 'message', sent: attempts, found });
-    const others = checkClientRun({ attempts, deliveries, log, lostAtMs }).filter((one) => !isLoss(one));
+    const stored = keysOf(log);
+    const lost = [
+      { sent: attempts, found: stored },
+      { sent: attempts.filter(({ key }) => stored.has(key)), found: keysOf(deliveries) },
+    ].flatMap((read) => checkPresence(options.evidenceFolder, { kind: 'message', ...read }));
+    // The Proxy reports no queues or offsets, so only the keys of its messages can be checked.
+    const others =
+      endpoint === undefined
+        ? checkClientRun({ attempts, deliveries, log, lostAtMs })
+        : nothingInvented(attempts, [...deliveries, ...log]);
     assertNoViolations([...lost, ...others], options.evidenceFolder);
   }
 
@@ -114,21 +127,19 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
   }
 
   async #start(clientName: string): Promise<void> {
-    await this.#prepare(clientName);
-    await awaitGroupOnline(this.#trial);
-    await createStockTopic(this.#trial);
-    await this.#running.pair.start();
+    const pair = await this.open({ ...load, client: await prepareStockClient(clientName) });
+    await pair.start();
   }
 
-  async #prepare(clientName: string): Promise<void> {
+  #prepare(clients: Clients): ClientPair {
     const { cluster, hasTraffic } = this.#trial;
     const { evidenceFolder } = this.#trial.options;
-    const client = await prepareStockClient(clientName);
     const { topicName: topic } = stockTopic;
     // Use a subfolder if the lab's own clients already write the scenario's ledger.
     const folder = hasTraffic ? path.join(evidenceFolder, 'stock-client') : evidenceFolder;
-    const pair = new ClientPair({ cluster, topic, client, messages, perSecond, folder });
-    this.#work = { client, pair };
+    const pair = new ClientPair({ cluster, topic, folder, ...clients });
+    this.#work = { ...clients, pair };
+    return pair;
   }
 
   get #running() {

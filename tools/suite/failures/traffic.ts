@@ -3,7 +3,7 @@ import { Inconclusive, Unsupported } from '../../base/errors.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import { allClientKinds, type ClientKind, proxyClientKinds } from '../../lab/judge/invariants/client-kinds.ts';
 import type { Topology, TopologyGroup } from '../../lab/settings/topology.ts';
-import { grpcVersion } from '../../lab/stock-clients/feature-run.ts';
+import { grpcVersion } from '../../lab/stock-clients/java-client.ts';
 import { prepareProbeProgram } from '../../lab/stock-clients/probes/probe-program.ts';
 import { assertNamespaces } from '../../lab/stock-clients/proxy/namespace.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';

@@ -46,13 +46,6 @@ test('a fault-free run in which every message arrives once has no violations', (
   assert.deepEqual(checks({}), []);
 });
 
-test('an acknowledged message that was not delivered, or is no longer in the log, is lost', () => {
-  for (const lostAtMs of [null, 15]) {
-    assert.deepEqual(checks({ deliveries: [got(0), got(2)], lostAtMs }), ['no-acknowledged-loss']);
-    assert.ok(checks({ log: [got(0), got(2)], lostAtMs }).includes('no-acknowledged-loss'));
-  }
-});
-
 test('a failed send and a repeated delivery are allowed only when a master was lost', () => {
   const again = { attempts: [...attempts, sent(3, 'unknown')], deliveries: [...deliveries, got(1)] };
   assert.deepEqual(checks(again), ['undisturbed', 'undisturbed']);

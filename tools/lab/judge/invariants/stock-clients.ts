@@ -1,5 +1,5 @@
 import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../history/ledger.ts';
-import { exactlyOnce, noAcknowledgedLoss, nothingInvented, oneMessagePerOffset, orderWithinQueue } from './messages.ts';
+import { exactlyOnce, nothingInvented, oneMessagePerOffset, orderWithinQueue } from './messages.ts';
 
 /** The sends of a stock producer and the deliveries of a stock consumer on one topic, and the topic's final content. */
 export interface ClientRun {
@@ -15,14 +15,12 @@ export interface ClientRun {
 const triesPerCall = 3;
 
 /**
- * Returns the violations of a run. If no master was lost, every send must succeed and every message must arrive exactly
+ * Returns the violations of a run, except losses, which `judgePresence` finds. If no master was lost, every send must succeed and every message must arrive exactly
  * once.
  */
 export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRun): Violation[] {
   const undisturbed = lostAtMs === null;
   return [
-    ...noAcknowledgedLoss(attempts, deliveries),
-    ...noAcknowledgedLoss(attempts, log),
     ...nothingInvented(attempts, [...deliveries, ...log]),
     ...oneMessagePerOffset(attempts, [...deliveries, ...log]),
     ...orderWithinQueue(attempts),

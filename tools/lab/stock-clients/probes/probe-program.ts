@@ -1,11 +1,7 @@
 import path from 'node:path';
-import { hostsText } from '../../settings/hosts-text.ts';
-import { assertParts, installApache } from '../../targets/apache-installation.ts';
-import { jarsOfArtifact } from '../../targets/apache-library.ts';
 import type { Target } from '../../targets/target.ts';
 import { cachedJavaBuild } from '../cached-build.ts';
-import { grpcVersion } from '../feature-run.ts';
-import { javaArguments, javaTools } from '../java-client.ts';
+import { clientJars, javaArguments, javaTools } from '../java-client.ts';
 import { prepareWithTools } from '../stock-client.ts';
 
 export interface ProbeProgram {
@@ -21,18 +17,14 @@ const source = (name: string) => path.join(import.meta.dirname, name);
 export async function prepareProbeProgram({ release }: Target, hasGrpc: boolean): Promise<ProbeProgram> {
   const version = release === 'old' ? '4.9.7' : '5.3.3';
   return await prepareWithTools("Apache's client", javaTools, async () => {
-    const installation = await installApache(version, release);
-    assertParts(version, installation, ['client', 'tools']);
-    // The server jars contain different gRPC classes with the same names, so the gRPC client's jars come first.
-    const grpc = hasGrpc ? [await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion })] : [];
-    const jars = [...grpc, installation.lib].map((lib) => path.join(lib, '*'));
+    const jars = await clientJars(version, hasGrpc);
     const ofGrpc = hasGrpc ? ['grpc/GrpcProbes.java', '../proxy/java/GrpcClients.java'] : [];
     const beside = ['../java/Protocol.java', '../java/Signing.java', ...ofGrpc].map(source);
     const classes = await cachedJavaBuild(`probes-${version}`, source('java'), jars, beside);
     return {
       version,
       javaArguments: (args, folder) =>
-        javaArguments(version, [classes, ...jars], { mainClass: 'Probes', args, folder, hosts: hostsText({}) }),
+        javaArguments(version, [classes, ...jars], { mainClass: 'Probes', args, folder }),
     };
   });
 }

@@ -1,10 +1,7 @@
 import path from 'node:path';
-import { hostsText } from '../../settings/hosts-text.ts';
-import { jarsOfArtifact } from '../../targets/apache-library.ts';
 import { cachedJavaBuild } from '../cached-build.ts';
 import type { StockClient } from '../client-program.ts';
-import { grpcVersion } from '../feature-run.ts';
-import { javaArguments } from '../java-client.ts';
+import { clientJars, grpcVersion, javaArguments } from '../java-client.ts';
 
 const sourceFolder = path.join(import.meta.dirname, 'java');
 const protocolSource = path.join(import.meta.dirname, '../java/Protocol.java');
@@ -14,15 +11,15 @@ const routePollMs = 1_000;
 
 /** Fetches the Java gRPC client and compiles its programs. */
 export async function prepareGrpcClient(): Promise<StockClient> {
-  const jars = path.join(await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion }), '*');
-  const classes = await cachedJavaBuild('grpc', sourceFolder, [jars], [protocolSource]);
+  const jars = await clientJars(null, true);
+  const classes = await cachedJavaBuild('grpc', sourceFolder, jars, [protocolSource]);
   return {
     name: `grpc-java:${grpcVersion}`,
     version: grpcVersion,
     routePollMs,
     async command(program, args, folder) {
-      const run = { mainClass: programs[program], args, folder, hosts: hostsText({}) };
-      return { command: 'java', args: await javaArguments('5.3.3', [classes, jars], run), env: {} };
+      const run = { mainClass: programs[program], args, folder };
+      return { command: 'java', args: await javaArguments('5.3.3', [classes, ...jars], run), env: {} };
     },
   };
 }
