@@ -9,13 +9,16 @@ const java = ['java', 'mvn'] as const;
 const isOfPackage = (file: string) => file.startsWith('tools/dev/package/');
 const isSearch = (file: string) => file.endsWith('/every-fault.long.test.ts');
 
+/** The unit tests of each folder share a process. A file belongs to the first folder that contains it. */
+const unitFolders = ['tools/operate/upgrade', 'tools/operate', 'tools/suite', 'tools/lab', 'tools', 'reference-impl'];
+
 const unit: TestPart = {
   name: 'unit',
   title: 'unit and golden tests',
   items: testFiles('unit'),
   jobs: (files) =>
     Array.from(
-      Map.groupBy(files, (file) => file.split('/')[0]),
+      Map.groupBy(files, (file) => unitFolders.find((folder) => file.startsWith(`${folder}/`))),
       ([folder, own]) => testJob(`unit tests of ${folder}`, own, { sharesProcess: true }),
     ),
 };

@@ -2,7 +2,7 @@ import { commandPart, type TestPart } from './part.ts';
 import { weights } from './weights.ts';
 
 const check = (name: string, title: string, command: string, ...args: readonly string[]): TestPart =>
-  commandPart(name, title, { command, args: () => args, weight: weights.core });
+  commandPart(name, title, { command, args: () => args, weight: weights.core, reads: ['tests'] });
 
 export const staticChecks: readonly TestPart[] = [
   // The linter reports the compiler's errors too, which saves loading the project a second time for `tsc`.

@@ -2,47 +2,44 @@ import { createHash, randomUUID } from 'node:crypto';
 import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { allTools, whatToInstall } from '../../lab/machine/tool-remedies.ts';
+import { isInput } from './inputs.ts';
 import type { Job, TestPart } from './part.ts';
 import type { FinishedJob } from './run-job.ts';
-import { type Trees, treesOf } from './tree.ts';
+import { type Tree, treeOf } from './tree.ts';
 
 /**
- * The attempts of a command's jobs on one tree, in `.cache/jobs/<command>/<tree without pages>-<environment>`.
+ * The attempts of a command's jobs, in `.cache/jobs/<command>/<environment>`, named by the hash of each job's inputs.
  * Each attempt has a file of its own, so that concurrent commands cannot overwrite a failure.
  */
 export class JobRecord {
-  readonly trees: Trees;
-  /** The number of attempts that were not recorded, because the tree had changed when they ended. */
+  readonly tree: Tree;
+  /** The number of attempts that were not recorded, because their inputs had changed when they ended. */
   unrecorded = 0;
   readonly #root: string;
   readonly #folder: string;
 
-  private constructor(root: string, trees: Trees, folder: string) {
+  private constructor(root: string, tree: Tree, folder: string) {
     this.#root = root;
-    this.trees = trees;
+    this.tree = tree;
     this.#folder = folder;
   }
 
   /** Returns null outside a git checkout. */
   static async open(root: string, command: string): Promise<JobRecord | null> {
-    const trees = await treesOf(root);
-    if (trees === null) return null;
-    return new JobRecord(
-      root,
-      trees,
-      path.join(root, '.cache/jobs', command, `${trees.withoutPages}-${await environmentHash()}`),
-    );
+    const tree = await treeOf(root);
+    if (tree === null) return null;
+    return new JobRecord(root, tree, path.join(root, '.cache/jobs', command, await environmentHash()));
   }
 
   /** Returns the job's attempts, oldest first. */
   attemptsOf(part: TestPart, job: Job): FinishedJob[] {
-    return this.#files(keyOf(part, job, this.trees)).map(
+    return this.#files(keyOf(part, job, this.tree)).map(
       (file) => JSON.parse(readFileSync(file, 'utf8')) as FinishedJob,
     );
   }
 
   async add(part: TestPart, job: Job, attempt: FinishedJob): Promise<void> {
-    const [key, now] = [keyOf(part, job, this.trees), await treesOf(this.#root)];
+    const [key, now] = [keyOf(part, job, this.tree), await treeOf(this.#root)];
     if (now === null || keyOf(part, job, now) !== key) return void this.unrecorded++;
     const file = path.join(this.#folder, `${key}-${Date.now()}-${randomUUID()}`);
     mkdirSync(this.#folder, { recursive: true });
@@ -67,7 +64,7 @@ async function environmentHash(): Promise<string> {
   return hashOf([process.version, SWITCHLAB_SEED, SWITCHLAB_TESTS, await whatToInstall(allTools)]);
 }
 
-const keyOf = ({ name }: TestPart, { items, readsPages }: Job, trees: Trees) =>
-  `${name}-${hashOf([items, readsPages ? trees.whole : trees.withoutPages])}`;
+const keyOf = ({ name }: TestPart, { items, reads }: Job, tree: Tree) =>
+  `${name}-${hashOf([items, tree.files.filter(([file]) => isInput(file, items, reads))])}`;
 
 const hashOf = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);

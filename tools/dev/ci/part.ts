@@ -1,4 +1,5 @@
 import type { Tool } from '../../lab/machine/tool-remedies.ts';
+import type { InputKind } from './inputs.ts';
 
 /** A group of tests that can be selected by name. */
 export interface TestPart {
@@ -25,8 +26,8 @@ export interface Job {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** The job's share of the machine, in the units of `weights`. */
   readonly weight: number;
-  /** Its result is discarded when a page of the manual changes. */
-  readonly readsPages?: boolean;
+  /** The kinds of files that it reads besides the code and its items. A change to other kinds keeps its result. */
+  readonly reads?: readonly InputKind[];
   /** Timeout after which the job is killed. Default: 15. */
   readonly minutes?: number;
   /** Derives the job's result. By default, exit code 0 passes and any other fails. */

@@ -7,7 +7,7 @@ import { withEnv } from '../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { commandPart, type TestPart } from './part.ts';
 import { testCommand } from './test-command.ts';
-import { treesOf } from './tree.ts';
+import { treeOf } from './tree.ts';
 
 /** Creates a checkout with one part for each shell script. `run` returns the exit code, followed by the parts that started. */
 async function checkout(t: TestContext, scripts: Readonly<Record<string, string>>) {
@@ -23,9 +23,10 @@ async function checkout(t: TestContext, scripts: Readonly<Record<string, string>
       command: 'sh',
       args: () => ['-c', `cd "$0"; echo ${name} >> .cache/started; ${script}`, root],
       weight: 1,
-      readsPages: name === 'links',
+      reads: ({ links: ['pages'], advice: ['measurements'], lint: ['tests'] } as const)[name],
       evaluate: (code) => ({ verdict: (['passed', 'failed', 'inconclusive'] as const)[code]! }),
     }),
+    name: path.basename(name),
     ...(name === 'scheduled' && { isScheduled: true }),
   });
   const parts = Object.entries(scripts).map(partOf);
@@ -63,6 +64,23 @@ test('a change to pages alone reruns only the jobs that read them', async (t) =>
   assert.deepEqual(await run(), [0, 'a', 'links']);
 });
 
+test('a published measurement or a changed test reruns only the jobs that read it', async (t) => {
+  const { run, write, root } = await checkout(t, {
+    'tools/a.test.ts': 'true',
+    b: 'true',
+    advice: 'true',
+    lint: 'true',
+  });
+  for (const folder of ['matrix/results', 'tools']) mkdirSync(path.join(root, folder), { recursive: true });
+  await run();
+  for (const file of ['matrix/results/5.5.1.ndjson', 'matrix/failovers.ndjson']) {
+    write(file);
+    assert.deepEqual(await run(), [0, 'advice']);
+  }
+  write('tools/a.test.ts');
+  assert.deepEqual(await run(), [0, 'tools/a.test.ts', 'lint']);
+});
+
 test('a failed job stays failed on its tree, even after a rerun has passed', async (t) => {
   const { run, write, output } = await checkout(t, { a: 'true', flaky: 'echo why; test -e .cache/lucky' });
   assert.deepEqual(await run(), [1, 'a', 'flaky']);
@@ -94,7 +112,7 @@ test('a job that ends on another tree is not recorded', async (t) => {
 test('the tree is the one that git would commit, and without a repository every job runs', async (t) => {
   const { root, run } = await checkout(t, { a: 'true' });
   const git = execa({ cwd: root });
-  const tree = (await treesOf(root))?.whole;
+  const tree = (await treeOf(root))?.id;
   assert.equal((await git`git ls-files`).stdout, '');
   await git`git add --all`;
   assert.equal((await git`git write-tree`).stdout, tree);

@@ -34,7 +34,7 @@ export async function testCommand(
   const program = new Command(`npm run ${script} --`)
     .argument('[parts...]', 'run only these parts')
     .option('--failed', 'run only what did not pass last time, and record nothing for this tree')
-    .option('--fresh', 'first discard the results of all parts on this tree; on if CI is set', Boolean(process.env.CI))
+    .option('--fresh', 'first discard the results of all parts; on if CI is set', Boolean(process.env.CI))
     .option('--clusters <count>', 'clusters at a time, over all parts', String(weights.core * availableParallelism()))
     .option('--verbose', 'also print the output of what passed')
     .addHelpText('after', `\nParts:\n${partLines.join('\n')}`)
@@ -62,7 +62,7 @@ export async function testCommand(
   const interrupted = interruptSignal();
   const record = failed ? null : await JobRecord.open(root, command);
   if (fresh) record?.clear();
-  const onTree = record === null ? '' : ` on tree ${record.trees.whole.slice(0, 12)}`;
+  const onTree = record === null ? '' : ` on tree ${record.tree.id.slice(0, 12)}`;
   console.log(`Running ${selected.map(({ name }) => name).join(', ')}${onTree}`);
   const results = await runParts(selected, {
     clusters: Number(clusters),
@@ -78,7 +78,7 @@ export async function testCommand(
   console.log(`\nTo rerun what did not pass: npm run ${script} -- --failed`);
   if (record !== null)
     console.log(
-      'The same command continues this run. A failed job stays failed until a file changes, or --fresh starts over.',
+      'The same command continues this run. A failed job stays failed until one of its inputs changes, or --fresh starts over.',
     );
   return interrupted.aborted ? interruptedCode(interrupted) : 1;
 }

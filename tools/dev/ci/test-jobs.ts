@@ -1,6 +1,5 @@
-import path from 'node:path';
 import { existsSync, readFileSync } from 'node:fs';
-import { projectRoot } from '../../base/paths/project-root.ts';
+import { kindsReadBy } from './inputs.ts';
 import { type Job, type JobResult, worstVerdict } from './part.ts';
 import { nodeTestArgs } from './test-files.ts';
 import type { TestRecord } from './test-reporter.ts';
@@ -25,7 +24,7 @@ export function testJob(title: string, files: readonly string[], options: TestJo
     items: files,
     weight,
     minutes,
-    readsPages: sharesProcess || files.some(namesPages),
+    reads: [...new Set(files.flatMap((file) => kindsReadBy(file, sharesProcess)))],
     command: process.execPath,
     args: (resultFile) =>
       nodeTestArgs(
@@ -40,15 +39,6 @@ export function testJob(title: string, files: readonly string[], options: TestJo
 
 export function fileJobs(files: readonly string[], options: TestJobOptions = {}): Job[] {
   return files.map((file) => testJob(file, [file], { weight: weightOf(file), ...options }));
-}
-
-/** The package contains the manual. Another slow test that reads a page has its path in its source. */
-function namesPages(file: string): boolean {
-  const source = path.resolve(projectRoot, file);
-  return (
-    file.startsWith('tools/dev/package/') ||
-    (existsSync(source) && /['`/]docs['/]|README|CONTRIBUTING|CHANGELOG/.test(readFileSync(source, 'utf8')))
-  );
 }
 
 function readRecords(file: string): TestRecord[] {

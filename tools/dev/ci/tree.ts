@@ -3,16 +3,15 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 
-export interface Trees {
+export interface Tree {
   /** The git tree that a commit of all files would have. */
-  readonly whole: string;
-  readonly withoutPages: string;
+  readonly id: string;
+  /** The mode and hash of each file, by its path. */
+  readonly files: readonly (readonly [file: string, version: string])[];
 }
 
-const pages = [':(glob)docs/**/*.md', ':(glob)docs/**/*.png', ':(glob)*.md'];
-
 /** Returns null if `root` is not the top of a checkout. */
-export async function treesOf(root: string): Promise<Trees | null> {
+export async function treeOf(root: string): Promise<Tree | null> {
   if (!existsSync(path.join(root, '.git'))) return null;
   const git = execa({ cwd: root, reject: false });
   const paths = await git`git rev-parse --path-format=absolute --git-path index --git-path objects`;
@@ -29,9 +28,11 @@ export async function treesOf(root: string): Promise<Trees | null> {
   if (existsSync(index)) cpSync(index, env.GIT_INDEX_FILE, { preserveTimestamps: true });
   const added = await git({ env })`git add --all`;
   const tree = await git({ env })`git write-tree`;
-  const removed = await git({ env })`git rm --cached --force --quiet --ignore-unmatch -- ${pages}`;
-  const rest = await git({ env })`git write-tree`;
-  return [added, tree, removed, rest].some(({ failed }) => failed)
-    ? null
-    : { whole: tree.stdout, withoutPages: rest.stdout };
+  const listed = await git({ env })`git ls-files --stage -z`;
+  if ([added, tree, listed].some(({ failed }) => failed)) return null;
+  const entries = listed.stdout
+    .split('\0')
+    .slice(0, -1)
+    .map((entry) => entry.split('\t'));
+  return { id: tree.stdout, files: entries.map(([version, file]) => [file!, version!]) };
 }
