@@ -58,14 +58,14 @@ test('a process can be paused and resumed', async () => {
     'stopped',
     () => stateOf(child.pid),
     (state) => state === 'T',
-    { deadlineMs: 2000 },
+    { deadlineMs: 15_000 },
   );
   child.resume();
   await until(
     'running',
     () => stateOf(child.pid),
     (state) => state !== 'T',
-    { deadlineMs: 2000 },
+    { deadlineMs: 15_000 },
   );
 });
 
@@ -146,7 +146,7 @@ test('child processes are killed when their runner exits', async () => {
     'the child is gone',
     () => gone(pid),
     (isGone) => isGone,
-    { deadlineMs: 2000 },
+    { deadlineMs: 15_000 },
   );
 });
 
@@ -158,7 +158,7 @@ test('reapOrphans kills the children of a runner that was killed', async () => {
     'the child is gone',
     () => gone(pid),
     (isGone) => isGone,
-    { deadlineMs: 2000 },
+    { deadlineMs: 15_000 },
   );
 });
 

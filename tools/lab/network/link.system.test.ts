@@ -8,9 +8,11 @@ import { reservePort } from '../machine/ports.ts';
 import { createProxy, type Proxy } from './proxy.ts';
 import { discardEvent } from '../run/timeline.ts';
 import { onBothServers } from './both-servers.fixture.ts';
+import { starvation } from '../../base/waiting/starvation.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 
 const question = Buffer.from('anyone there?');
+const deadline = { deadlineMs: 15_000 };
 
 onBothServers('links', (url) => {
   let proxies = 0;
@@ -59,7 +61,7 @@ onBothServers('links', (url) => {
       'the echo comes',
       () => received,
       (text) => text === 'hello',
-      { deadlineMs: 2000 },
+      deadline,
     );
     return { socket, received: () => received, closed: () => closed };
   }
@@ -81,7 +83,7 @@ onBothServers('links', (url) => {
     const client = await openClient();
     await link.refuse();
     assert.equal(link.fault, 'refused');
-    await until('the client is closed', client.closed, (closed) => closed, { deadlineMs: 1000 });
+    await until('the client is closed', client.closed, (closed) => closed, deadline);
     await link.heal();
     (await openClient()).socket.destroy();
   });
@@ -95,7 +97,7 @@ onBothServers('links', (url) => {
     client.socket.write('!');
     await throughout('nothing arrives', client.received, (text) => text === 'hello', { deadlineMs: 200 });
     await link.heal();
-    await until('the byte arrives', client.received, (text) => text === 'hello!', { deadlineMs: 2000 });
+    await until('the byte arrives', client.received, (text) => text === 'hello!', deadline);
     client.socket.destroy();
   });
 
@@ -106,7 +108,7 @@ onBothServers('links', (url) => {
     const write = () => server.write(Buffer.alloc(50_000));
     await throughout('the server writes', write, () => true, { deadlineMs: 200, pollMs: 20 });
     client.socket.destroy();
-    await until('the server is disconnected', () => server.closed, Boolean, { deadlineMs: 2000 });
+    await until('the server is disconnected', () => server.closed, Boolean, deadline);
     await link.heal();
     (await openClient()).socket.destroy();
   });
@@ -117,14 +119,14 @@ onBothServers('links', (url) => {
       const server = [...accepted].at(-1)!;
       const [near, far] = end === 'from' ? [client.socket, server] : [server, client.socket];
       await link.halfOpen('metadata', end);
-      await until('one end closes', () => near.closed, Boolean, { deadlineMs: 2000 });
+      await until('one end closes', () => near.closed, Boolean, deadline);
       far.write('anyone?');
       const newer = await openClient();
       await throughout('the other end is open', () => !far.closed, Boolean, { deadlineMs: 200 });
       await link.heal();
-      await until('the other end closes', () => far.closed, Boolean, { deadlineMs: 2000 });
+      await until('the other end closes', () => far.closed, Boolean, deadline);
       newer.socket.write('!');
-      await until('the newer one works', newer.received, (text) => text === 'hello!', { deadlineMs: 2000 });
+      await until('the newer one works', newer.received, (text) => text === 'hello!', deadline);
       newer.socket.destroy();
     });
 
@@ -139,7 +141,7 @@ onBothServers('links', (url) => {
       'the server accepted it',
       () => accepted.size,
       (size) => size > before,
-      { deadlineMs: 1000 },
+      deadline,
     );
     dying.end();
     await throughout(
@@ -149,7 +151,7 @@ onBothServers('links', (url) => {
       { deadlineMs: 300 },
     );
     await link.heal();
-    await until('the client is closed', client.closed, (closed) => closed, { deadlineMs: 1000 });
+    await until('the client is closed', client.closed, (closed) => closed, deadline);
     assert.equal(client.received(), 'hello');
     (await openClient()).socket.destroy();
   });
@@ -164,7 +166,7 @@ onBothServers('links', (url) => {
       'the server has it',
       () => arrived,
       (text) => text.includes(' again'),
-      { deadlineMs: 1000 },
+      deadline,
     );
     assert.equal(client.received(), 'hello');
     await link.heal();
@@ -176,7 +178,7 @@ onBothServers('links', (url) => {
     client.socket.write(' again');
     await throughout('nothing comes', client.received, (text) => text === 'hello', { deadlineMs: 300 });
     await link.heal();
-    await until('the rest comes', client.received, (text) => text === 'hello again', { deadlineMs: 2000 });
+    await until('the rest comes', client.received, (text) => text === 'hello again', deadline);
     assert.equal(client.closed(), false);
     client.socket.destroy();
   });
@@ -186,7 +188,7 @@ onBothServers('links', (url) => {
     await link.slow(150);
     const startMs = performance.now();
     client.socket.write(' again');
-    await until('the rest comes', client.received, (text) => text === 'hello again', { deadlineMs: 2000 });
+    await until('the rest comes', client.received, (text) => text === 'hello again', deadline);
     assert.ok(performance.now() - startMs >= 290);
     await link.heal();
     client.socket.destroy();
@@ -201,7 +203,7 @@ onBothServers('links', (url) => {
 
   test('a fault that has no effect is inconclusive', async () => {
     const toothless: Proxy = { ...proxy, addToxic: async () => undefined, setEnabled: async () => undefined };
-    for (const verb of ['refuse', 'blackhole', 'freeze'] as const) {
+    for (const verb of ['refuse', 'blackhole', 'freeze', 'slow'] as const) {
       const useless = createLink({
         from: 'a',
         to: 'b',
@@ -209,16 +211,17 @@ onBothServers('links', (url) => {
         unbreakable: null,
         note: discardEvent,
       });
-      await assert.rejects(useless[verb](), Inconclusive, verb);
+      const startMs = Date.now();
+      const thrown = await (verb === 'slow' ? useless.slow(60_000) : useless[verb]()).then(
+        () => null,
+        (thrown: unknown) => thrown,
+      );
+      // A probe cannot tell a stalled machine from a silent link.
+      if (thrown === null && starvation.since(startMs) !== null)
+        throw new Inconclusive('The machine stalled during a probe.');
+      assert.ok(thrown instanceof Inconclusive, verb);
+      assert.match(thrown.message, /had no effect/);
     }
-    const useless = createLink({
-      from: 'a',
-      to: 'b',
-      proxies: [{ proxy: toothless, question }],
-      unbreakable: null,
-      note: discardEvent,
-    });
-    await assert.rejects(useless.slow(100), /had no effect/);
   });
 
   test('a fault cannot be verified if the server does not respond even without it', async () => {

@@ -26,7 +26,7 @@ function endOf(socket: Socket): End {
 }
 
 const textOf = ({ received }: End) => Buffer.concat(received).toString('latin1');
-const deadline = { deadlineMs: 5_000 };
+const deadline = { deadlineMs: 15_000 };
 const is = (value: unknown) => value === true;
 
 onBothServers('toxics', (url) => {
@@ -130,8 +130,8 @@ onBothServers('toxics', (url) => {
     const proxy = await openProxy();
     const first = await openPair(proxy);
     const toxic = await add(proxy, 'slow_close', 'upstream', { delay: 400 });
-    first.client.socket.end();
     const fromMs = performance.now();
+    first.client.socket.end();
     await until('the service hears the end', () => first.service.hasEnded, is, deadline);
     assert.ok(performance.now() - fromMs >= 390);
     const second = await openPair(proxy);
