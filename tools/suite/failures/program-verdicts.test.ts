@@ -47,6 +47,7 @@ const verdicts = {
   'stale-route': [1, 'the server loses acknowledged messages'],
   // These services printed no JSON lines.
   'spring-disconnected': [1, 'the server loses acknowledged messages', 'the server makes the consumer skip messages'],
+  'invoices-swallows': [0],
   'spring-retries': [0],
   'spring-transactions': [0],
   warehouse: [0, 'messages end in a dead-letter topic', 'some results are unknown'],
@@ -186,7 +187,8 @@ test('messages that wait before their deadline make the result unknown', async (
 });
 
 test('the headline counts the failed sends that were never sent again', async () => {
-  const { row } = await replayed('spring-transactions');
+  // The service logged six failed sends.
+  const { row } = await replayed('invoices-swallows');
   const { summary } = viewOfProgram({ program: '', server: '', rows: [row], notes: [] });
-  assert.match(summary[0]!, /; at least 88 failed sends were never sent again\.$/);
+  assert.match(summary[0]!, /; at least 6 failed sends were never sent again\.$/);
 });

@@ -61,8 +61,8 @@ export function deliveredStates(
   const commits =
     isClusteredPush ||
     ofGroup.some((one) => one.topic === topic && typeof queueOf(one, traffic)?.committed === 'number');
-  const queues = [...Map.groupBy(ofGroup, (one) => queueName(group, one))];
-  const stuck = new Set(queues.filter(([, own]) => isStuck(own, progressMs, observed)).map(([name]) => name));
+  const queues = [...Map.groupBy(ofGroup, (one) => queueName(group, one)).values()];
+  const hasStopped = queues.some((own) => isStuck(own, progressMs, observed));
   return (message, deliveries) => {
     const last = deliveries.findLast(({ isLate }) => !isLate) ?? deliveries.at(-1)!;
     const isStored = message.storage === 'stored';
@@ -73,7 +73,7 @@ export function deliveredStates(
       return { state: 'committed' };
     if (isStored && last.isAcknowledged === false) return unacknowledged(last, progressMs, observed);
     if (!isStored || !commits) return { state: 'received' };
-    return { state: stuck.has(queueName(group, last)) ? 'stuck' : 'uncommitted' };
+    return { state: hasStopped ? 'stuck' : 'uncommitted' };
   };
 }
 
@@ -126,8 +126,9 @@ function isStuck(ofQueue: readonly TappedDelivery[], progressMs: number, { traff
   if (!isOverdue(progressMs, period, clientRecoveryMs)) return false;
   const [first, last] = [ofQueue[0]!, ofQueue.at(-1)!];
   const firstCommitMs = committedMs(first, traffic);
+  const oldest = ofQueue.find((one) => one.broker === last.broker && !isCommitted(one, traffic));
+  if (oldest === undefined) return false;
   if (firstCommitMs === undefined) return isOverdue(progressMs, period, listenerMs);
-  const oldest = ofQueue.find((one) => one.broker === last.broker && !isCommitted(one, traffic)) ?? last;
   return last.atMs - oldest.atMs > 2 * (firstCommitMs - first.atMs);
 }
 
