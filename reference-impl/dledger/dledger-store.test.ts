@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { onlyInFullRun } from '../base/full-run.fixture.ts';
 import { type Entry, positionFor, sameEntry } from '../raft/entry.ts';
 import type { StoreDisk } from './disk.ts';
 import { DLedgerStore } from './dledger-store.ts';
@@ -100,7 +101,7 @@ test('overwriting an entry removes all entries after it', async (t) => {
   again.close();
 });
 
-test('a log truncated at any byte keeps all its complete entries', async (t) => {
+test('a log truncated at any byte keeps all its complete entries', onlyInFullRun, async (t) => {
   const bodies = ['', 'aaaa', 'bbbb', 'cccc'];
   const entries = entriesOf(bodies);
   const end = entries[3]!.pos + 52;

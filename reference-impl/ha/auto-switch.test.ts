@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
+import { onlyInFullRun } from '../base/full-run.fixture.ts';
 import { encodeSlaveHandshake, encodeSlaveReport, type MasterFrame, masterFrameFormat } from './auto-switch-frames.ts';
 import { FrameReader } from './frame-reader.ts';
 import {
@@ -120,7 +121,7 @@ test('a frozen slave blocks acknowledgements until it leaves the SyncStateSet, a
   await waitUntilInSync(one, 2);
 });
 
-test('auto-switch replication recovers from a disconnect after any byte', async (t) => {
+test('auto-switch replication recovers from a disconnect after any byte', onlyInFullRun, async (t) => {
   const { stage, controller, brokers } = await startReplicaGroup(t, 2);
   const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, []);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { onlyInFullRun } from '../base/full-run.fixture.ts';
 import { FaultyTcpRelay, Replica, ReplicaSandbox, until } from './replica.fixture.ts';
 
 test('a slave that is connected from the start replicates the whole log and acknowledges it', async (t) => {
@@ -65,7 +66,7 @@ test('replication is throttled to maxHaTransferByteInSecond', async (t) => {
   assert.ok(slave.bytes.equals(master.bytes));
 });
 
-test('classic replication recovers from a disconnect after any byte', async (t) => {
+test('classic replication recovers from a disconnect after any byte', onlyInFullRun, async (t) => {
   const stage = new ReplicaSandbox(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);

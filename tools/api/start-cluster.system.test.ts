@@ -131,7 +131,7 @@ test('a cluster stops when the process that started it is killed', onlyInFullRun
   await areGone(JSON.parse(line.toString()) as string[]);
 });
 
-test('startCluster() rejects invalid options with the reason and a suggestion', async () => {
+test('startCluster() rejects invalid options with the reason and a suggestion', onlyInFullRun, async () => {
   const wrong = [
     [{ topology: 'pear' }, /topology "pear".*Did you mean pair\?/],
     [

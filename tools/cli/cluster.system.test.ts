@@ -165,7 +165,7 @@ test(
   },
 );
 
-test('up explains an unknown topology or a missing --guest, and exits with 3', async (t) => {
+test('up explains an unknown topology or a missing --guest, and exits with 3', onlyInFullRun, async (t) => {
   const { cluster, state } = await user(t);
   const unknown = await cluster('up', 'pear');
   assert.equal(unknown.exitCode, 3);

@@ -9,7 +9,7 @@ import { runTable } from './conformance-table.fixture.ts';
 
 const orders = `${shellQuoted(process.execPath)} tools/api/fixture/orders.ts`;
 
-test('--cluster leads its report with the table, and writes no secret of the topology', async () => {
+test('--cluster leads its report with the table, and writes no secret of the topology', onlyInFullRun, async () => {
   await using folder = await temporaryFolder();
   const topology = path.join(folder.path, 'cluster.yaml');
   const config = '{ allAckInSyncStateSet: true, minInSyncReplicas: 1, +objectStoreSecretKey: EXAMPLE_SECRET }';

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
+import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 import { startCommand } from '../base/command.fixture.ts';
 import { commands, renderExamples, type SwitchlabCommand } from './commands.ts';
 import { helpColumns } from './program.ts';
@@ -81,7 +82,7 @@ for (const [line, said] of mistyped)
     assert.doesNotMatch(stderr, /ENOENT|^\s+at /m);
   });
 
-test('closing stdout early, as head does, causes no error', async () => {
+test('closing stdout early, as head does, causes no error', onlyInFullRun, async () => {
   const files = ['configs/samples/production', '--plan', 'rolling-restart', '--from', 'reference:new'];
   const run = switchlab('rehearse', ...files, '--dry-run', '--name', `test-unread-${process.pid}`);
   run.stdout.destroy();
@@ -101,7 +102,7 @@ test('arguments are passed to the command unchanged', async () => {
   assert.match((await switchlab('mqadmin', 'clusterList', '-h')).stdout, /usage: mqadmin clusterList/);
 });
 
-test("the global --output option sets the folder for a command's results", async () => {
+test("the global --output option sets the folder for a command's results", onlyInFullRun, async () => {
   await using folder = await temporaryFolder();
   const files = ['--plan', 'nameservers-one-by-one', 'configs/samples/production-4.9'];
   const output = ['--name', 'tried', '--output', folder.path];

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { matchesGlob } from 'node:path';
 import { test } from 'node:test';
 import { testCommands } from './all-parts.ts';
+import { slowFiles as slowPatterns } from './slow-files.ts';
 import { testFiles } from './test-files.ts';
 import { heavyFiles, weights } from './weights.ts';
 
@@ -27,4 +28,13 @@ test('every declared weight applies to a job, and tests that start a JVM have a 
 test("the items of a job yield one job again, which is the job's second attempt", () => {
   for (const part of parts)
     for (const { title, items } of part.jobs(part.items)) assert.equal(part.jobs(items).length, 1, title);
+});
+
+test('every pattern of slow files matches a file', () => {
+  const files = [...testFiles('unit'), ...testFiles('system')];
+  for (const pattern of slowPatterns)
+    assert.ok(
+      files.some((file) => matchesGlob(file, pattern)),
+      pattern,
+    );
 });

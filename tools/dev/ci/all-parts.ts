@@ -1,6 +1,7 @@
 import { staticChecks } from './checks.ts';
 import { commandPart, type Job, nodeOptions, type TestPart } from './part.ts';
 import { labDefectJob, type LabDefectProof, plantedJob, scenarioPart } from './scenario-jobs.ts';
+import { isSlow } from './slow-files.ts';
 import { testFiles } from './test-files.ts';
 import { fileJobs, testJob } from './test-jobs.ts';
 import { weightOf, weights } from './weights.ts';
@@ -10,12 +11,20 @@ const isOfPackage = (file: string) => file.startsWith('tools/dev/package/');
 const isSearch = (file: string) => file.endsWith('/every-fault.long.test.ts');
 
 /** The unit tests of each folder share a process. A file belongs to the first folder that contains it. */
-const unitFolders = ['tools/operate/upgrade', 'tools/operate', 'tools/suite', 'tools/lab', 'tools', 'reference-impl'];
+const unitFolders = [
+  'tools/operate/upgrade',
+  'tools/operate',
+  'tools/suite',
+  'tools/lab',
+  'tools',
+  'reference-impl/broker',
+  'reference-impl',
+];
 
 const unit: TestPart = {
   name: 'unit',
   title: 'unit and golden tests',
-  items: testFiles('unit'),
+  items: testFiles('unit').filter((file) => !isSlow(file)),
   jobs: (files) =>
     Array.from(
       Map.groupBy(files, (file) => unitFolders.find((folder) => file.startsWith(`${folder}/`))),
@@ -26,10 +35,10 @@ const unit: TestPart = {
 const coverage: TestPart = {
   name: 'coverage',
   title: 'unit and golden tests, with the coverage thresholds of .c8rc.json',
-  items: unit.items,
+  items: testFiles('unit'),
   jobs(files): Job[] {
     // A rerun of only some files cannot reach the coverage thresholds, so it runs without coverage.
-    if (files.length < unit.items.length) return [...unit.jobs(files)];
+    if (files.length < coverage.items.length) return [...unit.jobs(files)];
     const job = testJob('unit tests with coverage', files, { sharesProcess: true, weight: weights.core, minutes: 25 });
     // Code from the compile cache reports no coverage.
     const env = { NODE_DISABLE_COMPILE_CACHE: '1' };
@@ -51,11 +60,11 @@ const system: TestPart = {
 
 const compatibility = scenarioPart({
   name: 'compatibility',
-  title: "the compatibility table on Switchlab's own server",
+  title: "two cells of the compatibility table on Switchlab's own server",
   items: ['features/compatibility'],
-  // `scenarios` runs them with their endings.
-  options: ['--no-endings'],
-  weight: 2 * weights.cluster,
+  // `scenarios` runs all cells, with their endings.
+  options: ['--tags', '@CTL-CMP-01 or @CTL-CMP-06', '--no-endings'],
+  weight: weights.cluster,
 });
 
 const apacheScenario = scenarioPart({
@@ -160,7 +169,13 @@ const onApache = (name: string, title: string, feature: string, ...options: read
 
 /** The parts of each test command, in the order in which they start. */
 export const testCommands = {
-  test: [...staticChecks, unit, compatibility, system, apacheScenario],
+  test: [
+    ...staticChecks,
+    unit,
+    compatibility,
+    { ...system, items: system.items.filter((file) => !isSlow(file)) },
+    apacheScenario,
+  ],
   // `coverage` contains `unit`, and `scenarios` contains `compatibility`.
   'test:all': [
     ...staticChecks,

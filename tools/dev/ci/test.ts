@@ -1,5 +1,6 @@
 // Entry point of `npm test`, `test:all` and `test:apache`. The first argument is the name of the npm script.
 import { testCommands } from './all-parts.ts';
+import { isSlow } from './slow-files.ts';
 import { testCommand } from './test-command.ts';
 import { testFiles } from './test-files.ts';
 
@@ -9,5 +10,5 @@ if (script !== 'test') process.env.SWITCHLAB_TESTS = 'all';
 process.exitCode = await testCommand(script, testCommands[script], args);
 if (script === 'test')
   console.log(
-    `Other commands run ${testFiles('long').length} more test files (npm run test:all) and ${testFiles('apache').length} (npm run test:apache).`,
+    `Other commands run ${testFiles('long').length + [...testFiles('unit'), ...testFiles('system')].filter(isSlow).length} more test files (npm run test:all) and ${testFiles('apache').length} (npm run test:apache).`,
   );

@@ -2,6 +2,7 @@ import path from 'node:path';
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { onlyInFullRun } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inLanguage, translationsOf } from '../../../base/text/language.ts';
 import { type PlanStep, planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
@@ -66,21 +67,25 @@ test('a translation has the values, options, settings and releases of its origin
   for (const [english, translation] of chinese) assert.deepEqual(fixed(translation), fixed(english), english);
 });
 
-test('the Chinese runbook has the commands of the English one on every platform', async () => {
+test('the Chinese runbook has the commands of the English one on every platform', onlyInFullRun, async () => {
   for (const site of ['two-hosts-with-accounts', 'units-execstop', 'compose-two-files', 'statefulsets', 'operator']) {
     const pageOf = async () => renderMarkdown((await runbookFor({ paths: [site], to: '5.3.1' })).runbook);
     assert.deepEqual(codeBlocksIn(await inLanguage('zh-CN', pageOf)), codeBlocksIn(await pageOf()), site);
   }
 });
 
-test('--language leaves no English sentence in a runbook, other than the details that it quotes from the doctor', async () => {
-  for (const more of [{}, { to: '5.5.1' }, { from: '4.9.7', to: '5.3.3', configure: ['minInSyncReplicas=5'] }]) {
-    const { written } = await dryRunOf(nightSite(), { language: 'zh-CN', ...more });
-    const prose = String(written.get('runbook.md')).replaceAll(/^```\w[^]*?^```|"[^"\n]*"|（英文）：.*/gm, '');
-    assert.deepEqual(prose.match(/.{0,20}\b[a-z]+ [a-z]+ [a-z]+\b.{0,40}/gi), null);
-    assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
-  }
-});
+test(
+  '--language leaves no English sentence in a runbook, other than the details that it quotes from the doctor',
+  onlyInFullRun,
+  async () => {
+    for (const more of [{}, { to: '5.5.1' }, { from: '4.9.7', to: '5.3.3', configure: ['minInSyncReplicas=5'] }]) {
+      const { written } = await dryRunOf(nightSite(), { language: 'zh-CN', ...more });
+      const prose = String(written.get('runbook.md')).replaceAll(/^```\w[^]*?^```|"[^"\n]*"|（英文）：.*/gm, '');
+      assert.deepEqual(prose.match(/.{0,20}\b[a-z]+ [a-z]+ [a-z]+\b.{0,40}/gi), null);
+      assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
+    }
+  },
+);
 
 test('Chinese advice on a release names its settings as settings, and has no English reference', async () => {
   const files = { ...nightSite(), 'rmq-proxy.json': '{"rocketMQClusterName": "DefaultCluster"}' };
