@@ -201,15 +201,38 @@ Feature: Master epochs and logs after a failover
 
   Rule: Logs converge when a master loses unflushed messages and resumes in the same epoch
 
+    @id:master-resumes-with-shorter-log @longest-log-leads
+    Scenario: no message that the slave has is lost when the master returns from a power loss before an election
+      Given brokers that wait for every in-sync replica
+      And 2 replicas under an embedded controller, with traffic
+      And the master has a stalled disk
+      And the scenario waits until 50 more messages are acknowledged
+      When the master and the leading controller lose power together
+      And the second replica is paused
+      And the controller comes back
+      And that master comes back
+      And the master writes 4 KiB
+      And the second replica comes back
+      Then no message is lost that the settings protect
+
     @id:master-and-controller-lose-power @quick
     Scenario: replicas have the same log after the master and the controller lose power together
       Given brokers that wait for every in-sync replica
+      And brokers with the settings
+        | flushCommitLogLeastPages | 0 |
       And 2 replicas under an embedded controller, with traffic
+      # Only unacknowledged messages stay unflushed. The scenario above is about the others.
+      And producers stop
+      And the scenario waits for 2 s
+      And the master has a stalled disk
+      And the master alone stores 20 direct messages
+      And the slave has caught up
       When the master and the leading controller lose power together
       # The slave has messages that the master has lost. It resumes only after the master has written others at the same offsets.
       And the second replica is paused
       And the controller comes back
       And that master comes back
+      And producers start again
       And the master writes 256 KiB
       Then the cluster recovers once all faults are cleared
       And all replicas have the same epochs and the same log

@@ -21,6 +21,7 @@ shows:
   - scenarios: [power-loss-after-new-log-file]
     steps: [no acknowledged message is lost]
     loses:
+      traits: [in-log, edge]
       acknowledged: { from: 'Begin to change to master', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, order-within-queue] }
@@ -34,3 +35,5 @@ note: >-
   One power loss cost 490 messages in a run on 5.3.3 with log files of 1 MiB, all of them at least 16 s old. The faster a broker fills its
   log files, the likelier this is. The lab discards all unflushed data, whereas Linux by default writes it back after about 30 s, which
   shortens the window.
+audit:
+  leavesDamage: true

@@ -32,6 +32,7 @@ shows:
   - scenarios: [power-loss-after-new-queue-file]
     steps: [delivers the direct messages]
     loses:
+      atMost: 1
       # The queue drops a message that was sent after the slave's return, never the one that began the file.
       sent: { from: 'Receive slave handshake(?![^]*Receive slave handshake)', to: '$' }
     failure:
@@ -43,3 +44,5 @@ shows:
 note: >-
   The range covers controller mode only. The other modes have the same code, and so has 4.9.7. RocksDB queues have no such files.
   Until the queue has dropped an entry, the log does not prove this cause, and the lab reports a gap at offset 0 as unexplained.
+audit:
+  leavesDamage: true

@@ -34,3 +34,5 @@ note: >-
   It needs a queue without a message in the log that the replica copies: by default, none for 72 hours. By the source, syncFromLastFile and
   forced cleaning of a full disk have the same effect. The scenario lost nothing without the expiry, or with one message before the election
   (one run each). A fix needs a new step, in which a slave asks for the ends of the master's queues before it can be elected.
+audit:
+  leavesDamage: true

@@ -31,6 +31,8 @@ analysis:
 references: [https://github.com/apache/rocketmq/issues/7437]
 proof:
   scenario: half-written-message
+audit:
+  leavesDamage: true
 shows:
   - scenarios: [slave-stopped-mid-message]
     # The message that the stop cuts is the only one that the master acknowledges without its slave.

@@ -34,10 +34,13 @@ references: [https://github.com/apache/rocketmq/pull/9942]
 proof:
   scenario: two-idle-failovers
 requirement: CTL-REG-15
+audit:
+  leavesDamage: true
 shows:
   # Every idle failover logs the rejected epoch, so the line explains a loss only where the former master had unreplicated messages.
   - scenarios: [empty-epoch-loss]
     loses:
+      traits: [edge]
       acknowledged:
         from: 'epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,'
         to: 'Begin to change to slave|$'

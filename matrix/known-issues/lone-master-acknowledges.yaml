@@ -72,6 +72,7 @@ shows:
   # The period begins when the master drops a slave whose connection has closed, and ends when the controllers have agreed. A master
   # that adds a slave logs the same line, after "has caught up". The smaller set must lack the replica that is elected.
   - loses:
+      traits: [tail, successor-in-sync]
       sent: { from: Begin to change to master, to: 'Begin to change to slave|$' }
       acknowledged:
         from: &shrunk 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*) \[(?:\d+\]|(?![\d, ]*\b{successor}\b))'
@@ -81,6 +82,7 @@ shows:
       - { kind: timeout, id: [acknowledged-delivered] }
   # A timer message can be lost long after it was stored, so the master must have been replaced before the controllers agreed.
   - loses:
+      traits: [successor-in-sync]
       acknowledged: { from: *shrunk, to: Begin to change to slave, unless: SyncStateSet changed from }
     failure:
       - { kind: violation, check: [timer-delivered] }

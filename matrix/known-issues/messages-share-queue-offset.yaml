@@ -22,6 +22,7 @@ shows:
   - scenarios: [unconfirmed-messages-at-restart]
     steps: [no acknowledged message is lost]
     loses:
+      traits: [in-log]
       acknowledged:
         from: 'Begin to change to master(?:(?!Begin to change to)[^])*?Build  consume queue repeatedly'
         to: 'Begin to change to slave|$'
@@ -30,3 +31,5 @@ shows:
 note: >-
   No race is needed: the master must restart in its epoch, with a slave in its SyncStateSet that is not connected. By the source, 5.0.0
   and 5.1.0 dispatch their whole log after a crash. After a clean stop they can reuse offsets too: see restart-skips-all-unconfirmed-messages.
+audit:
+  leavesDamage: true

@@ -29,9 +29,12 @@ shows:
   - scenarios: [new-log-disk]
     steps: [no acknowledged message is lost]
     loses:
+      traits: [in-log, edge]
       acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: '$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
   - log: 'boot success[^]*The commitlog files are deleted'
     failure:
       - { kind: violation, check: [replica-queues], id: [gap, behind], fields: { after: '.*\blog missing.*' } }
+audit:
+  leavesDamage: true

@@ -39,6 +39,8 @@ shows:
   - scenarios: [unconfirmed-messages-at-clean-restart]
     steps: [no acknowledged message is lost]
     loses:
+      traits: [in-log]
+      atMost: 1
       sent: { from: 'logic queue order maybe wrong', to: '$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
@@ -49,6 +51,7 @@ shows:
     failure:
       - { kind: violation, check: [stored-queues] }
 audit:
+  leavesDamage: true
   avoids: [writes-during-shutdown]
 note: >-
   The range of releases was derived from the source. The log does not name a lost timer message, so the lab reports that case as unexplained.

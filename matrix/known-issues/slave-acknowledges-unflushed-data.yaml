@@ -23,6 +23,7 @@ shows:
   - scenarios: [slave-first-after-power-loss]
     steps: [no acknowledged message is lost]
     loses:
+      traits: [tail]
       acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: 'Begin to change to slave|$' }
     failure:
       # A consumer may have received a message before it was lost.

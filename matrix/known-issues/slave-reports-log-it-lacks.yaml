@@ -36,6 +36,7 @@ shows:
   - scenarios: [new-log-disk-after-failover]
     steps: [no acknowledged message is lost]
     loses:
+      emptiesMaster: true
       acknowledged: { from: 'Begin to change to master', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch] }
@@ -50,3 +51,5 @@ shows:
 note: >-
   There is a second way in, which has no scenario. The first epoch of an upgraded group starts at the end of its old log, so an empty replica
   that restarts during its first copy is in the same state. In one run on 5.3.3, that lost 339 of 792 messages.
+audit:
+  leavesDamage: true

@@ -39,3 +39,5 @@ shows:
       acknowledged: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: '$' }
     failure:
       - { kind: violation, check: [timer-delivered] }
+audit:
+  leavesDamage: true

@@ -39,6 +39,7 @@ shows:
     steps: [no acknowledged message is lost]
     # The old master's log diverges where epoch 2 begins, so it cannot serve the messages of that epoch.
     loses:
+      traits: [edge]
       acknowledged: { from: 'Begin to change to master.*new Epoch:2\b', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
@@ -49,3 +50,5 @@ shows:
       - { kind: timeout, id: [replica-logs-equal] }
     sometimes: true
 note: The public issue is about 5.5.0; the first affected release was determined from the source. In 4.x, no slave truncates valid messages.
+audit:
+  leavesDamage: true

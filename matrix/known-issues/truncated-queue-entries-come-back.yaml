@@ -34,7 +34,8 @@ shows:
   - scenarios: [killed-before-queues-are-rewritten]
     steps: [only messages of the first master are lost]
     loses: &secondMaster
-      acknowledged: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: 'Begin to change to slave|$' }
+      traits: [in-log]
+      acknowledged: &later { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: 'Begin to change to slave|$' }
     failure: &wrongQueues
       - { kind: violation, check: [no-acknowledged-loss, one-value-per-place, order-within-queue, contents, exactly-once] }
   - scenarios: [killed-after-truncation]
@@ -44,7 +45,7 @@ shows:
     sometimes: true
   - scenarios: [quiet-queue-after-truncation]
     steps: [delivers the direct messages]
-    loses: *secondMaster
+    loses: { acknowledged: *later }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
   - log: 'truncate dirty files to[^]*truncate dirty files to'
@@ -59,3 +60,5 @@ shows:
 note: >-
   The scenario quiet-queue-after-truncation needs neither an unclean election nor a failpoint. The range covers controller mode only, but
   the report from 2018 shows the same entries returning after two crashes of one broker.
+audit:
+  leavesDamage: true

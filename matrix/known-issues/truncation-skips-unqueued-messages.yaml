@@ -23,6 +23,7 @@ shows:
     failure:
       - { kind: violation, check: [stored-queues] }
 audit:
+  leavesDamage: true
   avoids: [disconnected-master]
 note: >-
   Observed once, when the master was disconnected and later elected again. The range of releases was derived from the source.

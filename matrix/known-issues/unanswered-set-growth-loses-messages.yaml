@@ -27,6 +27,7 @@ shows:
     steps: [no acknowledged message is lost]
     # The slave's last connection began after it had left the set, and the master never applied the larger set.
     loses:
+      traits: [tail]
       acknowledged:
         from: 'Master transfer data to slave(?![^]*(?:Master transfer data to slave|Sync state set changed))'
         to: 'Begin to change to slave|$'

@@ -5,6 +5,7 @@ import { failureDetails } from '../../tools/base/errors.ts';
 import { needsFailpoints } from '../../tools/lab/faults/failpoint-faults.ts';
 import { hasDiskFault } from '../../tools/lab/faults/faults.ts';
 import { failureMediaType } from '../../tools/suite/report/types.ts';
+import { scenarioId } from '../../tools/suite/report/scenarios/scenario-ids.ts';
 
 // Every wait has its own deadline from the profile. This timeout only catches a step whose deadline fails to fire.
 setDefaultTimeout(60 * 60 * 1000);
@@ -17,7 +18,8 @@ const asFarAsPossible = '@as-far-as-possible';
 
 const isGenerated = ({ tags }: Pickle) => tags.some(({ name }) => name === asFarAsPossible);
 
-Before(async function (this: SwitchlabWorld, { pickle }) {
+Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
+  this.scenarioId = scenarioId(gherkinDocument, pickle);
   this.beginEvidence({ uri: pickle.uri, line: pickle.location?.line ?? 0, name: pickle.name });
   this.failpoints = pickle.steps.some(({ text }) => needsFailpoints(text) || hasDiskFault(text));
   await this.assertSupported(pickle.tags.map(({ name }) => name));
@@ -39,6 +41,7 @@ setDefinitionFunctionWrapper(
       } catch (thrown) {
         if (this.skipsFailedStep(thrown)) return undefined;
         const failure = this.explainFailure(thrown);
+        this.failure ??= failure;
         // Attach the structured details, because Cucumber keeps only the class and message of an error.
         this.attach(JSON.stringify(failureDetails(failure)), failureMediaType);
         throw failure;
@@ -61,8 +64,5 @@ After(async function (this: SwitchlabWorld) {
 });
 
 After(async function (this: SwitchlabWorld, { result, pickle }) {
-  // An unexpected process exit fails the scenario, even if no step noticed it or a step mistook it for an injected
-  // fault.
-  this.assertNoUnexpectedExit();
-  if (result?.status === Status.PASSED) await this.audit(isGenerated(pickle));
+  await this.audit(isGenerated(pickle), result?.status === Status.PASSED);
 });

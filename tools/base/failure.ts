@@ -52,6 +52,23 @@ export interface ViolatedInvariant {
   readonly keys?: readonly string[];
 }
 
+/** What distinguishes the ways in which a message can be lost. Known issues name those that their mechanism implies. */
+export const lossTraitNames = [
+  /** The master's commit log has it, so only its queue entry is missing. */
+  'in-log',
+  /** Nothing survives that its broker stored later in that term, as after a truncation. */
+  'tail',
+  /** In its queue, the surviving messages of that term are all before it, or all after it. */
+  'edge',
+  /** It was acknowledged during a fault, and the next master was in the controllers' SyncStateSet from then until its election. */
+  'successor-in-sync',
+  /** The next master was allowed to lack it, and an in-sync replica truncated its copy. */
+  'copy-discarded',
+  /** The master serves no message of its topic. */
+  'empty-master',
+] as const;
+export type LossTrait = (typeof lossTraitNames)[number];
+
 /** Messages that one broker stored during one term as master. Times are those of its responses, in ms since the epoch. */
 export interface MessageOrigin {
   readonly broker: string;
@@ -61,6 +78,8 @@ export interface MessageOrigin {
   readonly release?: string;
   /** The broker id of the next master, if there was one. */
   readonly successorId?: number;
+  /** For a loss: what all of these messages have in common. Absent in old reports. */
+  readonly traits?: readonly LossTrait[];
   /** For a loss: when each message was sent and acknowledged. Absent in old reports. */
   readonly sends?: readonly (readonly [sentMs: number, answeredMs: number])[];
   /** For a loss of messages that a broker holds back: the key of each of `sends`. */

@@ -26,7 +26,7 @@ async function refusedIn(samples: readonly Sample[]): Promise<string[]> {
     reject: false,
   });
   const { diagnostics } = JSON.parse(stdout) as { diagnostics: { code: string; filename: string }[] };
-  const refused = diagnostics.filter(({ code }) => /no-restricted-imports|layers/.test(code));
+  const refused = diagnostics.filter(({ code }) => /no-restricted-|layers/.test(code));
   return refused.map(({ filename }) => path.dirname(filename)).sort();
 }
 
@@ -39,6 +39,9 @@ const forbidden: readonly Sample[] = [
   ['tools/model/deployment/read', "import '../../../operate/doctor/rule.ts';"],
   ['tools/lab/cluster', "import '../../../reference-impl/broker/start.ts';"],
   ['tools/lab/traffic', "await import('../../operate/explain/output/timeline-text.ts');"],
+  ['tools/lab/judge/files', "import { readFileSync } from 'node:fs';"],
+  ['tools/lab/judge/issues', "import { knownIssues } from '../../../model/known-issues/known-issue.ts';"],
+  ['tools/lab/judge/clock', 'export const nowMs = Date.now();'],
   ['tools/lab/assertions', "import '../actions/partition.ts';"],
   ['tools/operate/upgrade', "import '../../suite/report/types.ts';"],
   ['tools/suite/bench', "import '../../cli/program.ts';"],

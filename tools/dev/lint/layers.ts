@@ -45,14 +45,9 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/model/known-issues': [...base, ...model('procedures')],
   'tools/model/deployment': [...base, ...server('config tls access'), ...model('cluster')],
 
-  'tools/lab/judge': [
-    ...base,
-    ...server('message filter store'),
-    ...model('known-issues'),
-    ...lab('faults settings traffic'),
-  ],
-  'tools/lab/run': [...base, ...lab('judge')],
   'tools/lab/settings': [...base, ...server('config')],
+  'tools/lab/judge': [...base, ...server('message store'), ...model('known-issues'), ...lab('settings')],
+  'tools/lab/run': [...base, ...lab('judge')],
   'tools/lab/machine': [...base, ...server('remoting'), ...lab('run')],
   'tools/lab/network': [...base, ...server('remoting'), ...lab('run machine')],
   'tools/lab/targets': [...base, ...server('config'), ...model('known-issues'), ...lab('settings machine')],
@@ -112,6 +107,13 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
 
   steps: [...wholeLab.filter((component) => !clients.includes(component)), ...suite('report')],
 };
+
+/** The judge does no I/O and reads no clock. From outside its folder it may import types, and only these pure functions and constants. */
+export const pureImports: ReadonlySet<string> = new Set(
+  `assert counted defaultsOf failureParts HALF_TOPIC hostText isOn javaHashCode lossTraitNames matchesPart oneLine parseDelayLevels
+  parseOffsetMsgId PropertyName propertyOf propertyPattern refersTo releaseMayHaveIssue roleOf scheduleTopic secondsText valid
+  WHEEL_TOPIC`.split(/\s+/),
+);
 
 /** Folders whose subfolders are components of their own. */
 const parents = /^(reference-impl|tools(\/(model|lab|suite|operate|dev))?)\/[^/]+/;

@@ -1,9 +1,11 @@
 // The oxlint rule `switchlab/layers`. It resolves each relative import, which patterns over import strings cannot do.
 import path from 'node:path';
-import { componentOf, mayImport } from './layers.ts';
+import { componentOf, mayImport, pureImports } from './layers.ts';
 
 interface ImportNode {
   readonly source?: { readonly value?: unknown } | null;
+  readonly importKind?: string;
+  readonly specifiers?: readonly { readonly importKind?: string; readonly imported?: { readonly name: string } }[];
 }
 
 interface Context {
@@ -17,9 +19,15 @@ function create(context: Context): Record<string, (node: ImportNode) => void> {
   const own = componentOf(file);
   const check = (node: ImportNode): void => {
     const source = node.source?.value;
-    if (typeof source !== 'string' || !source.startsWith('.')) return;
-    const imported = componentOf(path.join(path.dirname(file), source));
-    if (imported === own || mayImport[own]?.includes(imported)) return;
+    if (typeof source !== 'string') return;
+    const imported = source.startsWith('.') ? componentOf(path.join(path.dirname(file), source)) : null;
+    if (imported === own) return;
+    if (own === 'tools/lab/judge' && !isPure(node))
+      return context.report({
+        node,
+        message: 'The judge may import only types and pureImports: see tools/dev/lint/layers.ts.',
+      });
+    if (imported === null || mayImport[own]?.includes(imported)) return;
     context.report({ node, message: `${own} may not import ${imported}: see tools/dev/lint/layers.ts.` });
   };
   return {
@@ -28,6 +36,11 @@ function create(context: Context): Record<string, (node: ImportNode) => void> {
     ExportNamedDeclaration: check,
     ExportAllDeclaration: check,
   };
+}
+
+function isPure({ importKind, specifiers = [] }: ImportNode): boolean {
+  const isListed = specifiers.every((one) => one.importKind === 'type' || pureImports.has(one.imported?.name ?? ''));
+  return importKind === 'type' || (specifiers.length > 0 && isListed);
 }
 
 export default { meta: { name: 'switchlab' }, rules: { layers: { create } } };

@@ -84,6 +84,7 @@ async function isNearlyInSync(trial: Trial): Promise<boolean> {
 export async function awaitAcknowledgements(trial: Trial, count: number): Promise<void> {
   const before = trial.traffic.acknowledged;
   const poll = () => trial.traffic.burst().then(() => trial.traffic.acknowledged - before);
+  trial.traffic.assertProducing();
   await until(`${count} more messages are acknowledged`, poll, (more) => more >= count, trial.within('switch'));
 }
 

@@ -6,8 +6,6 @@ import { LedgerCheck } from '../assertions/messages/ledger-check.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
-import { keysOf } from '../judge/presence.ts';
-import { checkPresence } from '../run/history-file.ts';
 
 export class StoreHandover {
   readonly #trial: Trial;
@@ -45,8 +43,14 @@ export class StoreHandover {
       address: cluster.addressOf(this.#reader),
       consumer: 'verdict',
     };
-    const found = keysOf(await drainBroker(operator, from));
-    const violations = checkPresence(options.evidenceFolder, { kind: 'message', sent: traffic.ledger.attempts, found });
+    const served = await drainBroker(operator, from);
+    const { violations } = this.#trial.history.record({
+      type: 'presence',
+      kind: 'message',
+      sent: traffic.ledger.attempts,
+      served,
+      wait: 'full',
+    });
     this.#trial.with(LedgerCheck).markChecked();
     assertNoViolations(violations, options.evidenceFolder);
   }

@@ -50,3 +50,8 @@ export function scanIntervalMs({ controllers, cluster }: Trial): number {
   const config = cluster.configOf(controllers[0]!);
   return Number(config.scanNotActiveBrokerInterval ?? controllerConfig().scanNotActiveBrokerInterval);
 }
+
+/** The longest time until a broker checks an undecided transaction. */
+export function transactionRoundMs(trial: Trial): number {
+  return brokerIntervalMs(trial, 'transactionCheckInterval') + brokerIntervalMs(trial, 'transactionTimeOut');
+}

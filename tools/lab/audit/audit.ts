@@ -41,6 +41,8 @@ import { checkSlaveQueueEnds } from './slave-ends.ts';
 import { hasSuccessor, failOverTwice } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { checkLongPollWakeup } from './long-polling.ts';
+import type { FailedStep } from '../judge/credit/credit.ts';
+import { KnownLosses } from './known-losses.ts';
 
 /** An Apache RocketMQ slave briefly lacks entries of a metadata table while it copies the table. */
 const copyingMs = 1_000;
@@ -60,6 +62,7 @@ export class Audit {
   readonly #logs = new DiscardedLogDetector();
   /** The texts of violations that have already been thrown. */
   readonly #reported = new Set<string>();
+  readonly #leftOut = new Set<string>();
   #hasRaftLogs?: boolean;
 
   constructor(trial: Trial) {
@@ -137,6 +140,24 @@ export class Audit {
     this.#assertNone(all.filter((one) => isGrave(one) && !this.#reported.has(one.text)));
   }
 
+  get knownLosses(): KnownLosses {
+    return this.#known.losses;
+  }
+
+  /** Checks the messages after a failed step. Returns true if the step met a known loss, after which the full audit can run. */
+  async canFollow(failedStep: FailedStep): Promise<boolean> {
+    this.knownLosses.failedStep = failedStep;
+    if (this.knownLosses.absorb([])) return true;
+    await this.checkSafety();
+    return this.knownLosses.setAside.length > 0;
+  }
+
+  /** For a scenario that turned out to be unsupported after it had sent messages. If the group does not recover, they stay unchecked. */
+  async checkAbandoned(): Promise<void> {
+    if (this.#trial.uncheckedSources.length === 0 || (await this.#heal().catch(ignoreUnlessLabBug)) === null) return;
+    this.#assertNone(await this.#remainingLosses(true));
+  }
+
   async #remainingLosses(isHealthy: boolean): Promise<Violation[]> {
     return (await Promise.all(this.#trial.uncheckedSources.map((source) => source.checkRemaining(isHealthy)))).flat();
   }
@@ -159,7 +180,9 @@ export class Audit {
 
   #assertNone(violations: readonly Violation[], after?: Ending, overload?: Inconclusive): void {
     for (const { text } of violations) this.#reported.add(text);
-    assertNoViolations(this.#known.sift(violations, after), this.#trial.options.evidenceFolder, overload);
+    const left = this.#known.sift(violations, after);
+    if (left.length > 0 && !this.knownLosses.absorb(left))
+      assertNoViolations(left, this.#trial.options.evidenceFolder, overload);
   }
 
   /** Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations. */
@@ -293,6 +316,8 @@ export class Audit {
   }
 
   #leavesOut(what: string): void {
+    if (this.#leftOut.has(what)) return;
+    this.#leftOut.add(what);
     this.#trial.observe(auditNotes.notChecked, what, `not checked in the final audit: ${what}`);
   }
 

@@ -4,9 +4,9 @@ import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
-import { contentsOf } from '../judge/history/contents.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import { checkPhysicalOffsets } from './found-by-id.ts';
+import { contentsOf } from '../traffic/lab-messages.ts';
 
 test('messages on both sides of a commit log file boundary are found at their reported offsets', async () => {
   const mappedFileSizeCommitLog = 64 * 1024;

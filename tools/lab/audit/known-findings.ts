@@ -13,6 +13,7 @@ import { inheritedRelease, type Target } from '../targets/target.ts';
 import type { Ending } from '../settings/endings.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
 import { readProcesses } from './process-files.ts';
+import { KnownLosses } from './known-losses.ts';
 
 export interface KnownFindingsOptions {
   /** The target of each broker, before and after an upgrade. */
@@ -28,6 +29,7 @@ export interface KnownFindingsOptions {
  * and prevent the remaining checks. This is the only part of the audit that depends on the release, and no check can see it.
  */
 export class KnownFindings {
+  readonly losses: KnownLosses;
   readonly #options: KnownFindingsOptions;
   readonly #issues: readonly KnownIssue[];
   readonly #reported = new Set<KnownIssue>();
@@ -41,6 +43,7 @@ export class KnownFindings {
     this.#issues = issues
       .filter(({ id, role }) => role === 'broker' && !fixes.includes(id))
       .filter((issue) => releases.some((release) => releaseMayHaveIssue(release, issue)));
+    this.losses = new KnownLosses(this.#issues, options.evidenceFolder);
   }
 
   /** Whether a topic with a message type triggers an issue that damages the whole cluster. */
@@ -75,7 +78,7 @@ export class KnownFindings {
   }
 
   #issueOf(violation: Violation, after: Ending | undefined): KnownIssue | undefined {
-    // A loss always ends the scenario. The report then credits it message by message.
+    // A loss always fails the scenario, and is credited message by message.
     if (isLoss(violation)) return undefined;
     const matches = (issue: KnownIssue, finding: AuditFinding) => {
       const { log } = finding;

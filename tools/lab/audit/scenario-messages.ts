@@ -1,12 +1,12 @@
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { LedgerCheck, type LedgerResult } from '../assertions/messages/ledger-check.ts';
 import { newestMaster, readMaster, storedKeys } from '../assertions/messages/master-read.ts';
-import { groupEvidence, ledgerEvidence, readUntilComplete } from '../assertions/messages/message-evidence.ts';
+import { groupEvidence, ledgerEvidence } from '../assertions/messages/message-evidence.ts';
 import { logEnds, logStartsMayDiffer } from '../assertions/replication/log-files.ts';
-import { type Allowance, granted, type GroupEvidence } from '../judge/allowance.ts';
 import type { Trial } from '../trial/trial.ts';
-import { countMissing } from '../judge/stored.ts';
-import { checkPresence } from '../run/history-file.ts';
+import { isMissingMessage } from '../judge/checks.ts';
+import type { Tolerance } from '../judge/history/reading.ts';
+import { keyRows } from '../judge/presence.ts';
 
 type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 
@@ -27,7 +27,7 @@ export class ScenarioMessages {
     await this.#trial.traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
     if (logStartsMayDiffer(this.#trial)) return (await this.stored()) ?? { violations: [] };
-    return this.#check.evaluate(await readUntilComplete(this.#trial, () => this.#group, this.#check.settled));
+    return await this.#check.checkServed(this.#tolerance);
   }
 
   /** Call this once every in-sync replica has the whole log. */
@@ -52,34 +52,42 @@ export class ScenarioMessages {
       ? await logEnds(this.#trial, cluster.server(master.name))
       : {};
     const evidence = {
-      group: this.#group,
+      type: 'stored' as const,
+      group: groupEvidence(this.#trial, this.#tolerance),
       ledger: ledgerEvidence(this.#trial),
       master,
       minOffset,
-      settled: this.#check.settled,
+      skipsReported: true,
       acceptsUnserved: true,
     };
-    const { missing, pending } = countMissing(evidence);
-    return pending > 0 && pending === missing ? this.#inAnyLog(false) : this.#check.evaluate({ evidence });
+    const missing = this.#trial.history.preview(evidence).violations.filter(isMissingMessage);
+    const isOpen =
+      missing.length > 0 &&
+      (master.logKeys === null || master.standing === 'listed') &&
+      missing.every(({ dependsOnTiming }) => dependsOnTiming);
+    return isOpen ? this.#inAnyLog(false) : this.#check.evaluate(evidence);
   }
 
   /** @param isEnough whether a message in some replica's log counts as found. If not, this can only detect losses. */
   #inAnyLog(isEnough = true): Found | null {
-    const { replicas, cluster, traffic, options } = this.#trial;
+    const { replicas, cluster, traffic, history } = this.#trial;
     const started = replicas.filter(({ name }) => cluster.process(name).state !== 'ready to start');
     const logs = started.map((server) => storedKeys(this.#trial, server));
     const found =
       logs.includes(null) || logStartsMayDiffer(this.#trial)
         ? null
         : new Set(logs.flatMap((keys) => Array.from(keys!)));
-    const sent = traffic.ledger.attempts.filter(({ key }) => !this.#check.settled.has(key));
+    const [sent, group] = [traffic.ledger.attempts, groupEvidence(this.#trial, this.#tolerance)];
     const check = (keys: ReadonlySet<string> | null) =>
-      checkPresence(options.evidenceFolder, {
+      history.record({
+        type: 'presence',
         kind: 'message',
         sent,
-        found: keys,
-        group: this.#group,
-      });
+        served: keys && keyRows(keys),
+        wait: 'full',
+        skipsReported: true,
+        group,
+      }).violations;
     const violations = found === null ? [] : check(found);
     const isDecided = found !== null && isEnough;
     if (!isDecided) check(null);
@@ -89,10 +97,7 @@ export class ScenarioMessages {
   }
 
   /** Only an event between the last read and the verified replication can cost a message that is not settled yet. */
-  get #group(): GroupEvidence {
-    const group = groupEvidence(this.#trial);
-    const open = (all: readonly Allowance[]) =>
-      granted(group, all).mayLose.filter(({ atMs }) => atMs > this.#check.readMs && atMs < this.#verifiedMs);
-    return { ...group, allowances: open(group.allowances), underLoad: open(group.underLoad) };
+  get #tolerance(): Tolerance {
+    return { of: 'settings', betweenMs: [this.#check.readMs, this.#verifiedMs] };
   }
 }

@@ -1,13 +1,14 @@
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
-import { checkArrival } from '../assertions/messages/arrival.ts';
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
-import { until } from '../../base/waiting/until.ts';
+import { type Violation, violationsOf, repeatedRows } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
-import { noteAcknowledged, checkPresence } from '../run/history-file.ts';
+import { noteAcknowledged } from '../run/history-file.ts';
 import { hadClockJump } from './clock-jump.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { canCheck } from './declared-capabilities.ts';
 import { EndingMessages } from './ending-messages.ts';
+import { keyRows } from '../judge/presence.ts';
+import { servedOf } from '../traffic/deliveries.ts';
+import { contentsWith } from '../traffic/lab-messages.ts';
 
 /** No other check sends to this queue. */
 const queueId = 3;
@@ -21,7 +22,6 @@ const readMost = 32;
 export class ScheduledMessages {
   readonly #trial: Trial;
   readonly #hasTimers: boolean;
-  /** The key of a message is also its body. */
   readonly #acknowledged: string[] = [];
   /** The queue's max offset before the first send. */
   #from: number | null = null;
@@ -46,15 +46,13 @@ export class ScheduledMessages {
     const timers = this.#hasTimers ? dueMs.map((ms) => ({ TIMER_DELIVER_MS: String(nowMs + ms) })) : [];
     const kinds = [...timers, { DELAY: '1' }];
     const send = async (properties: Readonly<Record<string, string>>) => {
-      const text = `sent-${nowMs}-${Object.entries(properties).flat().join('-')}`;
-      const sent = await operator
-        .send(address, 'PG_waiting', target, { body: Buffer.from(text), properties: { ...properties, KEYS: text } })
-        .catch(() => null);
+      const key = `sent-${nowMs}-${Object.entries(properties).flat().join('-')}`;
+      const sent = await operator.send(address, 'PG_waiting', target, contentsWith(key, properties)).catch(() => null);
       // Only acknowledged messages must be delivered.
       if (sent?.outcome.kind !== 'SEND_OK') return;
-      this.#acknowledged.push(text);
+      this.#acknowledged.push(key);
       this.#trial.with(EndingMessages).unchecked.set(this, () => this.#countArrived());
-      noteAcknowledged(this.#trial.options.evidenceFolder, text);
+      noteAcknowledged(this.#trial.options.evidenceFolder, key);
     };
     await Promise.all(kinds.map(send));
   }
@@ -66,31 +64,19 @@ export class ScheduledMessages {
   async violations(): Promise<readonly Violation[]> {
     this.#trial.with(EndingMessages).unchecked.delete(this);
     if (this.#acknowledged.length === 0) return [];
-    const seen: { delivered: string[] | null } = { delivered: null };
-    const missing = () => this.#acknowledged.filter((text) => !seen.delivered!.includes(text));
-    const look = async () => {
-      seen.delivered = await this.#delivered();
-      return missing();
-    };
-    const isNone = (texts: readonly string[]) => texts.length === 0;
-    const waiting = until('scheduled messages are delivered', look, isNone, this.#trial.within('switch'));
-    const lost = await checkArrival(
-      this.#trial.options.evidenceFolder,
-      [{ kind: 'scheduled', sent: this.#acknowledged.map((key) => ({ key })) }],
-      waiting,
-      () => seen.delivered,
+    const lost = await this.#trial.history.awaitMessages(
+      'scheduled messages are delivered',
+      () => this.#read(),
+      this.#trial.within('switch'),
     );
     if (lost.length > 0) return lost;
     if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
-    const twice = seen.delivered!.filter((text, index, all) => all.indexOf(text) < index);
-    return violationsOf('waiting', rowsOf(twice), 'scheduled messages are delivered twice');
+    return violationsOf('waiting', repeatedRows((await this.#read()).served), 'scheduled messages are delivered twice');
   }
 
   /** After a failed ending, the group may be unable to deliver, so a missing message is not called lost. */
   async #countArrived(): Promise<void> {
-    const found = new Set(await this.#delivered());
-    const sent = this.#acknowledged.filter((key) => found.has(key)).map((key) => ({ key }));
-    checkPresence(this.#trial.options.evidenceFolder, { kind: 'scheduled', sent, found });
+    this.#trial.history.record({ ...(await this.#read()), wait: 'none' });
   }
 
   get #wasInterrupted(): boolean {
@@ -103,14 +89,11 @@ export class ScheduledMessages {
     );
   }
 
-  async #delivered(): Promise<string[]> {
+  async #read() {
     const { address } = await this.#trial.listedMaster();
     const place = { consumerGroup: TOOLS_CONSUMER, topic: changedTopic, queueId, queueOffset: this.#from! };
     const request = { ...place, maxMsgNums: readMost, suspendTimeoutMillis: 0 };
-    return (await this.#trial.operator.pull(address, request)).messages.map(({ body }) => body.toString());
+    const served = (await this.#trial.operator.pull(address, request)).messages.map(servedOf);
+    return { type: 'presence', kind: 'scheduled', sent: keyRows(this.#acknowledged), served } as const;
   }
-}
-
-function rowsOf(texts: readonly string[]): object[] {
-  return texts.map((message) => ({ queueId, message }));
 }

@@ -1,14 +1,13 @@
+import { deliveryOf } from '../traffic/deliveries.ts';
 import { newestMaster, standingOf } from '../assertions/messages/master-read.ts';
-import type { SendAttempt, Violation } from '../judge/history/ledger.ts';
+import type { SendAttempt, Violation, Delivery } from '../judge/history/ledger.ts';
 import { groupEvidence } from '../assertions/messages/message-evidence.ts';
-import { noteAcknowledged, checkPresence } from '../run/history-file.ts';
-import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
-import { until } from '../../base/waiting/until.ts';
+import { noteAcknowledged } from '../run/history-file.ts';
 import { type BackgroundLoop, atFixedRate } from '../traffic/loops.ts';
 import type { Trial } from '../trial/trial.ts';
-import { judgePresence, keysOf, type PresenceInput } from '../judge/presence.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { EndingMessages } from './ending-messages.ts';
+import { contentsOf } from '../traffic/lab-messages.ts';
 
 /** No other check sends to this queue. */
 const queueId = 2;
@@ -21,7 +20,6 @@ const perSecond = 20;
 export class SteadyWrites implements Disposable {
   isPaused = false;
   readonly #trial: Trial;
-  /** The key of a message is also its body. */
   readonly #acknowledged: SendAttempt[] = [];
   readonly #sending: BackgroundLoop;
   #count = 0;
@@ -42,28 +40,26 @@ export class SteadyWrites implements Disposable {
     const [trial, sent] = [this.#trial, this.#acknowledged];
     trial.with(EndingMessages).unchecked.delete(this);
     if (sent.length === 0) return [];
-    const seen: { last: PresenceInput | null } = { last: null };
-    const isDecided = async () => {
+    let reads = 0;
+    const read = async () => {
+      // Later writes make the queue pass the offsets of a truncated tail, after which waiting is pointless.
+      if (reads++ > 0) await this.#send();
       const { name, address } = await newestMaster(trial);
-      const stored = await this.#storedBodies(address, sent);
-      const found = keysOf(sent.filter(({ queueOffset, key }) => stored.get(queueOffset!) === key));
-      const standing = await standingOf(trial, name);
-      if (standing === 'replaced') return false;
-      // Waiting is pointless once the queue has passed an offset. Later writes make it pass those of a truncated tail.
-      const lastOffset = standing === 'confirmed' ? Math.max(...stored.keys()) : -1;
-      const late = keysOf(sent.filter(({ queueOffset }) => queueOffset! > lastOffset));
-      seen.last = { kind: 'message', sent, found, late, group: groupEvidence(trial) };
-      const missing = judgePresence(seen.last).violations.flatMap(({ keys = [] }) => keys);
-      if (missing.length === 0 || missing.some((key) => !late.has(key))) return true;
-      await this.#send();
-      return false;
+      const served = await this.#served(address);
+      return {
+        type: 'presence',
+        kind: 'message',
+        sent,
+        served,
+        standing: await standingOf(trial, name),
+        group: groupEvidence(trial),
+      } as const;
     };
-    try {
-      await until('every acknowledged message is readable', isDecided, Boolean, trial.within('switch'));
-    } catch (thrown) {
-      if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive) || seen.last === null) throw thrown;
-    }
-    const violations = checkPresence(trial.options.evidenceFolder, seen.last!);
+    const { reading } = await trial.history.poll('every acknowledged message is readable', read, {
+      ...trial.within('switch'),
+      pollMs: 50,
+    });
+    const { violations } = trial.history.record(reading);
     trial.with(EndingMessages).losses.push(...violations);
     return violations;
   }
@@ -80,26 +76,24 @@ export class SteadyWrites implements Disposable {
     const master = replicas.find(({ name }) => name === this.#master);
     if (master === undefined) return;
     const sentMs = Date.now();
-    const body = `write ${this.#count++} at ${sentMs}`;
+    const key = `write-${sentMs}-${this.#count++}`;
     const target = { topic: changedTopic, brokerName: group, queueId };
     // A send without an acknowledgement promises nothing.
-    const sent = await operator
-      .send(cluster.addressOf(master), 'PG_ending', target, { body: Buffer.from(body) })
-      .catch(() => null);
+    const sent = await operator.send(cluster.addressOf(master), 'PG_ending', target, contentsOf(key)).catch(() => null);
     if (sent?.outcome.kind !== 'SEND_OK' || this.#hasStopped) return;
-    noteAcknowledged(this.#trial.options.evidenceFolder, body);
+    noteAcknowledged(this.#trial.options.evidenceFolder, key);
     const { kind: outcome, code, remark, queueOffset, offsetMsgId } = sent.outcome;
     const answer = { answeredMs: Date.now(), outcome, code, remark, queueOffset, offsetMsgId };
-    this.#acknowledged.push({ producer: 'ending', key: body, attemptNo: 1, ...target, sentMs, ...answer });
+    this.#acknowledged.push({ producer: 'ending', key, attemptNo: 1, ...target, sentMs, ...answer });
   }
 
-  async #storedBodies(address: string, writes: readonly SendAttempt[]): Promise<Map<number, string>> {
-    const { operator } = this.#trial;
-    const fromOffset = Math.min(...writes.map(({ queueOffset }) => queueOffset!));
+  async #served(address: string): Promise<Delivery[]> {
+    const { operator, group: brokerName } = this.#trial;
+    const fromOffset = Math.min(...this.#acknowledged.map(({ queueOffset }) => queueOffset!));
     const toOffset = await operator.maxOffset(address, changedTopic, queueId);
-    const bodies = new Map<number, string>();
+    const served: Delivery[] = [];
     for await (const messages of operator.readQueue(address, { topic: changedTopic, queueId, fromOffset, toOffset }))
-      for (const { queueOffset, body } of messages) bodies.set(queueOffset, body.toString());
-    return bodies;
+      served.push(...messages.map((message) => deliveryOf(message, { brokerName, address, consumer: 'verdict' })));
+    return served;
   }
 }

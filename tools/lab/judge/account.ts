@@ -29,20 +29,17 @@ export interface Judgement {
   readonly violations: readonly Violation[];
   /** A replica that the check needed did not answer. No later check makes up for that. */
   readonly lacksAnswer?: boolean;
+  /** The keys of the protected messages that are missing, and may yet arrive. */
+  readonly awaited?: readonly string[];
+  /** The keys that it reports, or accepts as lost. */
+  readonly settles?: readonly string[];
 }
 
 export type MessageAccount = Readonly<Record<MessageClass | 'acknowledged', number>> & {
   readonly allowances: readonly (LossEvent & { readonly count: number; readonly survivor?: string })[];
 };
 
-/**
- * Puts each message into one class. The latest check decides, except that a loss stands, and so does the reason why a message is gone.
- * @param acknowledged the keys that the senders recorded, independently of the checks
- */
-export function accountOf(acknowledged: ReadonlySet<string>, checks: readonly Judgement[]): MessageAccount {
-  const fates = new Map<string, Fate>(Array.from(acknowledged, (key) => [key, { class: 'unchecked' }]));
-  for (const check of checks)
-    for (const [key, fate] of check.fates) if (replaces(fate, fates.get(key))) fates.set(key, fate);
+export function accountOf(acknowledged: number, fates: ReadonlyMap<string, Fate>): MessageAccount {
   const counts = { found: 0, lost: 0, allowed: 0, deleted: 0, unchecked: 0 };
   for (const fate of fates.values()) counts[fate.class]++;
   const allowed = [...fates.values()].filter((fate) => fate.class === 'allowed');
@@ -51,15 +48,10 @@ export function accountOf(acknowledged: ReadonlySet<string>, checks: readonly Ju
     const { by, survivor } = same[0]!;
     return { event: by.event, broker: by.broker, atMs: by.atMs, count: same.length, ...(survivor && { survivor }) };
   });
-  return { acknowledged: acknowledged.size, ...counts, allowances };
+  return { acknowledged, ...counts, allowances };
 }
 
 /** False if a check judged a message that no sender recorded. */
 export function addsUp(account: MessageAccount): boolean {
   return messageClasses.reduce((sum, name) => sum + account[name], 0) === account.acknowledged;
-}
-
-function replaces(later: Fate, earlier: Fate | undefined): boolean {
-  if (earlier?.class === 'lost') return false;
-  return later.class !== 'unchecked' || (earlier?.class !== 'allowed' && earlier?.class !== 'deleted');
 }

@@ -112,6 +112,11 @@ export function isLoss(violation: Identified): boolean {
   return lossKindOf(violation) !== undefined;
 }
 
+/** Whether the master lacks a message that was acknowledged or delivered. */
+export function isMissingMessage(violation: Identified): boolean {
+  return isLoss(violation) || violation.check === 'given-out-stays';
+}
+
 /** A check that is not in the table, such as one of a user's own steps, counts as a safety check. */
 export function isSafetyViolation({ check, dependsOnTiming, isOvertaken }: ViolatedInvariant): boolean {
   return (checkClasses[check as Check] !== 'liveness' || isOvertaken === true) && dependsOnTiming !== true;

@@ -1,68 +1,63 @@
 // Judges timer, delayed, transactional, POP and retried messages.
-import { isLoss } from './checks.ts';
-import {
-  checkPending,
-  type PendingHistory,
-  type PendingProgress,
-  progressOf,
-  waitingKeys,
-} from './invariants/pending.ts';
+import { checkPending, type PendingHistory, type PendingProgress, progressOf } from './invariants/pending.ts';
 import { withoutRevocable } from './invariants/revoked.ts';
-import type { Fate, Judgement } from './account.ts';
-import { granted, type GroupEvidence } from './allowance.ts';
+import type { Judgement } from './account.ts';
+import { Allowances } from './allowance.ts';
 import { type BornDelivery, earlyTransactionChecks } from './invariants/early-transaction-checks.ts';
 import { overtakenMs } from './deadlines.ts';
-import type { SavedCheck } from './history/reading.ts';
+import type { BaseReading, Wait, GroupEvidence } from './history/reading.ts';
+import { classify } from './classify.ts';
+import type { SendReceipt } from './history/ledger.ts';
+import { openTransactions } from './invariants/transactions.ts';
+import type { Sighting } from './sighting.ts';
 
-export interface PendingEvidence extends SavedCheck {
+export interface PendingEvidence extends BaseReading {
   readonly type: 'pending';
-  readonly group: GroupEvidence;
+  /** Without it, no loss is allowed. */
+  readonly group?: GroupEvidence;
   readonly history: PendingHistory;
   /** Everything that the master returned for the topic, and when. Null if it could not be read. */
   readonly read: { readonly log: readonly BornDelivery[]; readonly atMs: number } | null;
-  /** `full`: every message had its time, on a machine that was not overloaded. `none`: the group was not known to be healthy, so no deadline applied. */
-  readonly wait: 'full' | 'overloaded' | 'none';
+  readonly wait: Wait;
   readonly transactionTimeOutMs: number;
 }
 
-export type PendingInput = Omit<PendingEvidence, 'type' | 'atMs'>;
-
-export function judgePending({
-  group,
-  history,
-  read,
-  wait,
-  transactionTimeOutMs,
-}: PendingInput): Judgement & { readonly waiting: readonly string[] } {
-  const progress = progressOf(history, read?.log ?? []);
-  if (read === null)
-    return { fates: new Map(progress.map(({ key }) => [key, { class: 'unchecked' }])), violations: [], waiting: [] };
-  const { mayLose, brokerAt } = granted(group);
-  const allowanceAt = (address: string, atMs: number) =>
-    mayLose.find(({ broker, afterMs, untilMs }) => broker === brokerAt(address) && atMs > afterMs && atMs <= untilMs);
+export function judgePending(reading: Omit<PendingEvidence, 'type' | 'atMs'>): Judgement {
+  const { group, history, read, transactionTimeOutMs } = reading;
+  const { log = [], atMs: readMs = 0 } = read ?? {};
+  const progress = progressOf(history, log);
   const passedMs = progress
-    .filter(({ wasHeld, arrivedMs = Infinity }) => wasHeld && arrivedMs + overtakenMs < read.atMs)
+    .filter(({ wasHeld, arrivedMs = Infinity }) => wasHeld && arrivedMs + overtakenMs < readMs)
     .reduce((latest, { dueMs }) => Math.max(latest, dueMs), -Infinity);
-  const fateOf = ({ sent, dueMs, arrivedMs, isWithdrawn }: PendingProgress): Fate => {
-    if (arrivedMs !== undefined) return { class: 'found' };
-    if (isWithdrawn) return { class: 'deleted' };
-    const by = allowanceAt(sent.address ?? '', sent.atMs);
-    if (by !== undefined) return { class: 'allowed', by };
-    return { class: wait === 'full' || dueMs < passedMs ? 'lost' : 'unchecked' };
+  const stateOf = ({ dueMs, arrivedMs, isWithdrawn }: PendingProgress): Sighting['state'] => {
+    if (read === null) return 'unread';
+    if (arrivedMs !== undefined) return 'found';
+    if (isWithdrawn) return 'deleted';
+    return dueMs < passedMs ? 'gone' : 'missing';
   };
-  const fates = new Map(progress.map((one) => [one.key, fateOf(one)]));
-  const isOvertaken = progress.some(({ key, dueMs }) => fates.get(key)!.class === 'lost' && dueMs < passedMs);
+  const sendOf = ({ key, sent: { address, atMs } }: PendingProgress): SendReceipt | undefined =>
+    group?.brokers.has(address ?? '')
+      ? { key, brokerName: group.name, address, sentMs: atMs, answeredMs: atMs, outcome: 'SEND_OK', offsetMsgId: null }
+      : undefined;
+  const judgement = classify(
+    progress.map((one) => ({ key: one.key, kind: history.kind, state: stateOf(one), send: sendOf(one) })),
+    reading,
+  );
 
-  const isUndue = (key: string) => wait === 'none' && fates.get(key)?.class === 'unchecked';
-  const steps = withoutRevocable<PendingHistory['steps'][number]>(
-    history.steps,
-    (address, atMs) => allowanceAt(address, atMs) !== undefined,
+  const periods = group === undefined ? [] : new Allowances(group).periods;
+  const steps = withoutRevocable<PendingHistory['steps'][number]>(history.steps, (address, atMs) =>
+    periods.some(
+      ({ broker, afterMs, untilMs }) => broker === group!.brokers.get(address) && atMs > afterMs && atMs <= untilMs,
+    ),
   );
-  const promised = { ...history, steps: steps.filter(({ key }) => !isUndue(key)) } as PendingHistory;
-  const early =
-    history.kind === 'transaction' ? earlyTransactionChecks(history.steps, read.log, transactionTimeOutMs) : [];
-  const violations = checkPending(promised, read.log).map((one) =>
-    isOvertaken && isLoss(one) ? Object.assign(one, { isOvertaken }) : one,
-  );
-  return { fates, violations: [...violations, ...early], waiting: waitingKeys(promised, read.log) };
+  const promised = { ...history, steps } as PendingHistory;
+  const early = history.kind === 'transaction' ? earlyTransactionChecks(history.steps, log, transactionTimeOutMs) : [];
+  // An overtaken message keeps its whole deadline, because brokers do not check transactions or redeliver in order.
+  const late = judgement.violations.flatMap(({ keys = [] }) => keys);
+  const open = promised.kind === 'transaction' ? openTransactions(promised.steps, log) : [];
+  return {
+    ...judgement,
+    violations: [...judgement.violations, ...checkPending(promised, log), ...early],
+    awaited: [...new Set([...judgement.awaited!, ...late, ...open])],
+  };
 }

@@ -1,31 +1,31 @@
-// Judges messages of which a check knows only whether they are there.
-import { type SendAttempt, type Violation, violationsOf } from './history/ledger.ts';
-import type { Fate, Judgement } from './account.ts';
-import { allowedFate, type Granted, granted, grantedUnderLoad, type GroupEvidence } from './allowance.ts';
-import { withLossContext, withOrigins } from './loss-context.ts';
-import type { SavedCheck } from './history/reading.ts';
+// Judges messages of one kind by whether they arrived intact.
+import type { Judgement } from './account.ts';
+import { classify } from './classify.ts';
+import { passedIn } from './deadlines.ts';
+import { contentsKept } from './history/contents.ts';
+import { type SendReceipt, type Violation, type Delivery, keysOf } from './history/ledger.ts';
+import type { Wait, BaseReading, GroupEvidence, MasterStanding } from './history/reading.ts';
+import { movedMessages } from './invariants/messages.ts';
+import type { DeliveryKind, Sighting } from './sighting.ts';
 
-const losses = {
-  message: { check: 'no-acknowledged-loss', what: 'acknowledged messages are lost' },
-  timer: { check: 'timer-delivered', what: 'acknowledged timer or delayed messages were not delivered' },
-  transaction: { check: 'committed-delivered', what: 'committed messages are missing' },
-  pop: { check: 'pop-delivered', what: 'messages were never processed by the POP consumer' },
-  retry: { check: 'retry-delivered', what: 'accepted retries were not delivered' },
-  scheduled: { check: 'waiting', id: 'undelivered', what: 'scheduled messages are not delivered' },
-} as const;
+/** A message that was read. One that was found in a log file, or by a stock client, has only its key. */
+export type Served = Pick<Delivery, 'key'> & Partial<Delivery>;
 
-export interface PresenceEvidence extends SavedCheck {
+export interface PresenceEvidence extends BaseReading {
   readonly type: 'presence';
-  readonly kind: keyof typeof losses;
+  readonly kind: DeliveryKind;
   /** A row without an outcome was acknowledged. */
-  readonly sent: readonly (SendAttempt | { readonly key: string })[];
+  readonly sent: readonly (SendReceipt | { readonly key: string })[];
   /** Null if nothing could be read. */
-  readonly found: ReadonlySet<string> | null;
-  /** Keys that may yet appear. */
-  readonly late?: ReadonlySet<string>;
+  readonly served: readonly Served[] | null;
+  readonly wait: Wait;
+  /** For messages that keep the queue offset of their acknowledgement: what the broker that was read is. Only `confirmed` proves a loss. */
+  readonly standing?: MasterStanding;
+  /** Keys that every replica has in its commit log. */
+  readonly logKeys?: ReadonlySet<string>;
   /** Keys that the scenario gives up on purpose. */
-  readonly deleted?: ReadonlySet<string>;
-  /** Added to the violation, to tell its causes apart. */
+  readonly sacrificed?: ReadonlySet<string>;
+  /** Only from version 1, which saved the workload's messages already classified. */
   readonly marks?: Pick<Violation, 'id' | 'fields' | 'isOvertaken'>;
   /** Without it, no loss is allowed. */
   readonly group?: GroupEvidence;
@@ -33,35 +33,44 @@ export interface PresenceEvidence extends SavedCheck {
 
 export type PresenceInput = Omit<PresenceEvidence, 'type' | 'atMs'>;
 
-export function judgePresence({ kind, sent, found, late, deleted, marks, group }: PresenceInput): Judgement {
-  const acknowledged = sent.filter((row) => !('outcome' in row) || row.outcome === 'SEND_OK');
-  const [accepted, underLoad] = group === undefined ? [] : [granted(group), grantedUnderLoad(group)];
-  const allowedBy = (allowances: Granted | undefined, row: (typeof sent)[number]) =>
-    allowances && 'outcome' in row ? allowedFate(row, allowances, group!.copies) : undefined;
-  const fateOf = (row: (typeof sent)[number]): Fate => {
-    if (found === null) return { class: 'unchecked' };
-    if (found.has(row.key)) return { class: 'found' };
-    if (deleted?.has(row.key)) return { class: 'deleted' };
-    return allowedBy(underLoad, row) ?? { class: late?.has(row.key) ? 'unchecked' : 'lost' };
+export function judgePresence(reading: PresenceInput, reported?: ReadonlySet<string>): Judgement {
+  const { kind, sent, served, standing, logKeys, sacrificed, marks } = reading;
+  const rows = served ?? [];
+  const placed = standing === undefined ? [] : rows;
+  const [found, isPassed] = [keysOf(rows), passedIn(placed)];
+  const stateOf = (row: (typeof sent)[number]): Sighting['state'] => {
+    if (served === null || standing === 'replaced') return 'unread';
+    if (found.has(row.key)) return 'found';
+    if (sacrificed?.has(row.key)) return 'deleted';
+    if (standing === 'listed' || logKeys?.has(row.key)) return 'unserved';
+    return marks?.isOvertaken || isPassed(row) ? 'gone' : 'missing';
   };
-  const fates = new Map(acknowledged.map((row) => [row.key, fateOf(row)]));
-  const missing = acknowledged.filter(
-    (row) => found?.has(row.key) === false && !deleted?.has(row.key) && !allowedBy(accepted, row),
-  );
-  const { check, what, ...ofKind } = losses[kind];
-  const keys = missing.map(({ key }) => key);
-  const isCertain = keys.some((key) => fates.get(key)!.class === 'lost');
-  const violations = violationsOf(check, missing, what, {
-    ...ofKind,
-    ...marks,
-    keys,
-    ...(!isCertain && { dependsOnTiming: true }),
-  });
-  if (group === undefined) return { fates, violations };
-  const sends = { ...accepted, attempts: missing.filter((row) => 'outcome' in row) };
-  return { fates, violations: withLossContext(withOrigins(violations, sends, group.history), sends, group.history) };
+  const sightings = sent
+    .filter((row) => !('outcome' in row) || row.outcome === 'SEND_OK')
+    .map(
+      (row): Sighting => ({
+        key: row.key,
+        kind,
+        id: marks?.id,
+        state: stateOf(row),
+        send: 'outcome' in row ? row : undefined,
+      }),
+    );
+  const judgement = classify(sightings, { ...reading, fields: marks?.fields }, reported);
+  return {
+    ...judgement,
+    violations: [
+      ...judgement.violations,
+      ...movedMessages(
+        sent.filter((row) => 'outcome' in row),
+        placed,
+      ),
+      ...contentsKept(sent, rows),
+    ],
+  };
 }
 
-export function keysOf(rows: readonly { readonly key: string }[]): Set<string> {
-  return new Set(rows.map(({ key }) => key));
+/** The rows of messages of which only the keys are known. */
+export function keyRows(keys: Iterable<string>): { readonly key: string }[] {
+  return Array.from(keys, (key) => ({ key }));
 }

@@ -1,29 +1,28 @@
 // Judges the ordinary messages of a ledger by what the master served.
-import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
-import { checkHistory, type CheckResult, type MessageEvidence, missingMessages } from './invariants/checker.ts';
-import { type Delivery, type SendAttempt, type Violation, violationsOf } from './history/ledger.ts';
-import type { Fate, Judgement } from './account.ts';
-import { allowedFate, granted, grantedUnderLoad, type GroupEvidence } from './allowance.ts';
-import { withLossContext, withOrigins } from './loss-context.ts';
-import type { SavedCheck } from './history/reading.ts';
+import { checkHistory, type MessageEvidence, missingDeliveries } from './invariants/checker.ts';
+import { type Delivery, type SendAttempt, type Violation, physicalOffsetOf, keysOf } from './history/ledger.ts';
+import type { Judgement } from './account.ts';
+import { Allowances } from './allowance.ts';
+import { withOrigins } from './origins.ts';
+import type { BaseReading, GroupEvidence, MasterStanding } from './history/reading.ts';
+import type { LossTrait } from '../../base/failure.ts';
+import { classify } from './classify.ts';
+import type { Sighting } from './sighting.ts';
 
 export interface MasterAnswer {
   readonly name: string;
   readonly address: string;
   readonly readable: readonly Delivery[];
-  /** After the read: `confirmed` as master, `replaced` by another broker, or `listed` without either. */
-  readonly standing: 'confirmed' | 'listed' | 'replaced';
+  readonly standing: MasterStanding;
   /** The keys in its commit log files. Null if nothing was missing, or if the files cannot tell. */
   readonly logKeys: ReadonlySet<string> | null;
 }
 
-export interface StoredEvidence extends SavedCheck {
+export interface StoredEvidence extends BaseReading {
   readonly type: 'stored';
   readonly group: GroupEvidence;
-  readonly ledger: Omit<MessageEvidence, 'readable' | 'mayLose' | 'brokerAt'>;
+  readonly ledger: Omit<MessageEvidence, 'readable' | 'mayLose'>;
   readonly master: MasterAnswer;
-  /** Keys that earlier checks have reported, or accepted as lost. */
-  readonly settled?: ReadonlySet<string>;
   /** The start of the master's log, if the scenario lets it delete old files or copy only the last. */
   readonly minOffset?: number;
   /** The group may be unhealthy, so a message in the master's log need not be served yet. */
@@ -40,37 +39,39 @@ type Row = SendAttempt | Delivery;
 /** The checks that examine only what was read. An incomplete read, or a read from the wrong broker, cannot make them fail. */
 const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
 
-export function judgeStored(evidence: StoredEvidence): Judgement & CheckResult {
-  const {
-    group: { history },
-    ledger,
-    members = [],
-  } = evidence;
-  const read = interpreted(evidence);
-  const { required } = read;
-  const { lost, violations } = checkHistory(required);
-  const certain = violations.length === 0 ? [] : certainViolations(evidence, read);
-  const marked = violations.map((one) =>
-    certain.some(({ check }) => check === one.check) ? one : Object.assign(one, { dependsOnTiming: true as const }),
+export function judgeStored(reading: StoredInput, reported: ReadonlySet<string> = new Set()): Judgement {
+  const { group, ledger, master, members = [] } = reading;
+  const read = interpreted(reading, reported);
+  const { lost, violations } = checkHistory(read.required);
+  const certain = violations.length === 0 ? [] : certainViolations(reading, read);
+  const others = violations
+    .map((one) =>
+      certain.some(({ check }) => check === one.check) ? one : Object.assign(one, { dependsOnTiming: true as const }),
+    )
+    .map((one) => withOrigins(one, ledger.attempts, group));
+  const acknowledged = ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK');
+  const sightings = acknowledged.map(read.sightingOf);
+  // A consumer skips the messages that reuse the offsets of lost ones, so deliveries count only if nothing else is wrong.
+  const own = classify(
+    others.length + lost.length > 0 ? sightings : withDeliveries(sightings, reading),
+    { group, wait: 'full' },
+    reported,
   );
-  const all = marked.length + lost.length > 0 ? marked : undelivered(evidence);
   return {
-    lost,
-    fates: fatesOf(evidence, read),
+    fates: own.fates,
+    violations: [...own.violations, ...others],
+    awaited: [...own.awaited!, ...keysOf(missingDeliveries(read.required).filter((row) => !read.isGone(row)))],
+    settles: [
+      ...own.settles!,
+      ...others.flatMap(({ keys = [] }) => keys),
+      ...(master.standing === 'confirmed' ? vanishedDeliveries(reading) : []),
+    ],
     lacksAnswer: !members?.every((member) => ledger.replicas.some(({ address }) => address === member)),
-    violations: withLossContext(withOrigins(all, required, history), required, history),
   };
 }
 
-/** How many protected messages are missing, and how many of them may yet appear. */
-export function countMissing(evidence: StoredInput): { readonly missing: number; readonly pending: number } {
-  const { required, isGone } = interpreted(evidence);
-  const missing = missingMessages(required);
-  return { missing: missing.length, pending: missing.filter((row) => !isGone(row)).length };
-}
-
 /** The keys of messages that were never acknowledged, reached a consumer, and are gone. A later check must not blame its own fault. */
-export function vanishedDeliveries({ ledger, master }: StoredInput): string[] {
+function vanishedDeliveries({ ledger, master }: StoredInput): string[] {
   const acknowledged = ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK');
   const others = new Set([...acknowledged, ...master.readable].map(({ key }) => key));
   return ledger.deliveries.map(({ key }) => key).filter((key) => !others.has(key));
@@ -80,12 +81,15 @@ interface Read {
   /** The input of the checker, in which the messages that need not be served are optional. */
   readonly required: MessageEvidence;
   readonly isPresent: (row: Row) => boolean;
-  readonly isDeleted: (row: Row) => boolean;
+  readonly sightingOf: (send: SendAttempt) => Sighting;
   /** Whether a missing message will never appear: its queue was read beyond its offset, or the commit log lacks it. */
   readonly isGone: (row: Row) => boolean;
 }
 
-function interpreted({ group, ledger, master, settled, minOffset = 0, acceptsUnserved }: StoredInput): Read {
+function interpreted(
+  { group, ledger, master, minOffset = 0, acceptsUnserved }: StoredInput,
+  reported: ReadonlySet<string>,
+): Read {
   const { readable, logKeys, standing } = master;
   const served = new Set(readable.map(({ key }) => key));
   const lastRead = new Map(readable.map((row) => [row.queueId, row]));
@@ -99,50 +103,53 @@ function interpreted({ group, ledger, master, settled, minOffset = 0, acceptsUns
   const isDeleted = (row: Row) => minOffset > 0 && physicalOffsetOf(row) < minOffset;
   // Records beyond the last served message may be what a truncation has left in the file.
   const servedEnd = readable.reduce((end, { physicalOffset }) => Math.max(end, physicalOffset), 0);
-  const intact = new Set(
-    ledger.attempts.filter((row) => isUnserved(row) && physicalOffsetOf(row) < servedEnd).map(({ key }) => key),
-  );
-  const isOptional = (row: Row) => settled?.has(row.key) === true || isDeleted(row) || isAccepted(row);
+  const isOptional = (row: Row) => reported.has(row.key) || isDeleted(row) || isAccepted(row);
+  const isPresent = (row: Row) => served.has(row.key) || isAccepted(row);
+  const isGone = (row: Row) => standing === 'confirmed' && (isPassed(row) || logKeys?.has(row.key) === false);
+  const stateOf = (row: Row): Sighting['state'] => {
+    if (standing === 'replaced') return 'unread';
+    if (isPresent(row)) return 'found';
+    if (isDeleted(row)) return 'deleted';
+    return isGone(row) ? 'gone' : 'unserved';
+  };
+  const ofMaster: LossTrait[] = readable.length === 0 ? ['empty-master'] : [];
   return {
-    required: withOptional({ ...ledger, ...granted(group), readable, intact }, isOptional),
-    isPresent: (row) => served.has(row.key) || isAccepted(row),
-    isDeleted,
-    isGone: (row) => standing === 'confirmed' && (isPassed(row) || logKeys?.has(row.key) === false),
+    required: withOptional({ ...ledger, mayLose: new Allowances(group).periods, readable }, isOptional),
+    isPresent,
+    isGone,
+    sightingOf: (send) => ({
+      key: send.key,
+      kind: 'message',
+      state: stateOf(send),
+      send,
+      isIntact: isUnserved(send) && physicalOffsetOf(send) < servedEnd,
+      traits: isUnserved(send) ? ['in-log', ...ofMaster] : ofMaster,
+    }),
   };
-}
-
-function fatesOf({ group, ledger, master, settled }: StoredEvidence, read: Read): Map<string, Fate> {
-  const allowances = grantedUnderLoad(group);
-  const fateOf = (attempt: SendAttempt): Fate => {
-    if (master.standing === 'replaced') return { class: 'unchecked' };
-    if (read.isPresent(attempt)) return { class: 'found' };
-    if (read.isDeleted(attempt)) return { class: 'deleted' };
-    if (settled?.has(attempt.key)) return { class: 'unchecked' };
-    const allowed = read.required.intact?.has(attempt.key) ? undefined : allowedFate(attempt, allowances, group.copies);
-    return allowed ?? { class: read.isGone(attempt) ? 'lost' : 'unchecked' };
-  };
-  return new Map(ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map((one) => [one.key, fateOf(one)]));
 }
 
 /** The violations that remain if replication was as slow as the machine, and all late messages arrive. */
 function certainViolations(
-  { group, master }: StoredEvidence,
+  { group, master }: StoredInput,
   { required, isPresent, isGone }: Read,
 ): readonly Violation[] {
   const { violations } = checkHistory({
     ...withOptional(required, (row) => !isPresent(row) && !isGone(row)),
-    ...grantedUnderLoad(group),
+    mayLose: [group.tolerance, { of: 'settings' } as const].flatMap(
+      (tolerance) => new Allowances({ ...group, tolerance }, group.stretch).periods,
+    ),
     replicas: required.givesOutSafely ? required.replicas : [],
   });
   return master.standing === 'confirmed' ? violations : violations.filter(({ check }) => inAnyRead.has(check));
 }
 
-function undelivered({ ledger, deliveredUntilMs = 0 }: StoredEvidence): Violation[] {
-  const delivered = new Set(ledger.deliveries.map(({ key }) => key));
-  const rows = ledger.attempts.filter(
-    ({ key, outcome, answeredMs }) => outcome === 'SEND_OK' && answeredMs < deliveredUntilMs && !delivered.has(key),
+function withDeliveries(sightings: readonly Sighting[], { ledger, deliveredUntilMs = 0 }: StoredInput): Sighting[] {
+  const delivered = keysOf(ledger.deliveries);
+  return sightings.map((one) =>
+    one.send!.answeredMs < deliveredUntilMs && !delivered.has(one.key)
+      ? { key: one.key, kind: 'delivery', state: 'missing' }
+      : one,
   );
-  return violationsOf('no-skip', rows, 'readable messages were not delivered');
 }
 
 /** Returns the evidence in which these messages may or may not be readable. */
@@ -154,10 +161,4 @@ function withOptional(evidence: MessageEvidence, isOptional: (row: Row) => boole
     ),
     deliveries: evidence.deliveries.filter((one) => !isOptional(one)),
   };
-}
-
-export function physicalOffsetOf(row: Row): number {
-  return 'physicalOffset' in row
-    ? row.physicalOffset
-    : (parseOffsetMsgId(row.offsetMsgId ?? '')?.physicalOffset ?? Infinity);
 }

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TimedDelivery } from './invariants/timers.ts';
-import { accountOf } from './account.ts';
-import { judgePresence, keysOf } from './presence.ts';
 import { type MessageKind, parseLeftOut, partsFor } from '../traffic/workload/kinds.ts';
-import type { WorkloadSend } from '../traffic/workload/senders.ts';
-import { inUntruncatedQueues, WorkloadAccount, type WorkloadReading, wronglyServed } from './workload.ts';
+import { inUntruncatedQueues, type WorkloadReading, wronglyServed, type WorkloadSend } from './workload.ts';
+import { keysOf } from './history/ledger.ts';
+import { judgeHistory } from './judge.ts';
 
 /** The message number `n` of its kind is sent at `n` seconds. */
 const sent = (kind: MessageKind, n: number, more: Partial<WorkloadSend> = {}) =>
@@ -29,14 +28,23 @@ const stored = (...sends: WorkloadSend[]) =>
 
 /** The violations and the account after a series of checks, the last of which may not have had its time. */
 function checked(sends: WorkloadSend[], readings: Partial<WorkloadReading>[], hasWaited = true) {
-  const account = new WorkloadAccount();
-  const judgements = readings
-    .flatMap((own) =>
-      account.settle({ sends, deliveries: [], served: [], atMs: 60_000, untilMs: 60_000, ...own }, hasWaited),
-    )
-    .map(judgePresence);
-  const { found, lost, unchecked } = accountOf(keysOf(sends), judgements);
-  const violations = judgements.flatMap((one) => one.violations.map(({ check, id = '' }) => `${check} ${id}`.trim()));
+  const common = {
+    type: 'workload',
+    skipsReported: true,
+    sends,
+    deliveries: [],
+    served: [],
+    atMs: 0,
+    readMs: 60_000,
+    untilMs: 60_000,
+    wait: hasWaited ? 'full' : 'overloaded',
+  } as const;
+  const { account, findings } = judgeHistory({
+    acknowledged: keysOf(sends),
+    readings: readings.map((own) => Object.assign({}, common, own)),
+  });
+  const { found, lost, unchecked } = account;
+  const violations = findings.map(({ violation: { check, id = '' } }) => `${check} ${id}`.trim());
   return { found, lost, unchecked, violations };
 }
 
@@ -98,4 +106,14 @@ test('a consumer may skip messages only in a queue that lost what it had read', 
 test('release 4 gets only its own kinds, and a misspelt kind is refused', () => {
   assert.deepEqual(partsFor('old', parseLeftOut('batch, quiet')), ['ordinary', 'ordered', 'delayed', 'transactional']);
   assert.throws(() => parseLeftOut('timers'), /"timers" cannot be left out.*timer/);
+});
+
+test('the last reading requires that the pull consumers have every served message, intact', () => {
+  const after = (deliveries: TimedDelivery[]) =>
+    checked([first, second], [{ served: stored(first, second), deliveries, needsDelivery: true }]);
+  assert.deepEqual(after(stored(first, second)).violations, []);
+  assert.deepEqual(after(stored(second)), { found: 1, lost: 1, unchecked: 0, violations: ['no-skip'] });
+  assert.deepEqual(after([...stored(first), { ...stored(second)[0]!, altered: 'without their tags' }]).violations, [
+    'contents',
+  ]);
 });

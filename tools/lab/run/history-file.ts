@@ -1,37 +1,74 @@
-// <evidence folder>/checks.ndjson.gz: the input of each message check, in order. Each is a gzip member with one line of JSON.
+// <evidence folder>/history.ndjson.gz: the readings of a scenario, in order. Each is a gzip member with one line of JSON.
 //
-//   {"type":"stored","atMs":…,…}      `type` says which function judges it
+//   {"first":0,"rows":[…],"reading":{"type":"stored",…}}    `rows` continues a table that the lines share, at the index `first`
+//   {"$rows":[[first,count],…]}                             an array of objects, as ranges of that table
 //   {"$set":[…]}  {"$map":[[key,value],…]}  {"$number":"Infinity"}  {"$filter":"TAG"}      values that JSON lacks
 //
+// Version 1 is checks.ndjson.gz, whose lines are bare readings without a table.
 // Senders record their acknowledgements in *.jsonl files at or below that folder, as rows with `key` and `"outcome":"SEND_OK"`.
 import path from 'node:path';
 import { appendFileSync, existsSync, globSync, readFileSync } from 'node:fs';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import { type Filter, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
-import type { Violation } from '../judge/history/ledger.ts';
-import type { SavedCheck } from '../judge/history/reading.ts';
-import { type PresenceEvidence, type PresenceInput, judgePresence } from '../judge/presence.ts';
+import type { History, Reading } from '../judge/judge.ts';
+import { upgradedReading } from './old-readings.ts';
 
-export const checksFile = 'checks.ndjson.gz';
+export const historyFile = 'history.ndjson.gz';
+export const oldHistoryFile = 'checks.ndjson.gz';
 
-/** Saves the input of a check, so that it can be judged again, and returns it with its time. */
-export function saved<Evidence extends SavedCheck>(folder: string, input: Omit<Evidence, 'atMs'>): Evidence {
-  const evidence = { atMs: Date.now(), ...input } as Evidence;
-  const line = `${JSON.stringify(evidence, encoded)}\n`;
-  appendFileSync(path.join(folder, checksFile), gzipSync(line, { level: constants.Z_BEST_SPEED }));
-  return evidence;
+type Range = [first: number, count: number];
+
+/** Readings repeat most rows of earlier ones. Each row is written once, so that the file grows only with the traffic. */
+export class HistoryWriter {
+  readonly #file: string;
+  /** The index of each row in the table, by its JSON. */
+  readonly #indexes = new Map<string, number>();
+
+  constructor(folder: string) {
+    this.#file = path.join(folder, historyFile);
+  }
+
+  append(reading: Reading): void {
+    const added: string[] = [];
+    const json = this.#json(reading, added);
+    const first = this.#indexes.size - added.length;
+    const line = `{"first":${first},"rows":[${added.join()}],"reading":${json}}\n`;
+    appendFileSync(this.#file, gzipSync(line, { level: constants.Z_BEST_SPEED }));
+  }
+
+  #json(root: object, added: string[]): string {
+    if (Object.values(root).every(isPlain)) return JSON.stringify(root);
+    return JSON.stringify(root, (_key, value: unknown) =>
+      isRows(value) ? { $rows: this.#ranges(value, added) } : encoded(value),
+    );
+  }
+
+  #ranges(rows: readonly object[], added: string[]): Range[] {
+    const ranges: Range[] = [];
+    for (const row of rows) {
+      const json = this.#json(row, added);
+      if (!this.#indexes.has(json)) {
+        this.#indexes.set(json, this.#indexes.size);
+        added.push(json);
+      }
+      const [index, last] = [this.#indexes.get(json)!, ranges.at(-1)];
+      if (last !== undefined && last[0] + last[1] === index) last[1]++;
+      else ranges.push([index, 1]);
+    }
+    return ranges;
+  }
 }
 
-export function readChecks(folder: string): SavedCheck[] {
-  const file = path.join(folder, checksFile);
-  if (!existsSync(file)) return [];
-  // A killed run can leave its last member incomplete.
-  const bytes = gunzipSync(readFileSync(file), { finishFlush: constants.Z_SYNC_FLUSH });
-  // All lines together can exceed the maximum length of a string.
-  const checks: SavedCheck[] = [];
-  for (let from = 0, end = bytes.indexOf('\n'); end !== -1; from = end + 1, end = bytes.indexOf('\n', from))
-    checks.push(decoded(JSON.parse(bytes.toString('utf8', from, end))) as SavedCheck);
-  return checks;
+export function readHistory(folder: string): History {
+  const old = Array.from(linesOf(path.join(folder, oldHistoryFile)), (line) => upgradedReading(decoded(line, [])));
+  const table: unknown[] = [];
+  const readings = Array.from(linesOf(path.join(folder, historyFile)), (line) => {
+    const { first, rows, reading } = line as { first: number; rows: unknown[]; reading: unknown };
+    table.length = first;
+    for (const row of rows) table.push(decoded(row, table));
+    return decoded(reading, table) as Reading;
+  });
+  return { acknowledged: readAcknowledged(folder), readings: [...old, ...readings] };
 }
 
 /** Records an acknowledgement for a sender that has no ledger. */
@@ -39,7 +76,16 @@ export function noteAcknowledged(folder: string, key: string): void {
   appendFileSync(path.join(folder, 'acknowledged.jsonl'), `${JSON.stringify({ key, outcome: 'SEND_OK' })}\n`);
 }
 
-export function readAcknowledged(folder: string): Set<string> {
+function* linesOf(file: string): Generator {
+  if (!existsSync(file)) return;
+  // A killed run can leave its last member incomplete.
+  const bytes = gunzipSync(readFileSync(file), { finishFlush: constants.Z_SYNC_FLUSH });
+  // All lines together can exceed the maximum length of a string.
+  for (let from = 0, end = bytes.indexOf('\n'); end !== -1; from = end + 1, end = bytes.indexOf('\n', from))
+    yield JSON.parse(bytes.toString('utf8', from, end));
+}
+
+function readAcknowledged(folder: string): Set<string> {
   const lines = globSync('**/*.jsonl', { cwd: folder }).flatMap((file) =>
     completeLines(readFileSync(path.join(folder, file), 'utf8')),
   );
@@ -55,24 +101,29 @@ function completeLines(text: string): string[] {
   return text.split('\n').slice(0, -1);
 }
 
-function encoded(_key: string, value: unknown): unknown {
+function isPlain(value: unknown): boolean {
+  return typeof value === 'number' ? Number.isFinite(value) : typeof value !== 'object' || value === null;
+}
+
+function isRows(value: unknown): value is object[] {
+  return Array.isArray(value) && value.length > 0 && value.every((one: object | null) => one?.constructor === Object);
+}
+
+function encoded(value: unknown): unknown {
   if (typeof value === 'number') return Number.isFinite(value) ? value : { $number: String(value) };
   if (value instanceof Set) return { $set: [...value] };
   if (value instanceof Map) return { $map: [...value] };
   return value === tagFilter || value === sqlFilter ? { $filter: (value as Filter).expressionType } : value;
 }
 
-function decoded(value: unknown): unknown {
+function decoded(value: unknown, table: readonly unknown[]): unknown {
   if (typeof value !== 'object' || value === null) return value;
   const fields = value as Record<string, unknown>;
-  for (const key of Object.keys(fields)) if (typeof fields[key] === 'object') fields[key] = decoded(fields[key]);
+  for (const key of Object.keys(fields)) if (typeof fields[key] === 'object') fields[key] = decoded(fields[key], table);
+  if ('$rows' in fields)
+    return (fields.$rows as Range[]).flatMap(([first, count]) => table.slice(first, first + count));
   if ('$set' in fields) return new Set(fields.$set as unknown[]);
   if ('$map' in fields) return new Map(fields.$map as [unknown, unknown][]);
   if ('$filter' in fields) return fields.$filter === 'TAG' ? tagFilter : sqlFilter;
   return '$number' in fields ? Number(fields.$number) : value;
-}
-
-/** Saves the evidence in a scenario's folder, and returns its violations. */
-export function checkPresence(folder: string, input: PresenceInput): readonly Violation[] {
-  return judgePresence(saved<PresenceEvidence>(folder, { type: 'presence', ...input })).violations;
 }

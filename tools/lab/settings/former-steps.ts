@@ -71,3 +71,8 @@ function valuesIn(text: string, sentence: string): readonly string[] | null {
   }
   return patterns.get(text)!.exec(sentence)?.slice(1) ?? null;
 }
+
+/** A step's text, its former texts, and the current steps that replace it. */
+export function allTextsOf(text: string): string[] {
+  return [text, ...formerTextsOf(text), ...currentStepsOf(text)];
+}

@@ -1,12 +1,12 @@
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { PropertyName } from '../../../reference-impl/message/properties.ts';
-import { contentsOf } from '../judge/history/contents.ts';
 import type { SendReceipt } from '../judge/history/ledger.ts';
 import type { TimerStep } from '../judge/invariants/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
+import { contentsOf } from './lab-messages.ts';
 
 export interface BackgroundDelays extends PendingTraffic {
   readonly steps: readonly TimerStep[];

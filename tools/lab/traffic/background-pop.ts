@@ -2,12 +2,13 @@ import { createOperator } from '../../../reference-impl/client/operator.ts';
 import type { PoppedMessage } from '../../../reference-impl/client/pop-calls.ts';
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import { brokerAddress, type MessageQueue } from '../../../reference-impl/client/queues.ts';
-import { alterationOf, contentsOf, keyOf } from '../judge/history/contents.ts';
+import { alterationOf, keyOf } from '../judge/history/contents.ts';
 import type { PopStep } from '../judge/invariants/pop.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
 import { startLoop } from './loops.ts';
+import { contentsOf } from './lab-messages.ts';
 
 export interface BackgroundPop extends PendingTraffic {
   readonly steps: readonly PopStep[];

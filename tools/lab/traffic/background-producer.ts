@@ -4,9 +4,9 @@ import type { BaseClientOptions } from '../../../reference-impl/client/operator.
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
-import { contentsOf } from '../judge/history/contents.ts';
 import type { SendAttempt } from '../judge/history/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
+import { contentsOf } from './lab-messages.ts';
 
 export interface BackgroundProducerOptions {
   readonly client: BaseClientOptions;
@@ -39,6 +39,7 @@ export interface BackgroundProducer extends AsyncDisposable {
   readonly acknowledged: number;
   /** The number of attempts with any other outcome so far. */
   readonly failed: number;
+  readonly isStopped: boolean;
   /** Fills the window immediately, ignoring the rate. */
   burst(): void;
   /** Stops sending and waits until every send in flight has a response or a timeout. */
@@ -192,6 +193,9 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
     },
     get failed() {
       return failed;
+    },
+    get isStopped() {
+      return stopped !== undefined;
     },
     burst() {
       budget = Math.max(budget, options.window - inFlight);

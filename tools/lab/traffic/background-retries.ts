@@ -3,12 +3,13 @@ import { createProducer } from '../../../reference-impl/client/producer.ts';
 import { brokerAddress, type MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { PropertyName, propertyOf, propertyPattern } from '../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
-import { alterationOf, contentsOf, keyOf } from '../judge/history/contents.ts';
+import { alterationOf, keyOf } from '../judge/history/contents.ts';
 import type { RetryStep } from '../judge/invariants/retries.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
 import { startLoop } from './loops.ts';
+import { contentsOf } from './lab-messages.ts';
 
 export interface BackgroundRetries extends PendingTraffic {
   readonly steps: readonly RetryStep[];

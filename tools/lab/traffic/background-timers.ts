@@ -4,11 +4,11 @@ import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
-import { contentsOf } from '../judge/history/contents.ts';
 import type { TimerStep } from '../judge/invariants/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
+import { contentsOf } from './lab-messages.ts';
 
 export interface BackgroundTimers extends PendingTraffic {
   readonly steps: readonly TimerStep[];

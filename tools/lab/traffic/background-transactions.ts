@@ -1,11 +1,12 @@
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { createTransactionProducer } from '../../../reference-impl/client/transaction-producer.ts';
-import { contentsOf, keyOf } from '../judge/history/contents.ts';
+import { keyOf } from '../judge/history/contents.ts';
 import type { TransactionDecision, TransactionStep } from '../judge/invariants/transactions.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
+import { contentsOf } from './lab-messages.ts';
 
 export interface BackgroundTransactions extends PendingTraffic {
   readonly steps: readonly TransactionStep[];

@@ -3,6 +3,7 @@ import { alterationOf, keyOf } from '../judge/history/contents.ts';
 import type { Delivery } from '../judge/history/ledger.ts';
 import type { TimedDelivery } from '../judge/invariants/timers.ts';
 import type { BornDelivery } from '../judge/invariants/early-transaction-checks.ts';
+import type { Served } from '../judge/presence.ts';
 
 export interface ReadFrom {
   readonly consumer: string;
@@ -32,4 +33,15 @@ export function deliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
 
 export function bornDeliveryOf(message: StoredMessage, from: ReadFrom): BornDelivery {
   return { ...timedDeliveryOf(message, from), bornMs: message.bornTimestamp };
+}
+
+/** The key of a message, and how it differs from what was sent. */
+export function servedOf(message: StoredMessage): Served {
+  const key = keyOf(message);
+  return { key, ...alterationOf(key, message) };
+}
+
+/** A retry is accounted for apart from its message, under this key. */
+export function retryKeyOf(message: StoredMessage): string {
+  return `retry-of-${keyOf(message)}`;
 }

@@ -4,8 +4,8 @@ import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
-import { contentsOf } from '../judge/history/contents.ts';
 import { FilterReader } from './filter-reader.ts';
+import { contentsOf } from './lab-messages.ts';
 
 test('a next offset that does not advance is recorded, unless the broker became a slave and lacks the message', async () => {
   await using master = await startTestBroker('new');

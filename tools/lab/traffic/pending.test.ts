@@ -7,15 +7,16 @@ import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts'
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
-import { checkPending, waitingKeys } from '../judge/invariants/pending.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { until } from '../../base/waiting/until.ts';
 import { startBackgroundPop } from './background-pop.ts';
 import { startBackgroundRetries } from './background-retries.ts';
 import { startBackgroundTimers } from './background-timers.ts';
 import { startBackgroundTransactions } from './background-transactions.ts';
-import { timedDeliveryOf } from './deliveries.ts';
+import { bornDeliveryOf } from './deliveries.ts';
 import { drainAs } from './drain.ts';
+import { judgePending } from '../judge/pending.ts';
+import type { PendingTraffic } from './pending-traffic.ts';
 
 const deadline = { deadlineMs: 20_000 };
 
@@ -41,7 +42,7 @@ test(
       return { client, topic, run: topic, seed: 3, perSecond: 50, file: path.join(folder.path, `${topic}.jsonl`) };
     };
     const read = (topic: string) =>
-      drainAs(timedDeliveryOf, operator, {
+      drainAs(bornDeliveryOf, operator, {
         topic,
         brokerName: 'broker-a',
         address: broker.address,
@@ -61,10 +62,17 @@ test(
     await Promise.all([transactions, timers, pop, retries].map((traffic) => traffic.stopSending()));
 
     const all = Object.entries({ Transactions: transactions, Timers: timers, Pop: pop, Retries: retries });
+    const judged = async (topic: string, { history }: PendingTraffic) =>
+      judgePending({
+        history,
+        read: { log: await read(topic), atMs: Date.now() },
+        wait: 'full',
+        transactionTimeOutMs: 0,
+      });
     const waiting = () =>
-      Promise.all(all.map(async ([topic, traffic]) => waitingKeys(traffic.history, await read(topic)).length));
+      Promise.all(all.map(async ([topic, traffic]) => (await judged(topic, traffic)).awaited!.length));
     const none = (counts: readonly number[]) => counts.every((count) => count === 0);
     await until('nothing waits any more', waiting, none, { ...deadline, pollMs: 200 });
-    for (const [topic, traffic] of all) assert.deepEqual(checkPending(traffic.history, await read(topic)), [], topic);
+    for (const [topic, traffic] of all) assert.deepEqual((await judged(topic, traffic)).violations, [], topic);
   },
 );

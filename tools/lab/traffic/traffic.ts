@@ -27,6 +27,7 @@ import { FilterReader } from './filter-reader.ts';
 import { ConsumerQueueLocks, type StolenQueue } from './queue-locks.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
+import { ScenarioError } from '../../base/errors.ts';
 
 export interface TrafficOptions {
   readonly client: (release: Release) => BaseClientOptions;
@@ -191,6 +192,14 @@ export class Traffic implements AsyncDisposable {
     return producer;
   }
 
+  /** For a step that waits for new messages, and would otherwise blame the server. */
+  assertProducing(): void {
+    if (this.#everStarted.every(({ isStopped }) => isStopped))
+      throw new ScenarioError(
+        'This step waits for messages, but an earlier step stopped the producers, as every comparison of logs or messages does. Add "And producers start again".',
+      );
+  }
+
   /** Attempts answered with SEND_OK so far. */
   get acknowledged(): number {
     return this.#producers.reduce((sum, { acknowledged }) => sum + acknowledged, this.#acknowledgedBefore);
@@ -209,6 +218,7 @@ export class Traffic implements AsyncDisposable {
 
   /** Resolves when every producer has received new acknowledgements. */
   async awaitAcknowledged(): Promise<void> {
+    this.assertProducing();
     const before = this.#producers.map(({ acknowledged }) => acknowledged);
     await this.burst();
     const poll = () => {

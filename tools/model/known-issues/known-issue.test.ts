@@ -5,11 +5,11 @@ import { test } from 'node:test';
 import { satisfies, validRange } from 'semver';
 import { parseDocument, visit } from 'yaml';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { namesStep } from '../../suite/report/credit.ts';
 import { regressions } from '../../suite/report/known-issues.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
 import { readRequirements } from '../../suite/report/scenarios/requirements.ts';
 import { issuesDespite, knownIssues } from './known-issue.ts';
+import { allTextsOf } from '../../lab/settings/former-steps.ts';
 
 const families = readRequirements();
 
@@ -38,7 +38,7 @@ test('signatures refer to existing scenarios and steps, and no log pattern match
         const texts = scenariosWithId(reference).flatMap((one) => one.steps.map(({ text }) => text));
         for (const words of steps)
           assert.ok(
-            texts.some((text) => namesStep(words, text)),
+            texts.flatMap(allTextsOf).some((text) => text.includes(words)),
             `${id}: no step of ${reference} has "${words}"`,
           );
       }

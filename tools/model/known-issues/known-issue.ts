@@ -194,6 +194,8 @@ const issueFile = z.strictObject({
       findings: z.array(auditFinding).optional(),
       /** An audit action that triggers the issue and would spoil other checks, and so runs last. */
       postpones: z.enum(['message-types']).optional(),
+      /** A loss leaves a store damaged or a service stuck, so the audit ends there: its other checks would report the consequences. */
+      leavesDamage: z.literal(true).optional(),
       /** Endings leave these out, so that the issue's losses cannot hide others. */
       avoids: z.array(z.enum(endingTriggers)).optional(),
     })

@@ -1,6 +1,12 @@
 // Signatures identify the failures that a known issue causes. They match kinds, ids and fields, never message text.
 import { z } from 'zod';
-import { type FailureDetails, type FailureFields, failureKinds, type ViolatedInvariant } from '../../base/failure.ts';
+import {
+  type FailureDetails,
+  type FailureFields,
+  failureKinds,
+  type ViolatedInvariant,
+  lossTraitNames,
+} from '../../base/failure.ts';
 import { text } from '../../base/input/settings-file.ts';
 
 const anyOf = z.array(text).min(1);
@@ -42,6 +48,12 @@ export const lossMechanism = z
     namedBy: text.optional(),
     /** A regular expression for the whole key, where a scenario sends particular messages to show the issue. */
     key: text.optional(),
+    /** The message was lost in all of these ways. */
+    traits: z.array(z.enum(lossTraitNames)).min(1).optional(),
+    /** The mechanism loses no more than this many messages at a time. */
+    atMost: z.int().positive().optional(),
+    /** The mechanism can leave a master that serves nothing. No other explains that. */
+    emptiesMaster: z.literal(true).optional(),
   })
   .refine((given) => Object.keys(given).length > 0, { error: 'needs a condition' });
 
@@ -85,4 +97,9 @@ function hasFields(patterns: FailureFields, fields: FailureFields): boolean {
   return Object.entries(patterns).every(
     ([name, pattern]) => fields[name] !== undefined && new RegExp(`^(?:${pattern})$`, 's').test(fields[name]),
   );
+}
+
+/** Whether `reference` selects the scenario `id`. The id of an outline selects all of its rows. */
+export function refersTo(reference: string, id: string | undefined): boolean {
+  return id !== undefined && (id === reference || id.startsWith(`${reference}/`));
 }

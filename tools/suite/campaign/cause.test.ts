@@ -7,7 +7,7 @@ import { ConditionFailure } from '../../base/errors.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 import type { SendAttempt, Delivery, Violation } from '../../lab/judge/history/ledger.ts';
 import { noAcknowledgedLoss, nothingInvented } from '../../lab/judge/invariants/messages.ts';
-import { reportedViolation } from '../report/evidence.ts';
+import { reportedViolation } from '../report/message-verdict.ts';
 
 const causeOfLoss = (violations: readonly Violation[]) =>
   causeOf({ ...scenario, broken: violations.map(reportedViolation) });

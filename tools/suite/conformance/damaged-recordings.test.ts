@@ -4,17 +4,20 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
 import { isSafetyViolation } from '../../lab/judge/checks.ts';
-import { type PendingHistory, progressOf } from '../../lab/judge/invariants/pending.ts';
+import { progressOf } from '../../lab/judge/invariants/pending.ts';
 import type { PopStep } from '../../lab/judge/invariants/pop.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import type { PendingEvidence } from '../../lab/judge/pending.ts';
-import { type StoredEvidence, vanishedDeliveries } from '../../lab/judge/stored.ts';
+import type { StoredEvidence } from '../../lab/judge/stored.ts';
 import { lossOf } from '../report/loss.ts';
-import { type CheckEvidence, judgeCheck, readMessageRecord, withMessageVerdict } from '../report/message-verdict.ts';
+import { withMessageVerdict } from '../report/message-verdict.ts';
 import { identityOf } from '../report/scenarios/scenario-names.ts';
 import { joined } from './confirm.ts';
 import { exitCodeOf } from './exit-code.ts';
 import { readRecording, recordingFiles, restore } from './fixture/recording.ts';
+import { readHistory } from '../../lab/run/history-file.ts';
+import { type Reading, Judge } from '../../lab/judge/judge.ts';
+import { withoutMessages } from './fixture/damage.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -25,41 +28,27 @@ const runs = [...recordingFiles().keys()]
     return {
       name,
       result: recording.result,
-      record: readMessageRecord(restore(recording, path.join(folder.path, name))),
+      record: readHistory(restore(recording, path.join(folder.path, name))),
     };
   });
 type Run = (typeof runs)[number];
 
-const judged = ({ result, record }: Run, checks: readonly CheckEvidence[]) =>
-  withMessageVerdict(result, { ...record, checks });
-const exitCode = (run: Run, checks: readonly CheckEvidence[]) => exitCodeOf({ scenarios: [judged(run, checks)] });
-const kindOf = (check: CheckEvidence) =>
+const judged = ({ result, record }: Run, checks: readonly Reading[]) =>
+  withMessageVerdict(result, { ...record, readings: checks });
+const exitCode = (run: Run, checks: readonly Reading[]) => exitCodeOf({ scenarios: [judged(run, checks)] });
+const kindOf = (check: Reading) =>
   check.type === 'pending' ? check.history.kind : check.type === 'presence' ? `presence of ${check.kind}` : check.type;
 const except = <Row extends { readonly key: string }>(rows: readonly Row[], key: string) =>
   rows.filter((row) => row.key !== key);
 
-/** The evidence as it would be if the servers had lost this message. */
-function withoutMessage(check: CheckEvidence, key: string): CheckEvidence {
-  if (check.type === 'stored')
-    return { ...check, master: { ...check.master, readable: except(check.master.readable, key) } };
-  if (check.type === 'presence') return { ...check, found: check.found!.difference(new Set([key])) };
-  if (check.type === 'program-traffic') return { ...check, log: except(check.log, key) };
-  if (check.type === 'program') return { ...check, log: check.log.filter(({ names }) => !names.includes(key)) };
-  const steps = check.history.steps.filter(
-    (step) => step.key !== key || !['given', 'acknowledged', 'consumed'].includes(step.what),
-  );
-  return {
-    ...check,
-    history: { ...check.history, steps } as PendingHistory,
-    read: { ...check.read!, log: except(check.read!.log, key) },
-  };
-}
+const withoutMessage = (check: Reading, key: string) => withoutMessages(check, new Set([key]));
+const judgeCheck = (check: Reading) => new Judge().next(check);
 
-function foundKeys(check: CheckEvidence): string[] {
+function foundKeys(check: Reading): string[] {
   return [...judgeCheck(check).fates].flatMap(([key, fate]) => (fate.class === 'found' ? [key] : []));
 }
 
-const checks = runs.flatMap((run) => run.record.checks.map((check, index) => ({ run, check, index })));
+const checks = runs.flatMap((run) => run.record.readings.map((check, index) => ({ run, check, index })));
 const inEveryKind = (kind: string) =>
   checks.find(({ run, check }) => run.name === 'healthy-every-kind' && kindOf(check) === kind)!;
 const stored = inEveryKind('stored') as { run: Run; check: StoredEvidence; index: number };
@@ -73,7 +62,6 @@ for (const kind of [
   'retry',
   'presence of message',
   'presence of scheduled',
-  'program',
   'program-traffic',
 ])
   test(`a missing message never passes, unless an observed event allows it: ${kind}`, () => {
@@ -84,12 +72,12 @@ for (const kind of [
       const { run, key } = cases[n]!;
       const damaged = judged(
         run,
-        run.record.checks.map((check) => withoutMessage(check, key)),
+        run.record.readings.map((check) => withoutMessage(check, key)),
       );
       if (exitCodeOf({ scenarios: [damaged] }) !== 0) return;
       // Of these runs, only one has a failover with settings that allow a loss.
       assert.equal(run.name, 'healthy-surviving-copy', key);
-      assert.equal(damaged.messages!.allowed, judged(run, run.record.checks).messages!.allowed + 1);
+      assert.equal(damaged.messages!.allowed, judged(run, run.record.readings).messages!.allowed + 1);
     });
     fc.assert(property, { numRuns: 12 });
   });
@@ -101,7 +89,7 @@ test('a stored message that no consumer got never passes', () => {
     .map(({ key }) => key);
   const property = fc.property(fc.constantFrom(...keys), (key) => {
     const ledger = { ...check.ledger, deliveries: except(check.ledger.deliveries, key) };
-    assert.equal(exitCode(run, run.record.checks.with(index, { ...check, ledger })), 1);
+    assert.equal(exitCode(run, run.record.readings.with(index, { ...check, ledger })), 1);
   });
   fc.assert(property, { numRuns: 12 });
 });
@@ -113,17 +101,17 @@ test('a delivered message without an acknowledgement is reported once when it va
     one.key === key ? Object.assign({}, one, { outcome: 'unknown' }) : one,
   );
   const vanished = { ...lost, ledger: { ...lost.ledger, attempts, givesOutSafely: true } };
-  const isReported = (evidence: StoredEvidence) =>
-    judgeCheck(evidence).violations.some(({ check }) => check === 'given-out-stays');
-  assert.deepEqual([lost, vanished].map(vanishedDeliveries), [[], [key]]);
-  assert.deepEqual([vanished, { ...vanished, settled: new Set([key]) }].map(isReported), [true, false]);
+  const judge = new Judge();
+  const isReported = () =>
+    judge.next({ ...vanished, skipsReported: true }).violations.some(({ check }) => check === 'given-out-stays');
+  assert.deepEqual([isReported(), isReported()], [true, false]);
 });
 
 test('a run never passes without the answer of a replica, or with that of a replaced master', () => {
   const { run, check, index } = stored;
   const { ledger, master } = check;
   const codeWith = (change: Partial<StoredEvidence>) =>
-    exitCode(run, run.record.checks.with(index, { ...check, ...change }));
+    exitCode(run, run.record.readings.with(index, { ...check, ...change }));
   assert.deepEqual(
     [0, 1].map((i) => codeWith({ ledger: { ...ledger, replicas: ledger.replicas.toSpliced(i, 1) } })),
     [2, 2],
@@ -135,7 +123,7 @@ test('a run never passes without the answer of a replica, or with that of a repl
 
 test('a run never passes without the checks of one kind of message, or if its counts do not add up', () => {
   for (const run of runs) {
-    const { acknowledged, checks: all } = run.record;
+    const { acknowledged, readings: all } = run.record;
     for (const kind of new Set(all.map(kindOf)))
       assert.equal(
         exitCode(
@@ -145,19 +133,24 @@ test('a run never passes without the checks of one kind of message, or if its co
         2,
         `${run.name}: ${kind}`,
       );
-    const fewer = withMessageVerdict(run.result, { acknowledged: new Set([...acknowledged].slice(1)), checks: all });
+    const fewer = withMessageVerdict(run.result, { acknowledged: new Set([...acknowledged].slice(1)), readings: all });
     assert.deepEqual([fewer.verdict, fewer.failureDetails?.id], ['inconclusive', 'message-account']);
-    assert.equal(withMessageVerdict(judged(run, all), { acknowledged: new Set(), checks: [] }).verdict, 'inconclusive');
+    assert.equal(
+      withMessageVerdict(judged(run, all), { acknowledged: new Set(), readings: [] }).verdict,
+      'inconclusive',
+    );
   }
 });
 
 test('a loss is not allowed if the failover was not observed', () => {
   const run = runs.find(({ name }) => name === 'healthy-surviving-copy')!;
-  const unobserved = run.record.checks.map((check) => {
-    const history = check.group!.history.filter((event) => !('masterEpoch' in event) || event.masterEpoch === 1);
-    return Object.assign({}, check, { group: { ...check.group!, history } });
+  const unobserved = run.record.readings.map((check) => {
+    const history = (check as StoredEvidence).group.history.filter(
+      (event) => !('masterEpoch' in event) || event.masterEpoch === 1,
+    );
+    return Object.assign({}, check, { group: { ...(check as StoredEvidence).group, history } });
   });
-  assert.equal(judged(run, unobserved).messages!.lost, judged(run, run.record.checks).messages!.allowed);
+  assert.equal(judged(run, unobserved).messages!.lost, judged(run, run.record.readings).messages!.allowed);
   assert.equal(exitCode(run, unobserved), 1);
 });
 
@@ -181,12 +174,12 @@ test('a POP message that is not redelivered long after later ones is lost, even 
   assert.equal(judgeCheck(readAt(given.untilMs!)).fates.get(key)!.class, 'unchecked');
   const late = readAt(check.atMs + 30_000);
   assert.ok(judgeCheck(late).violations.some(isSafetyViolation));
-  const retried = joined(judged(run, run.record.checks.with(index, late)), run.result);
+  const retried = joined(judged(run, run.record.readings.with(index, late)), run.result);
   assert.deepEqual([retried.verdict, lossOf(retried).answer, retried.messages!.lost], ['fail', 'yes', 1]);
 });
 
 test('a run never passes without the result of a selected scenario', () => {
-  const results = runs.map((run) => judged(run, run.record.checks));
+  const results = runs.map((run) => judged(run, run.record.readings));
   const selected = results.map(identityOf);
   assert.equal(exitCodeOf({ scenarios: results, selected, failOn: ['loss'] }), 0);
   const some = fc.subarray(results, { maxLength: results.length - 1 });

@@ -10,8 +10,8 @@ import {
   knownIssues,
   releaseMayHaveIssue,
 } from '../../model/known-issues/known-issue.ts';
-import { namesScenario } from '../report/credit.ts';
 import type { RunReport } from '../report/types.ts';
+import { namesScenario } from '../../lab/judge/credit/credit.ts';
 
 export const knownFailingFile = 'known-failing.txt';
 

@@ -15,7 +15,6 @@ import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
 import { applicableIssues, applyKnownIssues } from '../report/known-issues.ts';
 import { lossOf } from '../report/loss.ts';
-import { judgeCheck, readMessageRecord } from '../report/message-verdict.ts';
 import { overloaded, type ScenarioResult } from '../report/types.ts';
 import { reasonOf, runSummary } from '../report/verdict.ts';
 import { joined } from './confirm.ts';
@@ -23,6 +22,9 @@ import { exitCodeOf } from './exit-code.ts';
 import { readRecording, restore } from './fixture/recording.ts';
 import { scenarioWith } from './scenario.fixture.ts';
 import { readProcesses } from '../../lab/audit/process-files.ts';
+import { readHistory } from '../../lab/run/history-file.ts';
+import { Judge } from '../../lab/judge/judge.ts';
+import { withMessageVerdict } from '../report/message-verdict.ts';
 
 const issues = applicableIssues(knownIssues(), [{ role: 'broker', version: '5.5.1', original: false }]);
 const folder = await temporaryFolder();
@@ -40,7 +42,14 @@ function recorded(issue: string, broker = 'broker-a-0') {
   const timeOf = (line: string) => timesOfLines(line, recording.files[`${broker}.log`]!, startedMs).at(-1)!.earliestMs;
   const loss = (zeroMs: number, relative: readonly Send[], more: Partial<MessageOrigin> = {}): ViolatedInvariant => {
     const sends = relative.map(([sentMs, answeredMs]) => [zeroMs + sentMs, zeroMs + answeredMs] as const);
-    const origin = { broker, fromMs: sends[0]![1], untilMs: sends.at(-1)![1], sends, ...more };
+    const origin = {
+      broker,
+      fromMs: sends[0]![1],
+      untilMs: sends.at(-1)![1],
+      sends,
+      traits: ['tail', 'successor-in-sync'] as const,
+      ...more,
+    };
     return { check: 'no-acknowledged-loss', count: sends.length, origins: [origin] };
   };
   const assessed = (result: ScenarioResult, edit = (log: string) => log) =>
@@ -91,7 +100,7 @@ test('a lone master explains a lost timer message only if it was replaced before
 
 test('a lone master explains early deliveries only if it was replaced before the controllers agreed', () => {
   const { place, assessed, timeOf } = recorded('variant-paused-master-delivers');
-  const { violations } = judgeCheck(readMessageRecord(place).checks[0]!);
+  const { violations } = new Judge().next(readHistory(place).readings[0]!);
   const [early, conflict] = violationFailure(violations).violations!;
   const both = scenarioWith('x', failedStepWith([early!, conflict!]));
   const causeWith = (text: string) => causesOf(assessed(both, (log) => log.replace('changed into [1].', text)));
@@ -124,10 +133,11 @@ test('a change of role explains only the sends that were in flight', () => {
 });
 
 test("an issue's own scenario needs its mechanism too", () => {
-  const { recording, assessed } = recorded('truncated-messages-come-back');
-  assert.ok(assessed(recording.result).knownIssues?.includes('truncated-messages-come-back'));
-  assert.equal(causesOf(assessed(recording.result, () => '')), 'fail');
-  assert.equal(causesOf(assessed(recording.result, (log) => log.replaceAll(/new Epoch:\d+/g, 'new Epoch:1'))), 'fail');
+  const { recording, assessed, place } = recorded('truncated-messages-come-back');
+  const result = withMessageVerdict(recording.result, readHistory(place));
+  assert.ok(assessed(result).knownIssues?.includes('truncated-messages-come-back'));
+  assert.equal(causesOf(assessed(result, () => '')), 'fail');
+  assert.equal(causesOf(assessed(result, (log) => log.replaceAll(/new Epoch:\d+/g, 'new Epoch:1'))), 'fail');
 });
 
 test('undelivered messages are a known issue only as the consequence of a loss that it explains', () => {

@@ -11,11 +11,12 @@ import { baselineOfRun, compared } from '../published/compare.ts';
 import { readEvidence } from '../report/evidence.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
-import { judgeCheck, readMessageRecord } from '../report/message-verdict.ts';
 import { renderSummary } from '../report/outputs/console.ts';
 import { renderStepSummary } from '../report/outputs/github.ts';
 import { runRemarks } from '../report/verdict.ts';
 import { readRecording, replay, restore } from './fixture/recording.ts';
+import { readHistory } from '../../lab/run/history-file.ts';
+import { Judge } from '../../lab/judge/judge.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -23,7 +24,7 @@ after(() => folder[Symbol.asyncDispose]());
 function replayedOn(target: string, name: string) {
   const [recording, runFolder] = [{ ...readRecording(name), target }, path.join(folder.path, name)];
   const place = restore(recording, runFolder);
-  const { checks } = readMessageRecord(place);
+  const { readings: checks } = readHistory(place);
   // A recording has the timeline only inside its checks.
   const { history } = checks.findLast((check) => check.type === 'stored')!.group;
   writeFileSync(path.join(place, 'timeline.ndjson'), history.map((event) => `${JSON.stringify(event)}\n`).join(''));
@@ -56,7 +57,7 @@ test('a failure without a loss names the last fault and the roles', () => {
 
 test('a wait for deliveries is a new failure unless all its messages are lost', async () => {
   const { recording, runFolder, checks, result } = replayedOn('reference', 'replaced-master-skips-its-slaves');
-  const fates = new Map(checks.flatMap((check) => Array.from(judgeCheck(check).fates)));
+  const fates = new Map(checks.flatMap((check) => Array.from(new Judge().next(check).fates)));
   const sent = readEvidence(runFolder, result)!.attempts.map(({ key }) => key);
   const keysOf = (fate: string) => sent.filter((key) => fates.get(key)?.class === fate);
   const changeWith = async (undelivered?: string[]) => {

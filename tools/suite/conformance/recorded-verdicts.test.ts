@@ -6,12 +6,13 @@ import { after, test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { lossOf } from '../report/loss.ts';
-import { readMessageRecord, withMessageVerdict } from '../report/message-verdict.ts';
+import { withMessageVerdict } from '../report/message-verdict.ts';
 import { scenario as scenarioSchema } from '../report/schema.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { runRemarks } from '../report/verdict.ts';
 import { exitCodeOf } from './exit-code.ts';
 import { readRecording, recordingFiles, replay, restore } from './fixture/recording.ts';
+import { readHistory } from '../../lab/run/history-file.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -64,7 +65,7 @@ for (const [name, lost] of Object.entries(lostIn))
     if (lost === 0) return;
     // The evidence alone shows the loss, even if no step had reported it.
     const steps = recording.result.steps.map((step) => Object.assign({}, step, { status: 'PASSED' as const }));
-    const unreported = withMessageVerdict({ ...recording.result, steps, verdict: 'pass' }, readMessageRecord(place));
+    const unreported = withMessageVerdict({ ...recording.result, steps, verdict: 'pass' }, readHistory(place));
     assert.deepEqual([exitCodes(unreported), lossOf(unreported).answer], [[1, 1], 'yes']);
   });
 

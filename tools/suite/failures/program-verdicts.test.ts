@@ -10,19 +10,20 @@ import { consumingInterruptions } from '../../lab/judge/program/interruptions.ts
 import type { TappedDelivery } from '../../lab/judge/program/traffic.ts';
 import { judgeOutages } from '../../lab/judge/program/outages.ts';
 import { judgeProgram } from '../../lab/judge/program/program-verdict.ts';
-import { checksFile, readChecks, saved } from '../../lab/run/history-file.ts';
 import { exitCodeOf } from '../conformance/exit-code.ts';
 import { readRecording, replay, restore } from '../conformance/fixture/recording.ts';
-import { reportedViolation } from '../report/evidence.ts';
 import { programRowOf, viewOfProgram } from './program-table.ts';
+import { reportedViolation } from '../report/message-verdict.ts';
+import { readHistory, oldHistoryFile, HistoryWriter, historyFile } from '../../lab/run/history-file.ts';
 
 async function replayed(name: string, change = (evidence: ProgramEvidence) => evidence) {
   await using folder = await temporaryFolder();
   const recording = readRecording(`program-${name}`);
   const place = restore(recording, folder.path);
-  const evidence = change(readChecks(place)[0] as ProgramEvidence);
-  rmSync(path.join(place, checksFile));
-  const { messages, violations } = judgeProgram(saved<ProgramEvidence>(place, evidence));
+  const evidence = change(readHistory(place).readings[0] as ProgramEvidence);
+  for (const file of [historyFile, oldHistoryFile]) rmSync(path.join(place, file), { force: true });
+  new HistoryWriter(place).append(evidence);
+  const { messages, violations } = judgeProgram(evidence);
   const result = replay(recording, folder.path);
   const broken = [...result.broken, ...violations.map(reportedViolation)];
   const row = programRowOf(result.name, { ...result, broken }, { ...readProgramResult(place)!, messages });
@@ -119,9 +120,8 @@ test('a retry that the consumer has passed does not count as waiting', async () 
 
 test('the worst queue is the last one to resume', async () => {
   await using folder = await temporaryFolder();
-  const { traffic, period } = readChecks(
-    restore(readRecording('program-spring-transactions'), folder.path),
-  )[0] as ProgramEvidence;
+  const { traffic, period } = readHistory(restore(readRecording('program-spring-transactions'), folder.path))
+    .readings[0] as ProgramEvidence;
   const watch = { ...period, noticedMs: period.faultMs, endMs: period.readMs, master: 'broker-a-1' };
   // The service's log shows that its queues resumed after 34, 46 and 57 s.
   assert.equal(Math.floor(consumingInterruptions(traffic, [], watch).worstQueue!.stoppedMs / 1000), 57);
@@ -130,7 +130,10 @@ test('the worst queue is the last one to resume', async () => {
 test('--max-outage limits the stop over all queues, and --max-queue-outage that of the worst', async () => {
   await using folder = await temporaryFolder();
   const place = restore(readRecording('program-spring-retries'), folder.path);
-  const [{ traffic, period }, recorded] = [readChecks(place)[0] as ProgramEvidence, readProgramResult(place)!];
+  const [{ traffic, period }, recorded] = [
+    readHistory(place).readings[0] as ProgramEvidence,
+    readProgramResult(place)!,
+  ];
   const { faultMs } = period;
   const watch = {
     faultMs,

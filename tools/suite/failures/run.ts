@@ -33,7 +33,6 @@ import { type FailureCase, failureCases, topologyOfGroup } from './cases.ts';
 import { isKnown } from './client-cells.ts';
 import { featureOf, topologyFile } from './feature.ts';
 import { type ClusterInput, readInputCluster, withProfile } from './input.ts';
-import { readMessageRecord } from '../report/message-verdict.ts';
 import { programFailures, programFeature, type ProgramLimits, programTopology } from './program-cases.ts';
 import { programRowOf, viewOfProgram } from './program-table.ts';
 import { rowOf } from './rows.ts';
@@ -41,6 +40,7 @@ import { withoutSecrets } from './secrets.ts';
 import { viewOfFailures } from './table.ts';
 import { clientsOf, type GroupTraffic, type LeftOut, prepareTraffic } from './traffic.ts';
 import { renderMarkdown } from './view.ts';
+import { readHistory } from '../../lab/run/history-file.ts';
 
 type FailurePlan = { readonly notes: readonly string[]; readonly caveat?: string } & (
   | {
@@ -238,6 +238,6 @@ function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
 /** Counts the messages from the saved evidence, as the scenario's verdict does. Only a run without evidence keeps its stored counts. */
 function judgedProgramResult(folder: string): ProgramResult | null {
   const result = readProgramResult(folder);
-  const evidence = readMessageRecord(folder).checks.findLast((check) => check.type === 'program-traffic');
+  const evidence = readHistory(folder).readings.findLast((check) => check.type === 'program-traffic');
   return result && evidence ? { ...result, messages: judgeProgram(evidence).messages } : result;
 }

@@ -14,7 +14,6 @@ import {
 import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
 import { upstreamStatus } from '../../model/known-issues/upstream.ts';
-import { refersTo } from '../report/scenarios/scenario-ids.ts';
 import { markdownText } from '../report/text/markdown.ts';
 import { patchOf } from '../../model/known-issues/patches.ts';
 import { causeLink } from './cause-link.ts';
@@ -23,6 +22,7 @@ import { losesInControllerMode, observedCauses, unpatchedCauses } from '../../mo
 import { searchesSection } from './searches-section.ts';
 import { hasFailed, missedMessages, type PublishedBuild, rankOf } from './standing.ts';
 import { summaryTable } from './summary.ts';
+import { refersTo } from '../../model/known-issues/signature.ts';
 
 export const resultsPageFile = path.join(projectRoot, 'docs/reference/apache-results.md');
 

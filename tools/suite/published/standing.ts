@@ -7,9 +7,9 @@ import {
   type RecordedRun,
   recordedRuns,
 } from '../../model/known-issues/recorded-results.ts';
-import { namesScenario } from '../report/credit.ts';
-import { refersTo } from '../report/scenarios/scenario-ids.ts';
 import { verdictRank, verdicts } from '../report/verdicts.ts';
+import { namesScenario } from '../../lab/judge/credit/credit.ts';
+import { refersTo } from '../../model/known-issues/signature.ts';
 
 /** The worst result that a scenario had on a release. A later pass cancels neither a failure nor missing messages. */
 export interface Standing extends RecordedResult {

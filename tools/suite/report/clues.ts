@@ -5,11 +5,12 @@ import { isLoss } from '../../lab/judge/checks.ts';
 import { type FaultName, faults } from '../../lab/faults/faults.ts';
 import type { KnownIssue } from '../../model/known-issues/known-issue.ts';
 import { type FailurePart, failureParts, matchesPart, matchesViolation } from '../../model/known-issues/signature.ts';
-import { creditsOf, namesScenario } from './credit.ts';
+import { creditsOf } from './credit.ts';
 import { detailsOf } from './failure-details.ts';
 import { failedStep } from './text/reason.ts';
 import type { ScenarioResult } from './types.ts';
 import { isProcessFault, type Timed } from '../../lab/judge/history/events.ts';
+import { namesScenario } from '../../lab/judge/credit/credit.ts';
 
 interface ClueSources {
   readonly timeline: readonly Timed[];

@@ -5,6 +5,7 @@ import { detailsOf, detailsOfStep } from './failure-details.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 import { serverExitOf } from './verdict-of-error.ts';
 import { verdictRank } from './verdicts.ts';
+import type { FailureDetails } from '../../base/failure.ts';
 
 type Failed = Pick<ScenarioResult, 'failure' | 'failureDetails'>;
 
@@ -61,4 +62,21 @@ export function isPrecondition({ text }: { readonly text: string }): boolean {
 /** The steps by whose position a failure is located. */
 export function numberedSteps(steps: readonly StepResult[]): StepResult[] {
   return steps.filter((step) => step.kind !== 'Hook' && !isPrecondition(step));
+}
+
+/** A step for a finding of the final audit that no hook threw. */
+export function auditStep(endedMs: number): StepResult {
+  return {
+    kind: 'Hook',
+    keyword: 'Hook',
+    text: '',
+    status: 'PASSED',
+    endedMs,
+    durationMs: 0,
+    message: null,
+  };
+}
+
+export function failedWith(step: StepResult, failureDetails: FailureDetails, verdict: Verdict): StepResult {
+  return { ...step, status: 'FAILED', message: failureDetails.message, failureDetails, verdict };
 }

@@ -1,15 +1,16 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { type SendAttempt, exampleRows, type Violation } from '../../lab/judge/history/ledger.ts';
+import type { SendAttempt, Violation } from '../../lab/judge/history/ledger.ts';
 import type { OverriddenSetting } from '../../lab/settings/overridden-settings.ts';
 import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { type ClientRecovery, recoveryFile } from '../../lab/run/recovery.ts';
 import { parseStoredEvent } from '../../lab/run/timeline.ts';
 import { violationsFile } from '../../lab/run/violations.ts';
-import { readMessageRecord, withMessageVerdict } from './message-verdict.ts';
+import { withMessageVerdict, reportedViolation } from './message-verdict.ts';
 import { withOldExit } from './old-formats.ts';
 import type { LedgerSummary, ScenarioResult } from './types.ts';
 import type { Timed } from '../../lab/judge/history/events.ts';
+import { readHistory } from '../../lab/run/history-file.ts';
 
 /**
  * The contents of a scenario's evidence folder. Missing files read as empty, because a scenario may stop before writing
@@ -48,9 +49,7 @@ function logsIn(folder: string): string[] {
 export function withEvidence(result: ScenarioResult, runFolder: string, isRerun = false): ScenarioResult {
   const evidence = evidenceFolder(result, isRerun);
   const found = readEvidence(runFolder, { ...result, evidence });
-  const judged = result.savesChecks
-    ? withMessageVerdict(result, readMessageRecord(path.join(runFolder, evidence)))
-    : result;
+  const judged = result.savesChecks ? withMessageVerdict(result, readHistory(path.join(runFolder, evidence))) : result;
   if (found === null) return judged;
   const cluster = readJson(path.join(found.folder, 'cluster.json')) as { asked?: readonly OverriddenSetting[] } | null;
   const recovery = readJson(path.join(found.folder, recoveryFile)) as ClientRecovery | null;
@@ -62,22 +61,11 @@ export function withEvidence(result: ScenarioResult, runFolder: string, isRerun 
     ...(releases.length === 0 ? {} : { releases }),
     evidence,
     ledger: ledgerSummary(found.attempts, countLines(path.join(found.folder, 'deliveries.jsonl'))),
-    broken: found.violations.map(reportedViolation),
+    broken: found.violations
+      .map(reportedViolation)
+      .concat(judged.broken.filter(({ text }) => found.violations.every((one) => one.text !== text))),
     asked: cluster?.asked ?? [],
   };
-}
-
-/** A violation as `report.json` has it. Evidence of earlier versions has no `summary`. */
-export function reportedViolation({
-  check,
-  text,
-  summary,
-  singular,
-  rows,
-}: Violation): ScenarioResult['broken'][number] {
-  if (summary === undefined) return { check, text };
-  const examples = summary === text ? [] : exampleRows(rows);
-  return { check, text, summary, ...(singular === undefined ? {} : { singular }), examples };
 }
 
 function ledgerSummary(attempts: readonly SendAttempt[], delivered: number): LedgerSummary | null {

@@ -1,6 +1,6 @@
 // The part of the schema of `report.json` that describes one failure.
 import { z } from 'zod';
-import { failureKinds } from '../../base/failure.ts';
+import { failureKinds, lossTraitNames } from '../../base/failure.ts';
 
 export const count = z.int().min(0);
 export const ms = z.number().min(0);
@@ -55,6 +55,7 @@ const singleFailure = z.strictObject({
               untilMs: z.number(),
               release: z.string().optional().describe('What the broker ran then.'),
               successorId: z.int().optional().describe('The broker id of the next master.'),
+              traits: z.array(z.enum(lossTraitNames)).optional().describe('For a loss: how these messages were lost.'),
               sends: z
                 .array(z.tuple([z.number(), z.number()]))
                 .optional()

@@ -15,13 +15,15 @@ type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs'
 /** The size of a loss varies with timing, so a loss counts as larger only if it exceeds the earlier one by this factor and margin. */
 const [growthFactor, growthMargin] = [3, 10];
 
+const placeOf = ({ kind, step, ending }: LossPart) => [kind, step, ending].join();
+
 /** The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts, and the larger of two. */
 export function lossOf(result: Result): Loss {
   const all = [lossOfRun(result), ...(result.runs ?? []).flatMap(({ loss }) => loss ?? [])];
   const certain = all.filter(({ answer }) => answer === 'yes');
   const parts = (certain.length > 0 ? certain : all).flatMap((one) => one.parts);
   if (parts.length === 0) return certain[0] ?? all[0]!;
-  const places = Map.groupBy(parts, ({ kind, step, ending }) => [kind, step, ending].join());
+  const places = Map.groupBy(parts, placeOf);
   const largest = Array.from(places.values(), (same) =>
     same.reduce((a, b) => ((b.count ?? 0) > (a.count ?? 0) ? b : a)),
   );
@@ -41,22 +43,30 @@ export function hadMissingMessages(result: Result): boolean {
 function lossOfRun(result: Result): Loss {
   const { verdict, steps, observations } = result;
   const own = numberedSteps(steps);
-  const ending = endingOf(result);
-  const inAudit = ending === undefined ? {} : { ending };
+  const inAuditAt = (endedMs: number) => {
+    const ending = endingOf({ observations: observations.filter(({ atMs }) => atMs <= endedMs) });
+    return ending === undefined ? {} : { ending };
+  };
   const found = failedSteps(steps).flatMap((step) =>
     violationsIn(detailsOfStep(step)).flatMap((violation) => {
       const kind = lossKindOf(violation);
       if (kind === undefined) return [];
       const { count, dependsOnTiming } = violation;
       const hadTime = step.verdict !== 'inconclusive' && !wasOverloaded(result) && dependsOnTiming !== true;
-      const phase = step.kind === 'Hook' ? inAudit : { step: Math.max(1, own.indexOf(step) + 1) };
+      const phase = step.kind === 'Hook' ? inAuditAt(step.endedMs) : { step: Math.max(1, own.indexOf(step) + 1) };
       const part: LossPart = { kind, ...(count === undefined ? {} : { count }), ...phase };
       return [{ part, isCertain: hadTime || isSafetyViolation(violation) }];
     }),
   );
   if (observations.some(({ what }) => what === auditNotes.knownLoss))
-    found.push({ part: { kind: 'scheduled', ...inAudit }, isCertain: true });
-  const parts = found.map(({ part }) => part);
+    found.push({ part: { kind: 'scheduled', ...inAuditAt(Infinity) }, isCertain: true });
+  // Beside a certain loss, messages that may yet have arrived count as unchecked, as they do in `messages`.
+  const listed = found
+    .filter(({ isCertain }) => isCertain || !found.some((one) => one.isCertain))
+    .map(({ part }) => part);
+  const parts = Array.from(Map.groupBy(listed, placeOf).values(), (same) =>
+    same.reduce((a, b) => Object.assign(a, { count: (a.count ?? 0) + (b.count ?? 0) })),
+  );
   const { lost = 0, unchecked = 0 } = result.messages ?? {};
   if (lost > 0 || found.some(({ isCertain }) => isCertain)) return { answer: 'yes', parts };
   const isUnchecked =

@@ -1,103 +1,119 @@
-// Judges the saved message checks of a scenario again, so that its verdict depends on the evidence and not only on what its steps threw.
-import type { FailureDetails } from '../../base/failure.ts';
-import { isLoss, violationsIn } from '../../lab/judge/checks.ts';
-import type { Violation } from '../../lab/judge/history/ledger.ts';
+// Applies the verdict on a history to the result of its scenario, so that the result does not depend on what the steps threw.
+import type { ViolatedInvariant, SingleFailure } from '../../base/failure.ts';
+import { isLoss, violationsIn, isSafetyViolation } from '../../lab/judge/checks.ts';
+import { type Violation, exampleRows } from '../../lab/judge/history/ledger.ts';
 import { violationFailure } from '../../lab/run/violations.ts';
-import type { ProgramEvidence } from '../../lab/judge/program/evidence.ts';
-import { judgeProgram } from '../../lab/judge/program/program-verdict.ts';
-import { accountOf, addsUp, type Judgement, type MessageAccount } from '../../lab/judge/account.ts';
-import { readAcknowledged, readChecks } from '../../lab/run/history-file.ts';
-import { judgePending, type PendingEvidence } from '../../lab/judge/pending.ts';
-import { judgePresence, type PresenceEvidence } from '../../lab/judge/presence.ts';
-import { judgeStored, type StoredEvidence } from '../../lab/judge/stored.ts';
-import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
+import { addsUp, type MessageAccount } from '../../lab/judge/account.ts';
+import { failedSteps, failureFieldsOf, worstVerdict, failedWith, auditStep } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';
 import { accountText } from './text/message-account.ts';
-import type { ScenarioResult, StepResult, Verdict } from './types.ts';
-
-export type CheckEvidence = StoredEvidence | PresenceEvidence | PendingEvidence | ProgramEvidence;
-
-export interface MessageRecord {
-  readonly acknowledged: ReadonlySet<string>;
-  readonly checks: readonly CheckEvidence[];
-}
+import type { ScenarioResult, StepResult } from './types.ts';
+import { type HistoryVerdict, judgeHistory, type History } from '../../lab/judge/judge.ts';
 
 /** Cucumber times steps with a monotonic clock, which can drift from the time of day. */
 const clockSkewMs = 100;
-
-export function readMessageRecord(folder: string): MessageRecord {
-  return { acknowledged: readAcknowledged(folder), checks: readChecks(folder) as CheckEvidence[] };
-}
-
-export function judgeCheck(evidence: CheckEvidence): Judgement {
-  if (evidence.type === 'stored') return judgeStored(evidence);
-  if (evidence.type === 'pending') return judgePending(evidence);
-  return evidence.type === 'presence' ? judgePresence(evidence) : judgeProgram(evidence);
-}
 
 /**
  * Adds the account of the messages to a result. A violation that no step reported fails the step of its check. The result is
  * inconclusive if the counts do not add up, or if it would pass with unchecked messages.
  */
-export function withMessageVerdict(result: ScenarioResult, { acknowledged, checks }: MessageRecord): ScenarioResult {
-  if (acknowledged.size + checks.length === 0 && result.messages === undefined) return result;
-  const judgements = checks.map(judgeCheck);
-  const messages = accountOf(acknowledged, judgements);
-  const steps = judgements.reduce(
-    (all, { violations }, i) => withViolations(all, violations, checks[i]!.atMs),
-    result.steps,
-  );
+export function withMessageVerdict(result: ScenarioResult, history: History): ScenarioResult {
+  if (history.acknowledged.size + history.readings.length === 0 && result.messages === undefined) return result;
+  const { account: messages, findings, fates, lacksAnswer } = judgeHistory(history);
+  const steps = withFindings(result.steps, findings);
   const wouldPass = result.verdict === 'pass' && steps === result.steps;
-  const gap = mismatchIn(messages, result.messages) ?? (wouldPass ? gapIn(messages, judgements) : null);
-  if (gap === null && steps === result.steps)
-    return { ...result, messages, steps: withAwaitedLosses(steps, judgements) };
+  const gap = mismatchIn(messages, result.messages) ?? (wouldPass ? gapIn(messages, lacksAnswer) : null);
+  if (gap === null && steps === result.steps) return { ...result, messages, steps: withAwaitedLosses(steps, fates) };
   const all =
     gap === null
       ? steps
       : [
           ...steps,
-          failedWith(auditStep(steps), { kind: 'error', id: 'message-account', message: gap }, 'inconclusive'),
+          failedWith(
+            auditStep(Math.max(0, ...steps.map(({ endedMs }) => endedMs))),
+            { kind: 'error', id: 'message-account', message: gap },
+            'inconclusive',
+          ),
         ];
   const failed = failedSteps(all);
   return {
     ...result,
     messages,
-    steps: withAwaitedLosses(all, judgements),
+    steps: withAwaitedLosses(all, fates),
+    broken: findings
+      .map(({ violation }) => violation)
+      .filter(isLoss)
+      .map(reportedViolation),
     verdict: worstVerdict(failed),
     ...failureFieldsOf(failed[0]!),
   };
 }
 
 /** Marks the steps that timed out only because they waited for lost messages. */
-function withAwaitedLosses(steps: readonly StepResult[], judgements: readonly Judgement[]): StepResult[] {
-  const isLost = (key: string) => judgements.some(({ fates }) => fates.get(key)?.class === 'lost');
+function withAwaitedLosses(steps: readonly StepResult[], fates: HistoryVerdict['fates']): StepResult[] {
+  const isLost = (key: string) => fates.get(key)?.class === 'lost';
   return steps.map((step) => {
     const { undelivered = [] } = step.failureDetails ?? {};
     return undelivered.length > 0 && undelivered.every(isLost) ? { ...step, awaitedLost: true } : step;
   });
 }
 
-function withViolations(
-  steps: readonly StepResult[],
-  violations: readonly Violation[],
-  atMs: number,
-): readonly StepResult[] {
-  if (violations.length === 0) return steps;
-  const since = steps.filter(({ endedMs, status }) => endedMs >= atMs - clockSkewMs && status !== 'SKIPPED');
-  const step = since.find(({ endedMs }) => endedMs >= atMs);
-  const reported = new Set(
-    failedSteps(since)
-      .flatMap((one) => violationsIn(detailsOfStep(one)))
-      .map(({ check }) => check),
-  );
-  // The final audit sets aside violations that are known issues, or consequences of a failed step, but never a loss.
-  const isOfAudit = step === undefined || step.kind === 'Hook';
-  const missed = violations.filter((one) => !reported.has(one.check) && (!isOfAudit || isLoss(one)));
-  if (missed.length === 0) return steps;
-  const details = violationFailure(missed);
-  return step?.status === 'PASSED'
-    ? steps.with(steps.indexOf(step), failedWith(step, details, 'fail'))
-    : [...steps, failedWith(auditStep(steps), details, 'fail')];
+/** Returns the same array if the history adds nothing. */
+function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['findings']): readonly StepResult[] {
+  const audit = auditStep(Math.max(0, ...steps.map(({ endedMs }) => endedMs)));
+  const stepOf = ({ atMs, violation }: (typeof findings)[number]): StepResult | undefined => {
+    const since = steps.filter(({ endedMs, status }) => endedMs >= atMs - clockSkewMs && status !== 'SKIPPED');
+    const reporters = since.filter(
+      (one) =>
+        one.status !== 'PASSED' && violationsIn(detailsOfStep(one)).some(({ check }) => check === violation.check),
+    );
+    const [reporter] = reporters.sort((a, b) => Math.abs(a.endedMs - atMs) - Math.abs(b.endedMs - atMs));
+    if (reporter !== undefined) return isLoss(violation) ? reporter : undefined;
+    const step = since.find(({ endedMs }) => endedMs >= atMs) ?? audit;
+    // The final audit drops violations that are known issues, or consequences of a failed step, but never a loss.
+    if (step.kind === 'Hook' && !isLoss(violation)) return undefined;
+    return step.status === 'PASSED' ? step : audit;
+  };
+  const byStep = Map.groupBy(findings, stepOf);
+  byStep.delete(undefined);
+  if (byStep.size === 0) return steps;
+  return steps.concat(byStep.has(audit) ? audit : []).map((step) => {
+    const own = byStep.get(step)?.map(({ violation }) => violation);
+    if (own === undefined) return step;
+    return step.status === 'PASSED' ? failedWith(step, violationFailure(own), 'fail') : withJudgedLosses(step, own);
+  });
+}
+
+/** Replaces the losses that a step reported by those of the history, which are then all that known issues can be credited with. */
+function withJudgedLosses(step: StepResult, losses: readonly Violation[]): StepResult {
+  const details = detailsOfStep(step);
+  const surplus = (name: string) => lostCount(losses, name) - lostCount(violationsIn(details), name);
+  // A step that reports more has looked at something that the history lacks.
+  const judged = violationFailure(losses.filter(({ check }) => surplus(check) >= 0));
+  const isOther = ({ check }: ViolatedInvariant) => judged.violations!.every((one) => one.check !== check);
+  const hasGrown = losses.some(({ check }) => surplus(check) > 0);
+  const replaced = (failure: SingleFailure): SingleFailure =>
+    failure.violations?.some(isLoss)
+      ? {
+          ...failure,
+          violations: [...judged.violations!, ...failure.violations.filter(isOther)],
+          ...(hasGrown && { message: judged.message }),
+        }
+      : failure;
+  const failureDetails = {
+    ...replaced(details),
+    ...(details.consequence && { consequence: replaced(details.consequence) }),
+  };
+  return {
+    ...step,
+    failureDetails,
+    ...(hasGrown && { message: judged.message }),
+    ...(losses.some(isSafetyViolation) && { verdict: 'fail' }),
+  };
+}
+
+function lostCount(violations: readonly ViolatedInvariant[], name: string): number {
+  return violations.reduce((sum, { check, count = 0 }) => sum + (check === name ? count : 0), 0);
 }
 
 /** @param earlier the account when the scenario ended, if it is being judged again */
@@ -109,24 +125,21 @@ function mismatchIn(messages: MessageAccount, earlier: MessageAccount = messages
     : `The counts do not add up, which is an error of Switchlab: ${accountText(messages)}.`;
 }
 
-function gapIn(messages: MessageAccount, judgements: readonly Judgement[]): string | null {
+function gapIn(messages: MessageAccount, lacksAnswer: boolean): string | null {
   if (messages.unchecked + messages.lost > 0)
     return `Not every acknowledged message could be checked: ${accountText(messages)}.`;
-  return judgements.some(({ lacksAnswer }) => lacksAnswer) ? 'The log of an in-sync replica could not be read.' : null;
+  return lacksAnswer ? 'The log of an in-sync replica could not be read.' : null;
 }
 
-function auditStep(steps: readonly StepResult[]): StepResult {
-  return {
-    kind: 'Hook',
-    keyword: 'Hook',
-    text: '',
-    status: 'PASSED',
-    endedMs: steps.at(-1)?.endedMs ?? 0,
-    durationMs: 0,
-    message: null,
-  };
-}
-
-function failedWith(step: StepResult, failureDetails: FailureDetails, verdict: Verdict): StepResult {
-  return { ...step, status: 'FAILED', message: failureDetails.message, failureDetails, verdict };
+/** A violation as `report.json` has it. Evidence of earlier versions has no `summary`. */
+export function reportedViolation({
+  check,
+  text,
+  summary,
+  singular,
+  rows,
+}: Violation): ScenarioResult['broken'][number] {
+  if (summary === undefined) return { check, text };
+  const examples = summary === text ? [] : exampleRows(rows);
+  return { check, text, summary, ...(singular === undefined ? {} : { singular }), examples };
 }

@@ -7,12 +7,14 @@ import {
   type ScenarioResult,
   type StepResult,
   type ThrownError,
+  setAsideMediaType,
 } from './types.ts';
-import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
+import { failedSteps, failureFieldsOf, worstVerdict, auditStep, failedWith } from './decide.ts';
 import { scenarioId } from './scenarios/scenario-ids.ts';
 import { verdictOfFailure, wasOverloaded } from './verdict-of-error.ts';
 import { describeScenarioError, isScenarioError } from './invalid-scenario.ts';
 import type { FailureDetails } from '../../base/failure.ts';
+import type { SetAsideLoss } from '../../lab/audit/known-losses.ts';
 
 /** The file in a run's folder that holds its Cucumber messages, one JSON envelope per line. */
 export const messagesFile = 'messages.ndjson';
@@ -101,6 +103,7 @@ export class MessageStream {
   readonly #finishedMs = new Map<string, number>();
   readonly #steps = new Map<string, StepFinished[]>();
   readonly #observations = new Map<string, Observation[]>();
+  readonly #setAside = new Map<string, SetAsideLoss[]>();
   /** By `stepKey`. */
   readonly #failures = new Map<string, FailureDetails>();
   /** The error that stopped the runner early, if any. */
@@ -121,6 +124,8 @@ export class MessageStream {
     if (attachment?.mediaType === observationMediaType && attachment.testCaseStartedId) {
       push(this.#observations, attachment.testCaseStartedId, JSON.parse(attachment.body) as Observation);
     }
+    if (attachment?.mediaType === setAsideMediaType)
+      push(this.#setAside, attachment.testCaseStartedId!, JSON.parse(attachment.body) as SetAsideLoss);
     if (attachment?.mediaType === failureMediaType)
       this.#failures.set(stepKey(attachment), JSON.parse(attachment.body) as FailureDetails);
   }
@@ -154,6 +159,8 @@ export class MessageStream {
     const observations = this.#observations.get(started.id) ?? [];
     const isOverloaded = wasOverloaded({ observations });
     const steps = (this.#steps.get(started.id) ?? []).map((step) => this.#step(step, testCase, pickle, isOverloaded));
+    for (const { atMs, details } of this.#setAside.get(started.id) ?? [])
+      steps.push(failedWith(auditStep(atMs), details, 'fail'));
     const failed = failedSteps(steps);
     const startedMs = toMs(started.timestamp);
     const endedMs = this.#finishedMs.get(started.id);

@@ -33,6 +33,8 @@ export const overloaded = 'overloaded';
 export const observationMediaType = 'application/x.switchlab.observation+json';
 /** A step that fails attaches its `FailureDetails` as JSON under this type. */
 export const failureMediaType = 'application/x.switchlab.failure+json';
+/** Each `SetAsideLoss` of the final audit is attached as JSON under this type. */
+export const setAsideMediaType = 'application/x.switchlab.set-aside+json';
 
 /** An error as Cucumber reports it. */
 export interface ThrownError {

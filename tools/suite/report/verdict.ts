@@ -9,6 +9,7 @@ import { lossOf, lossText, mayHaveLost } from './loss.ts';
 import { failedStep, severityRank, reasonFor } from './text/reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
+import { leftUncheckedText, outrankedStepText } from './text/left-unchecked.ts';
 
 type Results = Pick<RunReport, 'scenarios' | 'left' | 'selected'>;
 
@@ -85,6 +86,7 @@ export function runRemarks({
   const without = skipsEndings && table === undefined ? '--no-endings' : ending === 'none' ? '--ending none' : null;
   // Older reports do not record their faults.
   const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection?.tags?.includes(gateTag);
+  const cut = scenarios.filter((one) => one.verdict === 'deviates' && leftUncheckedText(one).length > 0).length;
   const flaky = scenarios.filter(isFlaky).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
@@ -92,6 +94,7 @@ export function runRemarks({
     inconclusive === 0 ? '' : `${inconclusive} inconclusive: the test could not be carried out, so there is no result.`,
     flaky === 0 ? '' : `${flaky} of them flaky: failed once, but not when rerun alone.`,
     unsupported === 0 ? '' : `${unsupported} not supported: the tested release or this machine lacks what they need.`,
+    cut === 0 ? '' : `Known issues left steps or the final audit unfinished in ${counted(cut, 'scenario')}.`,
     ...auditRemarks(scenarios),
     without === null ? '' : `Left out of the final audit: all restarts and failovers, because of ${without}.`,
     isGate
@@ -144,7 +147,12 @@ export function reasonOf(scenario: ScenarioResult): string {
 
 /** The reason, followed by where to look. */
 export function reasonWithClues(scenario: ScenarioResult): string {
-  return [reasonOf(scenario), ...(scenario.clues ?? [])].join(' ');
+  return [reasonOf(scenario), ...remarksOn(scenario)].join(' ');
+}
+
+/** What follows the reason: another failed step, where to look, and what was left unchecked. */
+export function remarksOn(scenario: ScenarioResult): string[] {
+  return [...outrankedStepText(scenario), ...(scenario.clues ?? []), ...leftUncheckedText(scenario)];
 }
 
 /** How many messages known issues lost, or how many of a failure's lost messages they leave unexplained. */

@@ -5,23 +5,22 @@ import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
 import { ConditionFailure, Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
-import { brokerIntervalMs } from '../../assertions/intervals.ts';
-import { checkArrival } from '../../assertions/messages/arrival.ts';
-import { allowedLossWindows } from '../../assertions/messages/loss-windows.ts';
-import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
+import { transactionRoundMs } from '../../assertions/intervals.ts';
+import { groupEvidence, noLoss, bySettings } from '../../assertions/messages/message-evidence.ts';
 import { createSingleQueue, sendToSingleQueue, singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
 import { logEnds } from '../../assertions/replication/log-files.ts';
-import { keyOf } from '../../judge/history/contents.ts';
-import type { SendAttempt, Violation } from '../../judge/history/ledger.ts';
+import { keyOf, tagOf } from '../../judge/history/contents.ts';
+import { type SendAttempt, type Violation, keysOf } from '../../judge/history/ledger.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../judge/allowance.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
-import { judgePresence } from '../../judge/presence.ts';
-import { type DirectKind, directKinds, type DirectMessage, DirectSender, directTag, initOf } from './direct-sender.ts';
+import type { Served } from '../../judge/presence.ts';
+import { type DirectKind, directKinds, type DirectMessage, DirectSender, initOf } from './direct-sender.ts';
 import { levelDelayMs } from './level-delay.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
+import { servedOf } from '../../traffic/deliveries.ts';
 
 export interface MessageBatch {
   readonly count: number;
@@ -106,7 +105,7 @@ export class DirectMessages implements MessageSource {
   /** Asserts that a consumer of this broker gets every acknowledged message. */
   async assertDeliveredBy(server: PlannedServer): Promise<void> {
     this.#assertSent(this.#acknowledged);
-    assertNoViolations(await this.#lossesAt([server], []), this.#trial.options.evidenceFolder);
+    assertNoViolations(await this.#lossesAt([server], noLoss), this.#trial.options.evidenceFolder);
     if (this.#acknowledged.some(({ kind }) => kind === 'ordered'))
       this.#assertOrder(server, await this.#readableKeys(server));
   }
@@ -149,7 +148,7 @@ export class DirectMessages implements MessageSource {
     const { cluster, group } = this.#trial;
     // Other groups have the messages that were sent to them, and those that an acting master forwarded.
     const others = cluster.running('broker').filter(({ member }) => member!.group.group !== group);
-    return await this.#lossesAt([await this.#trial.master(), ...others], allowedLossWindows(this.#trial));
+    return await this.#lossesAt([await this.#trial.master(), ...others], bySettings);
   }
 
   #record(messages: readonly DirectMessage[], sentMs: number, outcome: SendOutcome): void {
@@ -178,28 +177,27 @@ export class DirectMessages implements MessageSource {
       });
   }
 
-  async #lossesAt(servers: readonly PlannedServer[], allowances: readonly Allowance[]): Promise<readonly Violation[]> {
+  async #lossesAt(servers: readonly PlannedServer[], tolerance: Tolerance): Promise<readonly Violation[]> {
     this.hasUnchecked = false;
     await delay(Math.max(0, ...this.#acknowledged.map(({ dueMs }) => (dueMs ?? 0) - Date.now())));
-    const group = groupEvidence(this.#trial, allowances);
     const kinds = Map.groupBy(this.#acknowledged, ({ kind }) => directKinds[kind].check);
-    const expected = Array.from(kinds, ([kind, sent]) => ({ kind, sent, group }));
-    let found: Set<string> | null = null;
-    const poll = async () => {
-      found = (await Promise.all(servers.map((one) => this.#readableKeys(one, true)))).reduce((all, keys) =>
-        all.union(keys),
-      );
-      return expected.flatMap((one) => judgePresence({ ...one, found }).violations).length;
-    };
     const deadline = this.#trial.within('switch');
-    const checkMs =
-      brokerIntervalMs(this.#trial, 'transactionCheckInterval') + brokerIntervalMs(this.#trial, 'transactionTimeOut');
-    const wait = until(`${servers[0]!.name} delivers the direct messages`, poll, (count) => count === 0, {
+    const checkMs = transactionRoundMs(this.#trial);
+    const limit = {
       ...deadline,
       deadlineMs: deadline.deadlineMs + (kinds.has('transaction') ? checkMs : 0),
       pollMs: 500,
+    };
+    const checks = Array.from(kinds, ([kind, sent]) => {
+      const read = async () => {
+        const served = (await Promise.all(servers.map((one) => this.#served(one, true)))).flat();
+        return { type: 'presence', kind, sent, served, group: groupEvidence(this.#trial, tolerance) } as const;
+      };
+      return this.#trial.history.awaitMessages(`${servers[0]!.name} delivers the direct messages`, read, limit);
     });
-    return await checkArrival(this.#trial.options.evidenceFolder, expected, wait, () => found);
+    // Every kind is recorded before an error ends the step.
+    await Promise.allSettled(checks);
+    return (await Promise.all(checks)).flat();
   }
 
   async #prepare(
@@ -215,8 +213,14 @@ export class DirectMessages implements MessageSource {
     const dueMs =
       directKinds[kind].check === 'timer' ? Date.now() + (kind === 'timer' ? dueInMs : this.#delayMsAt(server)) : null;
     this.#lastDueMs = dueMs ?? this.#lastDueMs;
-    this.#latest = Array.from({ length: count }, () => ({ key: `direct-${this.#sent++}`, kind, dueMs }));
+    this.#latest = Array.from({ length: count }, () => ({ key: this.#nextKey(kind), kind, dueMs }));
     return this.#latest;
+  }
+
+  /** A message's tag follows from its key, and some keys give none. */
+  #nextKey(kind: DirectKind): string {
+    const key = `direct-${this.#sent++}`;
+    return kind === 'tagged' && tagOf(key) === undefined ? this.#nextKey(kind) : key;
   }
 
   #delayMsAt(server: PlannedServer): number {
@@ -227,19 +231,23 @@ export class DirectMessages implements MessageSource {
     return keyOf(await this.#trial.operator.messageAt(addressOf(server), offset));
   }
 
+  async #readableKeys(server: PlannedServer): Promise<Set<string>> {
+    return keysOf(await this.#served(server));
+  }
+
   /**
    * Pulls each offset separately, so that a damaged queue entry does not hide the messages after it.
    * @param skipsUnanswered only for a caller that polls until the messages are there
    */
-  async #readableKeys(server: PlannedServer, skipsUnanswered = false): Promise<Set<string>> {
+  async #served(server: PlannedServer, skipsUnanswered = false): Promise<Served[]> {
     const { operator } = this.#trial;
     const queue = { consumerGroup: TOOLS_CONSUMER, topic: singleQueueTopic, queueId: 0 };
     const readEnd = () => operator.maxOffset(addressOf(server), queue.topic, queue.queueId);
     const end = await readEnd();
-    const keys = new Set<string>();
+    const served: Served[] = [];
     for (let queueOffset = 0; queueOffset < end; queueOffset++) {
-      const isTagged = this.#acknowledged.some((one) => one.kind === 'tagged' && one.queueOffset === queueOffset);
-      const subscription = isTagged ? directTag : '*';
+      const tagged = this.#acknowledged.find((one) => one.kind === 'tagged' && one.queueOffset === queueOffset);
+      const subscription = tagged === undefined ? '*' : tagOf(tagged.key);
       const request = { ...queue, queueOffset, subscription, maxMsgNums: 1, suspendTimeoutMillis: 0 };
       const { messages } = await operator.pull(addressOf(server), request).catch(async (thrown: unknown) => {
         if (!(skipsUnanswered && thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT')) throw thrown;
@@ -247,9 +255,9 @@ export class DirectMessages implements MessageSource {
         await readEnd();
         return { messages: [] };
       });
-      for (const message of messages) keys.add(keyOf(message));
+      served.push(...messages.map(servedOf));
     }
-    return keys;
+    return served;
   }
 }
 

@@ -17,16 +17,15 @@ import { endTransaction } from '../../../../reference-impl/remoting/commands/pro
 import type { RemotingClient } from '../../../../reference-impl/remoting/types.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { singleQueueTopic as topic } from '../../assertions/replication/copied-queue.ts';
-import { contentsOf } from '../../judge/history/contents.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { pendingIntervals } from '../../traffic/pending-options.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { contentsOf } from '../../traffic/lab-messages.ts';
 
 const producerGroup = 'PG_direct';
 const half = { [PropertyName.TRAN_MSG]: 'true', [PropertyName.PGROUP]: producerGroup };
 
-export const directTag = 'TagA';
 /** A tagged message has at least this many bytes of properties, so that a slow link takes a while to copy them. */
 export const taggedPropertyBytes = 16_000;
 const notes = Object.fromEntries(
@@ -61,11 +60,11 @@ const timeoutMs = 8_000;
 /** The value of `commitOrRollback` for a commit. */
 const commit = 8;
 
-export function initOf({ key, kind, dueMs }: DirectMessage): MessageInit {
-  const contents = contentsOf(key, bodyBytes);
+/** @param bornMs a batch has only one born timestamp */
+export function initOf({ key, kind, dueMs }: DirectMessage, bornMs?: number): MessageInit {
+  const contents = contentsOf(key, bodyBytes, bornMs);
   const timer = kind === 'timer' && { TIMER_DELIVER_MS: String(dueMs) };
-  const tags = kind === 'tagged' ? directTag : contents.tags;
-  return { ...contents, tags, properties: { ...contents.properties, ...directKinds[kind].properties, ...timer } };
+  return { ...contents, properties: { ...contents.properties, ...directKinds[kind].properties, ...timer } };
 }
 
 /** Sends requests to a given broker, once each. */
@@ -94,7 +93,11 @@ export class DirectSender implements AsyncDisposable {
     const msgId = this.#uniqKey();
     const request =
       first.kind === 'batch'
-        ? sendBatchRequest(target, messages.map(initOf), context)
+        ? sendBatchRequest(
+            target,
+            messages.map((one) => initOf(one, context.bornTimestamp)),
+            context,
+          )
         : sendRequest(target, { ...initOf(first), msgId }, context);
     const outcome = await this.#remoting.invoke(target.address, request, timeoutMs).then(
       (answer) => outcomeOfResponse(target, answer, Date.now() - context.bornTimestamp),

@@ -3,12 +3,12 @@ import type { Release } from '../../../../reference-impl/base/release.ts';
 import type { BaseClientOptions, Operator } from '../../../../reference-impl/client/operator.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { until } from '../../../base/waiting/until.ts';
-import { checkPending, waitingKeys } from '../../judge/invariants/pending.ts';
-import { timedDeliveryOf } from '../../traffic/deliveries.ts';
+import { bornDeliveryOf } from '../../traffic/deliveries.ts';
 import { drainAs, type DrainedBroker } from '../../traffic/drain.ts';
 import { pendingKinds } from '../../traffic/pending-kinds.ts';
 import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
+import { redeliveryMs } from '../../judge/deadlines.ts';
+import { HistoryRecorder } from '../../run/history-recorder.ts';
 
 export interface PendingDrillOptions {
   readonly client: BaseClientOptions;
@@ -21,8 +21,6 @@ export interface PendingDrillOptions {
 
 /** A low rate is enough: all that matters is that some messages are pending at each kill. */
 const perSecond = 20;
-/** The longest time until an unacknowledged POP message is redelivered. */
-const comesAgainMs = 20_000;
 
 /** Runs every kind of pending traffic that a release supports, while a broker is killed repeatedly. */
 export class PendingDrill implements AsyncDisposable {
@@ -49,14 +47,17 @@ export class PendingDrill implements AsyncDisposable {
 
   /** Stops sending, waits until no message is pending, and returns the violations. */
   async settle(deadlineMs: number): Promise<Violation[]> {
+    const { operator, from, evidenceFolder } = this.#options;
+    const history = new HistoryRecorder(evidenceFolder);
     const settling = [...this.#traffic].map(async ([topic, traffic]) => {
       await traffic.stopSending();
-      const read = () => drainAs(timedDeliveryOf, this.#options.operator, { ...this.#options.from, topic });
-      const look = async () => waitingKeys(traffic.history, await read());
-      const none = (waiting: readonly string[]) => waiting.length === 0;
-      const deadline = { deadlineMs: deadlineMs + comesAgainMs, pollMs: 250 };
-      await until(`no message is pending in ${topic}`, look, none, deadline);
-      return checkPending(traffic.history, await read());
+      const read = async () => {
+        const [atMs, log] = [Date.now(), await drainAs(bornDeliveryOf, operator, { ...from, topic })];
+        return { type: 'pending', history: traffic.history, read: { atMs, log }, transactionTimeOutMs: 0 } as const;
+      };
+      return await history.awaitMessages(`no message is pending in ${topic}`, read, {
+        deadlineMs: deadlineMs + redeliveryMs,
+      });
     });
     return (await Promise.all(settling)).flat();
   }

@@ -5,7 +5,7 @@ import type { Violation } from '../../judge/history/ledger.ts';
 import { wantedTimers } from '../../judge/invariants/timers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
-import { brokerIntervalMs } from '../../assertions/intervals.ts';
+import { transactionRoundMs } from '../../assertions/intervals.ts';
 import { RevocableResponses } from '../../assertions/messages/revocable-responses.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import type { GroupView } from '../../cluster/observer.ts';
@@ -91,8 +91,7 @@ const kinds: readonly Kind[] = [
     },
     waits(trial) {
       // A broker that forgot that a transaction ended checks it again in the next round.
-      const roundMs =
-        brokerIntervalMs(trial, 'transactionCheckInterval') + brokerIntervalMs(trial, 'transactionTimeOut');
+      const roundMs = transactionRoundMs(trial);
       return { waitMs: 2 * roundMs, quietMs: roundMs + 500 };
     },
   },
@@ -317,7 +316,9 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
         const waits = { text: kind.ends, ...kind.waits(this.#trial), quietMs: 0, mayBeUnhealthy: !isHealthy };
         return checkPendingTraffic(this.#trial, kind.topic, traffic, waits);
       });
-    return (await Promise.all(checks)).flatMap(({ violations }) => violations.filter(isLoss));
+    return (await Promise.all(checks)).flatMap(({ violations }) =>
+      violations.filter((one) => isLoss(one) || one.check === 'contents'),
+    );
   }
 
   /** All kinds stop together, so that their last messages wait at the same time. */

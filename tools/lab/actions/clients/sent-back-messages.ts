@@ -2,11 +2,8 @@ import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
-import { until } from '../../../base/waiting/until.ts';
-import { checkArrival } from '../../assertions/messages/arrival.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
 import { singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
-import { keyOf } from '../../judge/history/contents.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
@@ -15,6 +12,7 @@ import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { levelDelayMs } from './level-delay.ts';
+import { servedOf, retryKeyOf } from '../../traffic/deliveries.ts';
 
 const consumerGroup = 'GID_switchlab_sent_back';
 const retryTopic = `%RETRY%${consumerGroup}`;
@@ -63,20 +61,16 @@ export class SentBackMessages implements MessageSource {
   async #lossesAt(server: PlannedServer): Promise<readonly Violation[]> {
     this.hasUnchecked = false;
     await this.#subscribe(server);
-    let found: string[] | null = null;
+    const read = async () => {
+      const served = (await this.#read(server, retryTopic)).map((one) =>
+        Object.assign(servedOf(one), { key: retryKeyOf(one) }),
+      );
+      return { type: 'presence', kind: 'retry', sent: this.#accepted, served } as const;
+    };
     const deadline = this.#trial.within('switch');
-    const wait = until(
-      `${server.name} redelivers the messages that were sent back`,
-      async () => (found = (await this.#read(server, retryTopic)).map(retryKeyOf)),
-      (keys) => this.#accepted.every(({ key }) => keys.includes(key)),
-      {
-        ...deadline,
-        deadlineMs: deadline.deadlineMs + levelDelayMs(this.#trial, server, firstRetryLevel),
-        pollMs: 500,
-      },
-    );
-    const expected = [{ kind: 'retry', sent: this.#accepted } as const];
-    return await checkArrival(this.#trial.options.evidenceFolder, expected, wait, () => found);
+    const deadlineMs = deadline.deadlineMs + levelDelayMs(this.#trial, server, firstRetryLevel);
+    const condition = `${server.name} redelivers the messages that were sent back`;
+    return await this.#trial.history.awaitMessages(condition, read, { ...deadline, deadlineMs });
   }
 
   /** Creates what a consumer's heartbeat would, since a new master may not have copied it yet. */
@@ -98,9 +92,4 @@ export class SentBackMessages implements MessageSource {
     for await (const batch of operator.readQueue(addressOf(server), range)) messages.push(...batch);
     return messages;
   }
-}
-
-/** A retry has the key of its original, but is accounted for separately. */
-function retryKeyOf(message: StoredMessage): string {
-  return `retry-of-${keyOf(message)}`;
 }

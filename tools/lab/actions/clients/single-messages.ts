@@ -4,7 +4,7 @@ import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.
 import { createProducer, type Producer } from '../../../../reference-impl/client/producer.ts';
 import { brokerAddress } from '../../../../reference-impl/client/queues.ts';
 import { PropertyName } from '../../../../reference-impl/message/properties.ts';
-import { contentsOf, keyOf } from '../../judge/history/contents.ts';
+import { keyOf } from '../../judge/history/contents.ts';
 import type { PopStep } from '../../judge/invariants/pop.ts';
 import type { TimerStep } from '../../judge/invariants/timers.ts';
 import { awaitOffsetsOnSlaves } from '../../assertions/metadata/consumer-offsets.ts';
@@ -16,6 +16,7 @@ import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
 import { atFixedRate } from '../../traffic/loops.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
+import { contentsOf } from '../../traffic/lab-messages.ts';
 
 /** A delay level that no other traffic uses, so the broker has no offset for it yet. */
 const level = { number: 2, delayMs: 5_000 };

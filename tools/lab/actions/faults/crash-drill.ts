@@ -2,8 +2,7 @@ import { seededRandom } from '../../../../reference-impl/base/random.ts';
 import type { Release } from '../../../../reference-impl/base/release.ts';
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import type { Delivery, Violation } from '../../judge/history/ledger.ts';
-import { checkHistory } from '../../judge/invariants/checker.ts';
-import { EvidenceRounds } from '../../judge/invariants/rounds.ts';
+import { EvidenceRounds, checkRound } from '../../judge/invariants/rounds.ts';
 import { Cluster, type ClusterOptions } from '../../cluster/cluster.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';
@@ -94,7 +93,7 @@ export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrill
     ledger.assertWritten();
     const round = rounds.next(ledger.attempts.slice(judged, answered), await reader.readOn());
     judged = answered;
-    const { violations } = checkHistory(round);
+    const violations = checkRound(round);
     onMoment(
       `kill ${moment} after ${enough} acknowledgements: ${violations.length === 0 ? `all of ${answered} attempts accounted for` : violations[0]!.text}`,
     );

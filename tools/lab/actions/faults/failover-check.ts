@@ -2,7 +2,7 @@ import { failureDetails, ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { counted } from '../../../base/text/units.ts';
 import { LedgerCheck } from '../../assertions/messages/ledger-check.ts';
 import { newestMaster } from '../../assertions/messages/master-read.ts';
-import { groupEvidence, readUntilComplete } from '../../assertions/messages/message-evidence.ts';
+import { bySettings } from '../../assertions/messages/message-evidence.ts';
 import { OutageMeter } from '../../assertions/messages/outage-meter.ts';
 import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
 import { assertNoViolations } from '../../run/violations.ts';
@@ -28,9 +28,8 @@ export async function checkFailover(trial: Trial): Promise<void> {
   await assertTopicsKept(trial);
   await trial.traffic.awaitAcknowledged();
   await trial.traffic.stopProducing();
-  const ledger = trial.with(LedgerCheck);
-  const reading = await readUntilComplete(trial, () => groupEvidence(trial), ledger.settled);
-  assertNoViolations(ledger.evaluate(reading).violations, trial.options.evidenceFolder, reading.overload);
+  const { violations, overload } = await trial.with(LedgerCheck).checkServed(bySettings);
+  assertNoViolations(violations, trial.options.evidenceFolder, overload);
   await trial.traffic.startProducing();
   await trial.traffic.awaitAcknowledged();
 }

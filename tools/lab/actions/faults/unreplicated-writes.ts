@@ -18,11 +18,20 @@ export class UnreplicatedWrites {
   }
 
   async grow(bytes: number): Promise<void> {
+    if (this.#trial.uncheckedSources.length === 0) this.#trial.traffic.assertProducing();
     const master = await this.#trial.master();
     const look = async () => (await historiesOf(this.#trial, [master]))[0]!;
     const { maxOffset: from } = await look();
     const hasGrown = ({ maxOffset }: ReplicaHistory) => maxOffset >= from + bytes;
-    this.#note(await until(`the log of ${master.name} grows`, look, hasGrown, this.#trial.within('online')));
+    this.#note(
+      await until(
+        `the log of ${master.name} grows`,
+        look,
+        hasGrown,
+        this.#trial.within('online'),
+        ({ maxOffset }) => `it grew by ${maxOffset - from} bytes`,
+      ),
+    );
   }
 
   async awaitMasterAhead(): Promise<void> {

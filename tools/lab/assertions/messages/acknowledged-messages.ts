@@ -1,32 +1,25 @@
-import {
-  type LossWindow,
-  replicationLagMs,
-  tailLossWindow,
-  uncleanElectionWindow,
-} from '../../judge/invariants/checker.ts';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../judge/allowance.ts';
+import { Allowances, replicationLagMs } from '../../judge/allowance.ts';
 import { LedgerCheck } from './ledger-check.ts';
-import { allowedLossWindows } from './loss-windows.ts';
 import { reportLostMasters } from '../roles/lost-masters.ts';
-import { masterTerms } from '../../judge/history/master-terms.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
+import { groupEvidence, noLoss, bySettings } from './message-evidence.ts';
 
 /**
  * Asserts that every acknowledged message was delivered and is on every in-sync replica, once, at its offset and in
  * order.
- * @param mayLose the periods in which the settings allow messages to be lost
  */
-export async function assertMessagesKept(trial: Trial, mayLose: readonly Allowance[] = []): Promise<void> {
+export async function assertMessagesKept(trial: Trial, tolerance = noLoss): Promise<void> {
   const { traffic } = trial;
   await traffic.stopProducing();
-  const [mayMiss, stoppedMs] = [mayLose.length > 0, Date.now()];
+  const [mayMiss, stoppedMs] = [new Allowances(groupEvidence(trial, tolerance)).periods.length > 0, Date.now()];
   const undelivered = mayMiss
     ? undefined
     : await traffic.awaitDelivered({ unlessLost: true }).catch((thrown: unknown) => thrown);
   const deliveredUntilMs = mayMiss || undelivered !== undefined ? undefined : stoppedMs;
-  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(mayLose, deliveredUntilMs);
+  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(tolerance, deliveredUntilMs);
   trial.observe('ledger', traffic.acknowledged, text);
   reportLostMasters(trial, lost);
   // Report a loss first: a lost message is also undelivered, and the loss is the cause.
@@ -35,14 +28,12 @@ export async function assertMessagesKept(trial: Trial, mayLose: readonly Allowan
 }
 
 export async function assertProtectedMessagesKept(trial: Trial): Promise<void> {
-  await assertMessagesKept(trial, allowedLossWindows(trial));
+  await assertMessagesKept(trial, bySettings);
 }
 
 /** Asserts that later masters lose nothing, even if the settings would allow it. */
 export async function assertOnlyFirstMasterLoses(trial: Trial): Promise<void> {
-  const [first] = masterTerms(trial.cluster.observer.history, trial.group);
-  const windows = allowedLossWindows(trial).filter(({ broker }) => broker === first?.broker);
-  await assertMessagesKept(trial, windows);
+  await assertMessagesKept(trial, { of: 'first-master' });
 }
 
 /** Counts the lost messages, and asserts that all were acknowledged just before the kill. */
@@ -50,7 +41,7 @@ export async function assertOnlyTailLost(trial: Trial): Promise<void> {
   const { doneMs } = trial.faults.lostMaster;
   if (trial.traffic.firstAcknowledgedMs > doneMs - replicationLagMs)
     throw new Inconclusive('No message was acknowledged early enough before the kill to be safe.');
-  await countLost(trial, tailLossWindow(doneMs));
+  await countLost(trial);
 }
 
 /**
@@ -59,20 +50,22 @@ export async function assertOnlyTailLost(trial: Trial): Promise<void> {
  */
 export async function assertOnlyUnreplicatedLost(trial: Trial): Promise<void> {
   const { lastSlaveFault, lostMaster } = trial.faults;
-  const lost = await countLost(trial, uncleanElectionWindow((lastSlaveFault ?? lostMaster).atMs, lostMaster.doneMs));
+  const lost = await countLost(trial, (lastSlaveFault ?? lostMaster).atMs);
   if (lost === 0)
     throw new ConditionFailure(
       'Some messages should have been lost, but none was: the elected replica had all of them.',
     );
 }
 
-async function countLost(trial: Trial, window: LossWindow): Promise<number> {
-  const mayLose: Allowance = {
-    ...window,
+async function countLost(trial: Trial, awayMs?: number): Promise<number> {
+  const tolerance: Tolerance = {
+    of: 'tail',
+    awayMs,
+    untilMs: trial.faults.lostMaster.doneMs,
     event: trial.isElected ? 'failover' : 'crash',
     broker: trial.faults.lostMaster.server.name,
   };
-  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll([mayLose]);
+  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(tolerance);
   trial.observe('lost', lost.length, `${lost.length} acknowledged messages lost as documented. ${text}`);
   assertNoViolations(violations, trial.options.evidenceFolder, overload);
   return lost.length;

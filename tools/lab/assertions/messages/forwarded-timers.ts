@@ -2,14 +2,16 @@ import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { drainAs } from '../../traffic/drain.ts';
+import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { createSingleQueue, sendAndReplicate, singleQueueTopic } from '../replication/copied-queue.ts';
-import { checkArrival } from './arrival.ts';
+import { violationsOf, repeatedRows, type Delivery } from '../../judge/history/ledger.ts';
+import { keyRows } from '../../judge/presence.ts';
+import { contentsWith } from '../../traffic/lab-messages.ts';
 
 /** More messages than a broker has threads for delivering timer messages. */
-const bodies = Array.from({ length: 8 }, (_, i) => `timer-${i}`);
+const keys = Array.from({ length: 8 }, (_, i) => `timer-${i}`);
 /** Time for the slave to copy them, and for the next steps to stop the master. */
 const delayMs = 10_000;
 /** Longer than the retries that a broker makes for one message. */
@@ -30,9 +32,9 @@ export class ForwardedTimers {
     const properties = { TIMER_DELIVER_MS: String(this.#dueMs) };
     await sendAndReplicate(
       this.#trial,
-      bodies.map((body) => ({ body: Buffer.from(body), properties })),
+      keys.map((key) => contentsWith(key, properties)),
     );
-    for (const body of bodies) noteAcknowledged(this.#trial.options.evidenceFolder, body);
+    for (const key of keys) noteAcknowledged(this.#trial.options.evidenceFolder, key);
   }
 
   async becomeOverdue(): Promise<void> {
@@ -43,36 +45,25 @@ export class ForwardedTimers {
   }
 
   async assertArriveOnceAt(other: PlannedServer): Promise<void> {
-    const { operator, options } = this.#trial;
-    let lastRead: string[] | null = null;
+    const { operator, options, history } = this.#trial;
+    let served: Delivery[] = [];
     const from = {
       topic: singleQueueTopic,
       brokerName: other.member!.group.group,
       address: addressOf(other),
       consumer: 'timers',
     };
-    const poll = async () => {
-      const stored = await drainAs(({ body }) => Buffer.from(body).toString(), operator, from);
-      lastRead = stored;
-      return { arrived: bodies.filter((body) => stored.includes(body)).length, stored: stored.length };
+    const read = async () => {
+      served = await drainBroker(operator, from);
+      return { type: 'presence', kind: 'timer', sent: keyRows(keys), served } as const;
     };
-    const wait = until(
-      `${other.name} has every timer message once`,
-      poll,
-      ({ arrived, stored }) => arrived === bodies.length && stored === arrived,
-      { ...this.#trial.within('switch'), id: 'timers-forwarded' },
-      ({ arrived, stored }) => ({
-        seen: `it had ${arrived} of ${bodies.length}, and ${stored - arrived} duplicates`,
-        fields: { arrived: String(arrived) },
-      }),
+    const deadline = { ...this.#trial.within('switch'), id: 'timers-forwarded' };
+    assertNoViolations(
+      await history.awaitMessages(`${other.name} has every timer message`, read, deadline),
+      options.evidenceFolder,
     );
     assertNoViolations(
-      await checkArrival(
-        options.evidenceFolder,
-        [{ kind: 'timer', sent: bodies.map((key) => ({ key })) }],
-        wait,
-        () => lastRead,
-      ),
+      violationsOf('timer-once', repeatedRows(served), 'timer messages were delivered more than once'),
       options.evidenceFolder,
     );
   }

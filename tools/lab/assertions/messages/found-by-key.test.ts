@@ -4,11 +4,11 @@ import { directDial } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
-import { contentsOf } from '../../judge/history/contents.ts';
 import type { Delivery } from '../../judge/history/ledger.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { checkLookupByKey } from './found-by-key.ts';
+import { contentsOf } from '../../traffic/lab-messages.ts';
 
 test('the key lookup check covers the newest message, and skips messages that were overwritten', async () => {
   await using broker = await startTestBroker('new');

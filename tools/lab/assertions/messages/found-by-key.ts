@@ -1,12 +1,13 @@
 import type { Operator } from '../../../../reference-impl/client/operator.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { contentsOf, keyOf } from '../../judge/history/contents.ts';
+import { keyOf } from '../../judge/history/contents.ts';
 import { type Delivery, type Violation, violationsOf } from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { awaitListedAsMaster } from '../roles/masters.ts';
+import { contentsOf } from '../../traffic/lab-messages.ts';
 
 /** Maximum number of messages that are looked up besides the first. */
 const pollsMax = 40;

@@ -9,6 +9,8 @@ import { correctRun } from '../../judge/invariants/correct-run.fixture.ts';
 import { readProfile } from '../../settings/profile.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { LedgerCheck } from './ledger-check.ts';
+import { HistoryRecorder } from '../../run/history-recorder.ts';
+import { noLoss } from './message-evidence.ts';
 
 test('messages of a topic that the master lacks are reported as missing, not as the error of a later check', async (t) => {
   await using broker = await startTestBroker('new');
@@ -38,11 +40,12 @@ test('messages of a topic that the master lacks are reported as missing, not as 
     traffic,
     operator,
     options,
+    history: new HistoryRecorder(options.evidenceFolder),
     with: () => ({ all: [] }),
     within: () => ({ deadlineMs: 1 }),
   };
 
-  const { violations } = await new LedgerCheck(trial as unknown as Trial).checkAll([]);
+  const { violations } = await new LedgerCheck(trial as unknown as Trial).checkAll(noLoss);
   assert.deepEqual(
     violations.map(({ check, dependsOnTiming }) => [check, dependsOnTiming]),
     [['no-acknowledged-loss', true]],

@@ -1,10 +1,12 @@
 import type { CheckResult } from '../../judge/invariants/checker.ts';
 import type { Inconclusive } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../judge/allowance.ts';
-import { saved } from '../../run/history-file.ts';
-import { countMissing, judgeStored, type StoredEvidence, vanishedDeliveries } from '../../judge/stored.ts';
-import { fullEvidence, groupEvidence, type Reading, readUntilComplete } from './message-evidence.ts';
+import type { StoredInput } from '../../judge/stored.ts';
+import { fullEvidence, groupEvidence, ledgerEvidence } from './message-evidence.ts';
+import { isMissingMessage } from '../../judge/checks.ts';
+import { keysOf } from '../../judge/history/ledger.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
+import { readMaster } from './master-read.ts';
 
 export interface LedgerResult extends CheckResult {
   readonly text: string;
@@ -14,8 +16,6 @@ export interface LedgerResult extends CheckResult {
 
 /** Compares a trial's ledger with the messages on its brokers. Remembers what it has checked, so that the final audit can skip that. */
 export class LedgerCheck {
-  /** Keys of the messages that earlier checks have reported or accepted as lost. */
-  readonly settled = new Set<string>();
   #lastRead = { atMs: -Infinity, sends: 0 };
   readonly #trial: Trial;
   #checkedState: string | null = null;
@@ -35,28 +35,47 @@ export class LedgerCheck {
   }
 
   /** @param deliveredUntilMs consumers must have received what was acknowledged before this time */
-  async checkAll(allowances: readonly Allowance[], deliveredUntilMs?: number): Promise<LedgerResult> {
+  async checkAll(tolerance: Tolerance, deliveredUntilMs?: number): Promise<LedgerResult> {
     await this.#trial.traffic.stop();
-    const { evidence, overload } = await readUntilComplete(this.#trial, () => groupEvidence(this.#trial, allowances));
+    const { reading, overload } = await this.#read(tolerance, false);
     // If messages are missing, skip the other checks: their timeouts and errors must not mask that.
-    const full = countMissing(evidence).missing === 0 ? await fullEvidence(this.#trial, evidence) : evidence;
-    return this.evaluate({ evidence: { ...full, deliveredUntilMs }, overload });
+    const isIncomplete = this.#trial.history.preview(reading).violations.some(isMissingMessage);
+    const full = isIncomplete ? reading : await fullEvidence(this.#trial, reading);
+    return { ...this.evaluate({ ...full, deliveredUntilMs }), overload };
   }
 
-  /** Saves the evidence, and judges it. */
-  evaluate({ evidence, overload }: Reading): LedgerResult {
-    const { traffic, options } = this.#trial;
-    const { lost, violations } = judgeStored(
-      saved<StoredEvidence>(options.evidenceFolder, { type: 'stored', ...evidence }),
-    );
-    for (const key of [...lost.map((one) => one.key), ...violations.flatMap(({ keys = [] }) => keys)])
-      this.settled.add(key);
-    if (evidence.master.standing === 'confirmed') {
-      this.#lastRead = { atMs: Date.now(), sends: traffic.ledger.attempts.length };
-      for (const key of vanishedDeliveries(evidence)) this.settled.add(key);
-    }
-    if (evidence.master.standing !== 'replaced') this.markChecked();
-    return { lost, violations, text: traffic.summary(evidence.master.readable), overload };
+  /** Checks only that the master serves the messages, except those that an earlier check has reported. */
+  async checkServed(tolerance: Tolerance): Promise<LedgerResult> {
+    const { reading, overload } = await this.#read(tolerance, true);
+    return { ...this.evaluate(reading), overload };
+  }
+
+  evaluate(reading: StoredInput): LedgerResult {
+    const { traffic, history } = this.#trial;
+    const { standing, readable, logKeys } = reading.master;
+    const { violations, settles } = history.record({ ...reading, type: 'stored' });
+    if (standing === 'confirmed') this.#lastRead = { atMs: Date.now(), sends: traffic.ledger.attempts.length };
+    // What was only found in the log must be served once the group is healthy.
+    if (standing !== 'replaced' && !(reading.acceptsUnserved && logKeys !== null)) this.markChecked();
+    const absent = new Set(settles).difference(keysOf(readable));
+    const lost = reading.ledger.attempts.filter(({ key, outcome }) => outcome === 'SEND_OK' && absent.has(key));
+    return { lost, violations, text: traffic.summary(readable) };
+  }
+
+  /** A master serves only what is confirmed, so the last messages may become readable a moment later. */
+  async #read(tolerance: Tolerance, skipsReported: boolean) {
+    const trial = this.#trial;
+    const read = async () => {
+      const master = await readMaster(trial);
+      return {
+        type: 'stored',
+        group: groupEvidence(trial, tolerance),
+        ledger: ledgerEvidence(trial),
+        master,
+        skipsReported,
+      } as const;
+    };
+    return await trial.history.poll('every acknowledged message is readable', read, trial.within('switch'));
   }
 
   markChecked(): void {

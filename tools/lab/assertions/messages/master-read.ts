@@ -8,9 +8,10 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { keysOf } from '../../judge/presence.ts';
 import type { MasterAnswer } from '../../judge/stored.ts';
 import { logFolder } from '../replication/replica-logs.ts';
+import { keysOf } from '../../judge/history/ledger.ts';
+import type { MasterStanding } from '../../judge/history/reading.ts';
 
 /**
  * The master that the NameServers list or, if they still list a replaced one, its successor. Throws `NotYet` while there is none, or it is not running.
@@ -41,7 +42,7 @@ export async function readMaster(trial: Trial): Promise<MasterAnswer> {
 }
 
 /** Whether a broker is still the master. A replaced one can lack its successor's messages, or have those that its successor lost. */
-export async function standingOf(trial: Trial, name: string): Promise<MasterAnswer['standing']> {
+export async function standingOf(trial: Trial, name: string): Promise<MasterStanding> {
   const { cluster, group, controllers, isElected } = trial;
   if (!isElected) return 'confirmed';
   await cluster.observer.pollAll();
@@ -58,9 +59,14 @@ function lastElected({ cluster, group, isElected, epochsSinceMs }: Trial): strin
 }
 
 /** The message keys in a broker's commit log files. Null if the files may be incomplete (transient store pool) or are in DLedger format. */
-export function storedKeys(trial: Trial, server: PlannedServer, fromOffset = 0): Set<string> | null {
+export function storedKeys(
+  trial: Trial,
+  server: PlannedServer,
+  fromOffset = 0,
+  topic: string | null = trial.traffic.topic,
+): Set<string> | null {
   const { transientStorePoolEnable, enableDLegerCommitLog } = trial.cluster.configOf(server);
   const folder = logFolder(trial, server);
   if (isOn(transientStorePoolEnable) || isOn(enableDLegerCommitLog) || !existsSync(folder)) return null;
-  return keysInCommitLog(folder, trial.traffic.topic, fromOffset);
+  return keysInCommitLog(folder, topic, fromOffset);
 }

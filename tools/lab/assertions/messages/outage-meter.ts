@@ -12,17 +12,18 @@ import { provideTopic } from '../../traffic/provide-topic.ts';
 import type { Pace } from '../../traffic/traffic.ts';
 import { siteArea } from '../../trial/areas.ts';
 import { trafficTopic, type Trial } from '../../trial/trial.ts';
-import { keysOf } from '../../judge/presence.ts';
 import { awaitTopicOnReplicas } from '../replication/replica-logs.ts';
 import { awaitTraffic } from '../roles/group.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import { clientsName } from '../../cluster/plan-links.ts';
 import { LedgerCheck } from './ledger-check.ts';
-import { acknowledgesEarly, allowedLossWindows } from './loss-windows.ts';
 import { storedKeys } from './master-read.ts';
 import { noticedAfterMs, recoveredAfterMs } from './outage-times.ts';
 import { lastFaultMs, sendsFrom } from './site-writes.ts';
 import { WorkloadCheck } from './workload-check.ts';
+import { keysOf } from '../../judge/history/ledger.ts';
+import { bySettings } from './message-evidence.ts';
+import { acknowledgesEarly } from './durability.ts';
 
 /** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
@@ -112,7 +113,7 @@ export class OutageMeter {
   async countLosses(): Promise<void> {
     const trial = this.#trial;
     await trial.traffic.stopProducing();
-    const { lost, text, ...own } = await trial.with(LedgerCheck).checkAll(allowedLossWindows(trial));
+    const { lost, text, ...own } = await trial.with(LedgerCheck).checkAll(bySettings);
     const workload = trial.with(WorkloadCheck).isStarted ? await trial.with(WorkloadCheck).count() : undefined;
     const overload = own.overload ?? workload?.overload;
     const violations = [...own.violations, ...(workload?.violations ?? [])];

@@ -1,10 +1,11 @@
 import { BrokenPromise } from '../../../base/errors.ts';
-import { contentsOf } from '../../judge/history/contents.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
-import { noteAcknowledged, checkPresence } from '../../run/history-file.ts';
+import { noteAcknowledged } from '../../run/history-file.ts';
 import { storedKeys } from './master-read.ts';
+import { keyRows } from '../../judge/presence.ts';
+import { contentsOf } from '../../traffic/lab-messages.ts';
 
 export async function assertOversizedMessageRefused(trial: Trial, server: PlannedServer): Promise<void> {
   const { cluster, operator, group, options } = trial;
@@ -18,8 +19,15 @@ export async function assertOversizedMessageRefused(trial: Trial, server: Planne
   );
   if (outcome.kind === 'SEND_OK') {
     noteAcknowledged(options.evidenceFolder, key);
+    const keys = storedKeys(trial, server);
     assertNoViolations(
-      checkPresence(options.evidenceFolder, { kind: 'message', sent: [{ key }], found: storedKeys(trial, server) }),
+      trial.history.record({
+        type: 'presence',
+        kind: 'message',
+        sent: [{ key }],
+        served: keys && keyRows(keys),
+        wait: 'full',
+      }).violations,
       options.evidenceFolder,
     );
   }

@@ -1,10 +1,8 @@
-import { arrivalMs, replicationLagMs } from '../../judge/invariants/checker.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../judge/allowance.ts';
 import { awaitCaughtUp } from '../replication/replica-logs.ts';
-import { allowedLossWindows } from './loss-windows.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
 
 /**
  * Decides which responses a failover may undo: those of a failed master without `allAckInSyncStateSet` that no other
@@ -33,26 +31,14 @@ export class RevocableResponses {
     this.#replicatedMs = nowMs;
   }
 
-  /**
-   * The periods of revocable responses: what the settings allow, from shortly before a fault of the master. A fault
-   * that led to neither a failover nor a crash revokes nothing.
-   */
-  get allowances(): Allowance[] {
+  get tolerance(): Tolerance {
     const { faults, isElected } = this.#trial;
-    return (isElected ? allowedLossWindows(this.#trial) : []).flatMap((window) => {
-      const { broker, afterMs, untilMs } = window;
-      const fault = faults.ofMasters.find(
-        ({ server, atMs }) => server.name === broker && atMs >= afterMs && atMs <= untilMs,
-      );
-      if (fault === undefined || !this.#respondsEarly(fault.server)) return [];
-      return [
-        {
-          ...window,
-          afterMs: Math.max(fault.atMs - replicationLagMs, this.#replicatedMs),
-          untilMs: untilMs + arrivalMs,
-        },
-      ];
-    });
+    const early = faults.ofMasters.filter(({ server }) => isElected && this.#respondsEarly(server));
+    return {
+      of: 'last-responses',
+      faults: early.map(({ server, atMs }) => ({ broker: server.name, atMs })),
+      replicatedMs: this.#replicatedMs,
+    };
   }
 
   #respondsEarly(server: PlannedServer): boolean {

@@ -27,6 +27,7 @@ function lastSends(trial: Trial, sinceMs?: number): () => string {
 const describeSend = (row: SendAttempt | null) => describeSends(row === null ? [] : [row]);
 
 export async function awaitSendOutcome(trial: Trial, outcome: OutcomeKind): Promise<readonly SendAttempt[]> {
+  trial.traffic.assertProducing();
   const poll = () => since(trial).slice(-conclusiveStreak);
   const all = (rows: readonly SendAttempt[]) => allEndWith(rows, outcome);
   return await until(

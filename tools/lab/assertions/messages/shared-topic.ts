@@ -79,7 +79,7 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
   async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
     this.hasUnchecked = false;
     await this.#clients[Symbol.asyncDispose]();
-    return await checkTopic(this.#trial, topic, this.#started!.ledger.attempts, isHealthy);
+    return await checkTopic(this.#trial, topic, this.#started!.ledger.attempts, isHealthy, { hasLabContents: true });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,35 +1,36 @@
-import { ConditionFailure, ignoreUnlessLabBug } from '../../../base/errors.ts';
-import { until } from '../../../base/waiting/until.ts';
-import type { SendAttempt, Violation } from '../../judge/history/ledger.ts';
+import { ignoreUnlessLabBug } from '../../../base/errors.ts';
+import { type SendAttempt, type Violation, keysOf } from '../../judge/history/ledger.ts';
 import { drain } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { judgePresence, keysOf, type PresenceInput } from '../../judge/presence.ts';
 import { groupEvidence } from './message-evidence.ts';
-import { checkPresence } from '../../run/history-file.ts';
+import { keyRows } from '../../judge/presence.ts';
 
 /**
  * Checks that the masters of a topic have its acknowledged messages. Call it after the senders have stopped.
  * @param isHealthy if false, the topic is read only once, and a missing message may yet appear
+ * @param hasLabContents the messages come from `contentsOf`, unlike those of stock clients
  */
 export async function checkTopic(
   trial: Trial,
   topic: string,
   sent: readonly SendAttempt[],
   isHealthy: boolean,
+  { hasLabContents = false } = {},
 ): Promise<readonly Violation[]> {
-  let input: PresenceInput = { kind: 'message', sent, found: null };
-  const isComplete = async () => {
-    input = { ...input, found: keysOf(await drain(trial.operator, topic, 'verdict')), group: groupEvidence(trial) };
-    return judgePresence(input).violations.length === 0;
-  };
-  const reading = isHealthy
-    ? until(`every acknowledged message of ${topic} is readable`, isComplete, Boolean, {
-        ...trial.within('switch'),
-        pollMs: 200,
-      })
-    : isComplete();
-  const isDecided = await reading.catch(
-    (thrown: unknown) => ignoreUnlessLabBug(thrown) ?? thrown instanceof ConditionFailure,
-  );
-  return checkPresence(trial.options.evidenceFolder, isDecided ? input : { ...input, found: null });
+  const served = () =>
+    drain(trial.operator, topic, 'verdict').then((rows) => (hasLabContents ? rows : keyRows(keysOf(rows))));
+  const read = async () =>
+    ({
+      type: 'presence',
+      kind: 'message',
+      sent,
+      served: await served(),
+      group: groupEvidence(trial),
+    }) as const;
+  const condition = `every acknowledged message of ${topic} is readable`;
+  const last = isHealthy
+    ? trial.history.poll(condition, read, trial.within('switch')).then(({ reading }) => reading)
+    : read().then((reading) => ({ ...reading, wait: 'none' as const }));
+  const reading = await last.catch(ignoreUnlessLabBug);
+  return reading === null ? [] : trial.history.record(reading).violations;
 }

@@ -1,28 +1,24 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { ConditionFailure, ignoreUnlessLabBug, Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
+import { ignoreUnlessLabBug, Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
 import type { FailureFields } from '../../../base/failure.ts';
-import { until } from '../../../base/waiting/until.ts';
-import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
+import { type Violation, keysOf } from '../../judge/history/ledger.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { KindCount } from '../../run/outage.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { granted } from '../../judge/allowance.ts';
-import { keysOf } from '../../judge/presence.ts';
 import { partsFor, type WorkloadPart } from '../../traffic/workload/kinds.ts';
-import type { WorkloadSend } from '../../traffic/workload/senders.ts';
 import { readQueues } from '../../traffic/workload/served-queues.ts';
-import { inUntruncatedQueues, WorkloadAccount, type WorkloadReading, wronglyServed } from '../../judge/workload.ts';
+import type { WorkloadReading, WorkloadSend } from '../../judge/workload.ts';
 import { Workload } from '../../traffic/workload/workload.ts';
-import { brokerIntervalMs } from '../intervals.ts';
+import { transactionRoundMs } from '../intervals.ts';
 import { LogExpiry } from '../replication/log-expiry.ts';
 import { newestMaster, standingOf } from './master-read.ts';
 import { groupEvidence } from './message-evidence.ts';
 import { WrittenDeliveries } from './written-deliveries.ts';
 import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
-import { checkPresence } from '../../run/history-file.ts';
+import { isLoss } from '../../judge/checks.ts';
 
 /** The production workload on the group of a trial, and the checks of its messages. */
 export class WorkloadCheck implements MessageSource, AsyncDisposable {
@@ -30,9 +26,6 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   earlierSends: readonly WorkloadSend[] = [];
   hasUnchecked = false;
   readonly #trial: Trial;
-  readonly #account = new WorkloadAccount();
-  /** The keys that a check did not find, whether or not the settings allow their loss. */
-  readonly #missing = new Set<string>();
   #workload: Workload | null = null;
 
   constructor(trial: Trial) {
@@ -86,23 +79,8 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
 
   /** Ends the sends, and asserts that every protected message is stored and has reached its consumer. */
   async assertAllKept(): Promise<void> {
-    const { violations, overload, reading } = await this.#checkAll();
+    const { violations, overload } = await this.#checkAll();
     assertNoViolations(violations, this.#trial.options.evidenceFolder, overload);
-    const wanted = keysOf(
-      granted(reading.group!).mayLose.length > 0 ? inUntruncatedQueues(reading) : reading.served,
-    ).intersection(keysOf(this.workload.sends.filter(({ outcome }) => outcome === 'SEND_OK')));
-    const left = () => [...wanted.difference(keysOf(this.workload.deliveries))];
-    const late = await overloadOf(
-      until('the consumers have every message', left, ({ length }) => length === 0, this.#trial.within('switch')),
-    );
-    const keys = left();
-    const skipped = violationsOf(
-      'no-skip',
-      keys.map((key) => ({ key })),
-      'readable messages were not delivered',
-      { keys },
-    );
-    assertNoViolations(skipped, this.#trial.options.evidenceFolder, late);
   }
 
   /** Ends the sends, and counts the messages of each kind. The violations are the losses that the settings forbid. */
@@ -110,7 +88,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     const { violations, overload } = await this.#checkAll();
     const counts = this.workload.kinds.map((kind) => {
       const keys = keysOf(this.workload.sends.filter((send) => send.kind === kind && send.outcome === 'SEND_OK'));
-      return { kind, acknowledged: keys.size, lost: keys.intersection(this.#missing).size };
+      return { kind, acknowledged: keys.size, lost: keys.intersection(this.#trial.history.reported).size };
     });
     return { counts, violations, overload };
   }
@@ -121,9 +99,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     await this.workload.pause();
     const reading = await this.#reader(Date.now())().catch(ignoreUnlessLabBug);
     if (reading === null) return [];
-    // Without a wait, what may yet arrive stays unchecked.
-    const awaited = new Set(this.#account.awaited(reading));
-    return this.#judge({ ...reading, sends: reading.sends.filter(({ key }) => !awaited.has(key)) }, false);
+    return this.#trial.history.record({ ...reading, wait: 'none' }).violations.filter(isLoss);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -139,42 +115,25 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   }
 
   async #check(untilMs: number, fields?: FailureFields) {
-    const read = this.#reader(untilMs);
-    const seen: { complete?: WorkloadReading } = {};
-    const isComplete = (reading: WorkloadReading) => {
-      if (this.#account.awaited(reading).length === 0) seen.complete = reading;
-      return seen.complete !== undefined;
-    };
-    const transactionMs =
-      brokerIntervalMs(this.#trial, 'transactionCheckInterval') + brokerIntervalMs(this.#trial, 'transactionTimeOut');
-    const deadline = { deadlineMs: this.#trial.options.profile.deadlines.switch + transactionMs, pollMs: 400 };
-    const overload = await overloadOf(
-      until('the messages of the workload have arrived', async () => isComplete(await read()), Boolean, deadline),
+    const { history, options } = this.#trial;
+    const deadline = { deadlineMs: options.profile.deadlines.switch + transactionRoundMs(this.#trial), pollMs: 400 };
+    const { reading, failure, overload } = await history.poll(
+      'the messages of the workload have arrived',
+      this.#reader(untilMs, fields),
+      deadline,
     );
-    // An old read cannot show that a message is missing now.
-    const reading =
-      seen.complete ?? (await until('the master serves its queues', this.#reader(untilMs), () => true, deadline));
-    return {
-      reading,
-      overload,
-      violations: [...this.#judge(reading, overload === undefined, fields), ...wronglyServed(reading)],
-    };
-  }
-
-  #judge(reading: WorkloadReading, hasWaited: boolean, fields?: FailureFields): Violation[] {
-    const inputs = this.#account.settle(reading, hasWaited, fields);
-    for (const { sent, found, deleted } of inputs)
-      for (const { key } of sent) if (!found?.has(key) && !deleted?.has(key)) this.#missing.add(key);
-    return inputs.flatMap((input) => checkPresence(this.#trial.options.evidenceFolder, input));
+    const { violations } = history.record(reading);
+    if (failure !== undefined && violations.length === 0) throw failure;
+    return { violations, overload };
   }
 
   /** The returned function reads everything from a master once, and then only its new messages. */
-  #reader(untilMs: number): () => Promise<WorkloadReading> {
+  #reader(untilMs: number, fields?: FailureFields): () => Promise<Omit<WorkloadReading, 'atMs' | 'wait'>> {
     const [trial, { workload }] = [this.#trial, this];
     let last: { readonly name: string; readonly queues: readonly ServedQueue[] } | undefined;
     return async () => {
       const { name, address } = await newestMaster(trial);
-      const [atMs, sends] = [Date.now(), [...this.earlierSends, ...workload.sends]];
+      const [readMs, sends] = [Date.now(), [...this.earlierSends, ...workload.sends]];
       const queues = await readQueues(
         trial.operator,
         { brokerName: trial.group, address },
@@ -194,9 +153,13 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         ),
       );
       return {
+        type: 'workload',
+        skipsReported: true,
         sends,
-        atMs,
+        readMs,
         untilMs,
+        needsDelivery: untilMs === Infinity,
+        fields,
         deliveries: workload.deliveries,
         served: queues.concat(...others).flatMap(({ messages }) => messages),
         expiredBelow: trial.with(LogExpiry).expiredBelow,
@@ -213,15 +176,4 @@ function neighbours({ cluster, options }: Trial): PlannedServer[] {
   return brokers.every(({ roles }) => roles === 'fixed')
     ? brokers.slice(1).map(({ group }) => cluster.replicas(group)[0]!)
     : [];
-}
-
-/** Lets a wait time out, for a caller that reports what is missing. Returns its error if the machine was overloaded. */
-export async function overloadOf(wait: Promise<unknown>): Promise<Inconclusive | undefined> {
-  try {
-    await wait;
-  } catch (thrown) {
-    if (thrown instanceof Inconclusive) return thrown;
-    if (!(thrown instanceof ConditionFailure)) throw thrown;
-  }
-  return undefined;
 }

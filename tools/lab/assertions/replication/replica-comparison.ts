@@ -1,26 +1,25 @@
 import { existsSync } from 'node:fs';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { NotYet, ScenarioError } from '../../../base/errors.ts';
+import { NotYet, ScenarioError, Inconclusive, ConditionFailure } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
-import type { Violation } from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import {
   logDifference,
-  queueDifferences,
-  type ReplicaDifference,
   type StoredLog,
   type ServedQueue,
+  compareLogBytes,
 } from '../../judge/invariants/replica-differences.ts';
 import { readQueues } from '../../traffic/workload/served-queues.ts';
-import { overloadOf, WorkloadCheck } from '../messages/workload-check.ts';
+import { WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
 import { LogExpiry } from './log-expiry.ts';
 import { logFolder } from './replica-logs.ts';
+import { judgeReplicas, type SlaveReading, type ReplicasReading } from '../../judge/replicas.ts';
 
 /** A broker advances its offsets just before it writes, so a difference counts only if this many comparisons in a row show it. */
 const confirmations = 4;
@@ -32,7 +31,7 @@ const confirmations = 4;
  * @returns the offset up to which the logs are equal
  */
 export async function assertReplicasAgree(trial: Trial, after: string): Promise<number> {
-  const comparison = new ReplicaComparison(trial);
+  const comparison = new ReplicaComparison(trial, after);
   const wait = () =>
     until('the replicas that are in sync can be compared', () => comparison.isDecided(), Boolean, {
       ...trial.within('switch'),
@@ -41,30 +40,22 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
     });
   const first = wait();
   let overload = await overloadOf(first);
-  if (comparison.differences === null) {
+  if (comparison.reading === null) {
     // A slave has left the SyncStateSet again. If it stays out, that is the failure.
     await awaitGroupOnline(trial);
     const second = wait();
     overload = await overloadOf(second);
-    if (comparison.differences === null) await second;
+    if (comparison.reading === null) await second;
   }
-  const violations = comparison.differences!.map(
-    ({ replica, damaged, check, id, text, topics = '' }): Violation => ({
-      check,
-      id,
-      fields: { after, process: damaged, topics },
-      text: `${replica} is in sync, but ${text}`,
-      rows: [],
-      dependsOnTiming: id === 'behind' || undefined,
-    }),
-  );
+  const { violations } = trial.history.record(comparison.reading!);
   assertNoViolations(violations, trial.options.evidenceFolder, overload);
   return comparison.logEnd;
 }
 
 class ReplicaComparison {
   /** Null if the last comparison could not be made. */
-  differences: readonly (ReplicaDifference & { readonly replica: string; readonly damaged: string })[] | null = null;
+  reading: Omit<ReplicasReading, 'atMs'> | null = null;
+  readonly #after: string;
   readonly #trial: Trial;
   /** What the master had at first. Under traffic, a slave would never catch up with a new read. */
   #wanted: { readonly masterEpoch: number; readonly log: StoredLog; readonly queues: readonly ServedQueue[] } | null =
@@ -74,7 +65,8 @@ class ReplicaComparison {
   #lastSeen = '';
   #hasLeft = false;
 
-  constructor(trial: Trial) {
+  constructor(trial: Trial, after: string) {
+    this.#after = after;
     this.#trial = trial;
   }
 
@@ -83,59 +75,50 @@ class ReplicaComparison {
   }
 
   async isDecided(): Promise<boolean> {
-    try {
-      this.differences = await this.#compare();
-    } catch (thrown) {
-      this.differences = null;
+    this.reading = await this.#compare().catch((thrown: unknown) => {
+      this.reading = null;
       throw thrown;
-    }
+    });
+    const { violations } = judgeReplicas(this.reading);
     // A slave that joins again with the same short log is not catching up, and may never stay in sync until the deadline.
-    const seen = JSON.stringify(this.differences.filter(({ check }) => check === 'replica-log'));
+    const seen = JSON.stringify(violations.filter(({ check }) => check === 'replica-log'));
     if (this.#hasLeft && seen !== '[]' && seen === this.#lastSeen) return true;
     [this.#lastSeen, this.#hasLeft] = [seen, false];
-    const isDamaged = this.differences.some(({ id }) => id !== 'behind');
+    const isDamaged = violations.some(({ id }) => id !== 'behind');
     this.#confirmed = isDamaged ? this.#confirmed + 1 : 0;
     if (isDamaged) this.#queues.clear();
     return (
-      this.differences.length === 0 ||
-      (this.#confirmed >= confirmations && this.differences.every(({ id }) => id !== 'behind'))
+      violations.length === 0 || (this.#confirmed >= confirmations && violations.every(({ id }) => id !== 'behind'))
     );
   }
 
-  async #compare() {
+  async #compare(): Promise<Omit<ReplicasReading, 'atMs'>> {
     const { master, slaves, masterEpoch } = await this.#roles();
     if (this.#wanted?.masterEpoch !== masterEpoch) {
       this.#queues.clear();
       this.#wanted = { masterEpoch, log: await this.#logOf(master), queues: await this.#queuesOf(master) };
     }
     const [{ log, queues }, { expiredBelow }] = [this.#wanted, this.#trial.with(LogExpiry)];
-    const differences = [];
+    const read: SlaveReading[] = [];
     for (const slave of slaves) {
-      const own = await this.#logOf(slave);
-      const difference = logDifference(
-        log,
-        own,
-        (await this.#trial.cluster.observer.epochs(master.name)).maxOffset,
-        expiredBelow,
-      );
-      // With different logs, different queues are only a consequence.
-      const found =
-        difference === null
-          ? queueDifferences(
-              queues,
-              await this.#queuesOf(slave, { isSlave: true }),
-              await this.#queuesOf(master),
-              expiredBelow,
-            )
-          : [difference];
-      for (const one of found)
-        differences.push({ ...one, replica: slave.name, damaged: (one.isOfMaster ? master : slave).name });
+      const compared = compareLogBytes(log, await this.#logOf(slave));
+      const { maxOffset: laterEnd } = await this.#trial.cluster.observer.epochs(master.name);
+      const difference = logDifference(compared, laterEnd, expiredBelow);
+      read.push({
+        name: slave.name,
+        log: compared,
+        laterEnd,
+        queues:
+          difference === null
+            ? [await this.#queuesOf(slave, { isSlave: true }), await this.#queuesOf(master)]
+            : undefined,
+      });
       // The master's own file may have been read before its last bytes were written.
       if (difference?.id === 'differs') this.#wanted = null;
     }
     if ((await this.#roles()).masterEpoch !== masterEpoch)
       throw new NotYet('The master changed during the comparison.');
-    return differences;
+    return { type: 'replicas', after: this.#after, expiredBelow, master: { name: master.name, queues }, slaves: read };
   }
 
   async #roles() {
@@ -171,4 +154,15 @@ class ReplicaComparison {
     this.#queues.set(server, queues);
     return queues;
   }
+}
+
+/** Lets a wait time out, for a caller that reports what is missing. Returns its error if the machine was overloaded. */
+async function overloadOf(wait: Promise<unknown>): Promise<Inconclusive | undefined> {
+  try {
+    await wait;
+  } catch (thrown) {
+    if (thrown instanceof Inconclusive) return thrown;
+    if (!(thrown instanceof ConditionFailure)) throw thrown;
+  }
+  return undefined;
 }

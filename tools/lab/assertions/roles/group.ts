@@ -1,4 +1,3 @@
-import { replicationLagMs } from '../../judge/invariants/checker.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { DLedgerCode } from '../../../../reference-impl/remoting/codes.ts';
@@ -12,6 +11,7 @@ import { describeViews, withNames } from '../../trial/descriptions.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
+import { replicationLagMs } from '../../judge/allowance.ts';
 
 /**
  * Waits until every replica that was ever started is listed by the NameServers and, in controller mode, is in the

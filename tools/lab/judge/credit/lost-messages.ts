@@ -1,5 +1,5 @@
 // Decides whether the mechanism of a known issue can have lost a message, or delivered it too early.
-import type { MessageOrigin, ViolatedInvariant } from '../../../base/failure.ts';
+import type { MessageOrigin, ViolatedInvariant, LossTrait } from '../../../base/failure.ts';
 import type { ProcessEvidence } from './issue-evidence.ts';
 import { type LineTime, timesOfLines } from './log-times.ts';
 import type { LogPeriod, LossMechanism } from '../../../model/known-issues/signature.ts';
@@ -28,17 +28,21 @@ export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, '
 
 /** The messages that meet every condition of the mechanism. */
 export function lostThrough(
-  { namedBy, key: pattern, ...timing }: LossMechanism,
+  { namedBy, key: pattern, traits = [], atMost, emptiesMaster, ...timing }: LossMechanism,
   messages: readonly LostMessage[],
   processes: readonly ProcessEvidence[],
 ): LostMessage[] {
-  const keyed =
-    pattern === undefined ? messages : messages.filter(({ key = '' }) => new RegExp(`^(?:${pattern})$`).test(key));
-  const named = namedBy === undefined ? keyed : keyed.filter(isNamedIn(namedBy, processes));
-  if (Object.keys(timing).length === 0) return [...named];
-  return [...Map.groupBy(named, ({ send }) => send?.origin)].flatMap(([origin, own]) =>
-    origin === undefined ? [] : own.filter(hasTiming(timing, origin, processes)),
-  );
+  const has = ({ send }: LostMessage, trait: LossTrait) => send?.origin.traits?.includes(trait) === true;
+  const fitting = messages
+    .filter(
+      (message) => traits.every((trait) => has(message, trait)) && (emptiesMaster || !has(message, 'empty-master')),
+    )
+    .filter(({ key = '' }) => pattern === undefined || new RegExp(`^(?:${pattern})$`).test(key));
+  const named = namedBy === undefined ? fitting : fitting.filter(isNamedIn(namedBy, processes));
+  if (Object.keys(timing).length === 0) return named.slice(0, atMost);
+  return [...Map.groupBy(named, ({ send }) => send?.origin)]
+    .flatMap(([origin, own]) => (origin === undefined ? [] : own.filter(hasTiming(timing, origin, processes))))
+    .slice(0, atMost);
 }
 
 function isNamedIn(pattern: string, processes: readonly ProcessEvidence[]): (message: LostMessage) => boolean {

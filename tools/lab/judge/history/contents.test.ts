@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeProperties, encodeProperties } from '../../../../reference-impl/message/properties.ts';
-import { alterationOf, contentsKept, contentsOf, keyOf, rankOf, tagOf } from './contents.ts';
+import { alterationOf, contentsKept, keyOf, rankOf, tagOf } from './contents.ts';
+import { contentsOf } from '../../traffic/lab-messages.ts';
 
 const keys = Array.from({ length: 300 }, (_, n) => `7-new-${n}`);
 

@@ -34,8 +34,7 @@ const orders = 50;
 /** The default body length is at least `least` bytes and less than `least + more`. */
 const lengths = { least: 64, more: 128 };
 
-/** @param length the body length in bytes; by default derived from the key */
-export function contentsOf(key: string, length?: number, bornTimestamp = Date.now()): Contents {
+export function derivedContents(key: string, bornTimestamp: number, length?: number): Contents {
   const number = numberOf(key);
   const bytes = Math.max(length ?? lengths.least + (number % lengths.more), key.length);
   const colour = colourOf(key);

@@ -84,3 +84,7 @@ export interface RequestEvent {
 }
 
 export type Timed<E extends TimelineEvent = TimelineEvent> = E & { readonly atMs: number };
+
+export function endsProcess(fault: string): boolean {
+  return /^(terminated$|power-loss$|killed)/.test(fault);
+}

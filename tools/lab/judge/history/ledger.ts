@@ -1,5 +1,7 @@
 import type { ViolatedInvariant } from '../../../base/failure.ts';
 import { type Check, isLoss } from '../checks.ts';
+import { hostText } from '../../../../reference-impl/message/host.ts';
+import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
 
 /**
  * The row types of a run's ledger: send attempts, deliveries, the contents of each replica's log, and observations of
@@ -51,7 +53,14 @@ export interface SendAttempt {
 }
 
 /** The part of a send that tells which broker stored its message, and when. */
-export type SendReceipt = Pick<SendAttempt, 'key' | 'brokerName' | 'sentMs' | 'answeredMs' | 'outcome' | 'offsetMsgId'>;
+export type SendReceipt = Pick<
+  SendAttempt,
+  'key' | 'brokerName' | 'sentMs' | 'answeredMs' | 'outcome' | 'offsetMsgId' | 'isProxied'
+> &
+  Partial<Pick<SendAttempt, 'topic' | 'queueId'>> & {
+    /** The broker that answered, where there is no `offsetMsgId`. */
+    readonly address?: string | null;
+  };
 
 /**
  * How a received message differs from what was sent. The fields are absent if it does not, and in ledgers of earlier
@@ -208,4 +217,28 @@ export function occurrencesOf(check: Check, rows: readonly object[], event: stri
   return [
     { ...violation(check, `${count} times ${event}`, rows), ...(count === 1 ? { singular: `once ${event}` } : {}) },
   ];
+}
+
+export function keysOf(rows: readonly { readonly key: string }[]): Set<string> {
+  return new Set(rows.map(({ key }) => key));
+}
+
+/** The broker that stored a message. @param brokers names by address */
+export function storedBy(
+  { offsetMsgId, address }: SendReceipt,
+  brokers: ReadonlyMap<string, string>,
+): string | undefined {
+  const id = parseOffsetMsgId(offsetMsgId ?? '');
+  return brokers.get(id === null ? (address ?? '') : hostText(id.storeHost));
+}
+
+export function physicalOffsetOf(row: SendReceipt | Pick<Delivery, 'physicalOffset'>): number {
+  return 'physicalOffset' in row
+    ? row.physicalOffset
+    : (parseOffsetMsgId(row.offsetMsgId ?? '')?.physicalOffset ?? Infinity);
+}
+
+/** The rows whose key an earlier row has too. */
+export function repeatedRows<Row extends { readonly key: string }>(rows: readonly Row[]): Row[] {
+  return [...groupBy(rows, ({ key }) => key).values()].flatMap((same) => same.slice(1));
 }

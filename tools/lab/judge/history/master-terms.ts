@@ -1,4 +1,4 @@
-import type { Timed } from './events.ts';
+import type { Timed, RecordEvent } from './events.ts';
 
 /** A time during which one broker was the master of its group, possibly over several epochs. */
 export interface MasterTerm {
@@ -19,4 +19,28 @@ export function masterTerms(history: readonly Timed[], group: string): MasterTer
     if (terms.at(-1)?.broker !== broker) terms.push({ broker, seenMs: event.atMs });
   }
   return terms;
+}
+
+/** What the controllers reported about a group, in order. */
+export function recordsOf(history: readonly Timed[], group: string): Timed<RecordEvent>[] {
+  return history.filter((event) => event.kind === 'record').filter((record) => record.group === group);
+}
+
+/** Whether the controllers had a replica in the SyncStateSet throughout a period. */
+export function wasInSync(
+  records: readonly Timed<RecordEvent>[],
+  broker: string,
+  fromMs: number,
+  untilMs: number,
+): boolean {
+  const first = records.findLastIndex(({ atMs }) => atMs <= fromMs);
+  return (
+    first !== -1 &&
+    records.every(({ atMs, inSync }, i) => i < first || (i > first && atMs > untilMs) || inSync.includes(broker))
+  );
+}
+
+/** The index of the last term of a broker that had begun at a time, or -1. */
+export function termAt(terms: readonly MasterTerm[], broker: string | undefined, atMs: number): number {
+  return terms.findLastIndex((term) => term.broker === broker && term.seenMs <= atMs);
 }

@@ -2,13 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { correctRun } from './correct-run.fixture.ts';
-import {
-  unboundedLossWindow,
-  checkHistory,
-  type LossWindow,
-  tailLossWindow,
-  uncleanElectionWindow,
-} from './checker.ts';
+import { unboundedLossWindow, checkHistory, type LossWindow } from './checker.ts';
 import type { SendAttempt, Delivery } from '../history/ledger.ts';
 
 const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max: 100 }) });
@@ -22,6 +16,7 @@ function run(seed: number, messages: number) {
   return { attempts, deliveries: log, readable: log, replicas: [slave], ...rest };
 }
 
+const tailLossWindow = (untilMs: number): LossWindow => ({ afterMs: untilMs - 2_000, untilMs });
 const checks = (found: readonly { check: string }[]) => found.map(({ check }) => check);
 const without = (rows: readonly Delivery[], { key }: SendAttempt) => rows.filter((row) => row.key !== key);
 const lastAcknowledged = (attempts: readonly SendAttempt[]) =>
@@ -51,28 +46,6 @@ test('a message missing from an in-sync slave is a violation, even if the master
       assert.match(violations[0]!.text, new RegExp(`"${key}"`));
     }),
   );
-});
-
-test('a lost message is always counted, and is a violation only outside its loss window', () => {
-  const evidence = run(1, 50);
-  const last = lastAcknowledged(evidence.attempts);
-  assert.ok(last.sentMs < last.answeredMs);
-  const lossy = { ...evidence, readable: without(evidence.readable, last) };
-  const lostAt = (window: LossWindow | null) => {
-    const { lost, violations } = checkHistory({ ...lossy, mayLose: window === null ? [] : [window] });
-    assert.deepEqual(lost, [last]);
-    return checks(violations);
-  };
-  const ms = last.answeredMs;
-  assert.deepEqual(lostAt(null), ['no-acknowledged-loss']);
-  assert.deepEqual(lostAt(tailLossWindow(ms)), []);
-  assert.deepEqual(lostAt(tailLossWindow(ms + 1_999)), []);
-  assert.deepEqual(lostAt(tailLossWindow(ms + 2_000)), ['no-acknowledged-loss']);
-  // The response was in transit when the master failed.
-  assert.deepEqual(lostAt(tailLossWindow(last.sentMs)), []);
-  assert.deepEqual(lostAt(tailLossWindow(last.sentMs - 1)), ['no-acknowledged-loss']);
-  assert.deepEqual(lostAt(uncleanElectionWindow(ms - 100, ms + 5_000)), []);
-  assert.deepEqual(lostAt(uncleanElectionWindow(ms + 500, ms + 5_000)), ['no-acknowledged-loss']);
 });
 
 test('the offset of a message lost within a loss window may be reused', () => {

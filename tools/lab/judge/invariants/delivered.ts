@@ -17,6 +17,7 @@ export function deliveredMessagesKept(
   return [...groupBy(gone, giverOf)].map(([giver, rows]) => {
     const count = new Set(rows.map(({ key }) => key)).size;
     const deliveredMs = deliverySpan(rows);
+    // oxlint-disable-next-line no-restricted-globals -- formats a given time
     const [first, last] = deliveredMs.map((ms) => new Date(ms).toISOString().slice(11));
     const when = first === last ? `at ${first}` : `from ${first} to ${last}`;
     const what = `${giver} delivered ${count} messages to consumers too early, ${when}, and no master has them now`;

@@ -7,6 +7,7 @@ import {
   type Violation,
   occurrencesOf,
   violationsOf,
+  type OutcomeKind,
 } from '../history/ledger.ts';
 
 /**
@@ -123,4 +124,15 @@ function uniquePlaces(log: readonly Delivery[]): Delivery[] {
   const places = new Map<string, Delivery>();
   for (const row of log) places.set(`${placeName(row)} ${row.key}`, row);
   return [...places.values()];
+}
+
+type Placed = { readonly key: string; readonly outcome?: OutcomeKind; readonly queueOffset?: number | null };
+
+/** Checks that messages that were sent once are at the queue offset of their acknowledgement. */
+export function movedMessages(sends: readonly Placed[], served: readonly Placed[]): Violation[] {
+  const offsets = new Map(
+    sends.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key, queueOffset }) => [key, queueOffset]),
+  );
+  const moved = served.filter(({ key, queueOffset }) => offsets.has(key) && offsets.get(key) !== queueOffset);
+  return violationsOf('one-value-per-place', moved, 'messages are not at the queue offset of their acknowledgement');
 }

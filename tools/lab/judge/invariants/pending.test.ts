@@ -1,12 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Violation } from '../history/ledger.ts';
-import { checkPop, type PopStep, unacknowledgedPopKeys } from './pop.ts';
-import { checkRetries, type RetryStep, unconsumedRetryKeys } from './retries.ts';
+import { checkPop, type PopStep } from './pop.ts';
+import { checkRetries, type RetryStep } from './retries.ts';
 import { type TimedDelivery, checkTimers, type TimerStep, wantedTimers } from './timers.ts';
 import { type TransactionDecision, openTransactions, checkTransactions, type TransactionStep } from './transactions.ts';
+import { judgePending } from '../pending.ts';
+import type { PendingHistory } from './pending.ts';
 
 const checks = (found: readonly Violation[]) => found.map(({ check }) => check);
+const judged = (history: PendingHistory) =>
+  judgePending({ history, read: { log: [], atMs: 0 }, wait: 'full', transactionTimeOutMs: 0 });
+const unacknowledgedPopKeys = (steps: PopStep[]) => judged({ kind: 'pop', steps }).awaited;
+const unconsumedRetryKeys = (steps: RetryStep[]) => judged({ kind: 'retry', topic: 'T', steps }).awaited;
 
 /** A message as read from a master. */
 function stored(key: string, queueOffset: number, storedMs = 0): TimedDelivery {
@@ -27,7 +33,7 @@ test('a committed transaction must be delivered exactly once, and a rolled-back 
   assert.deepEqual(openTransactions(steps, [stored('yes', 0)]), ['no']);
   assert.deepEqual(checkTransactions(steps, [stored('yes', 0)]), []);
   assert.deepEqual(checkTransactions(steps, [stored('yes', 0), stored('perhaps', 1)]), []);
-  assert.deepEqual(checks(checkTransactions(steps, [])), ['committed-delivered']);
+  assert.deepEqual(checks(judged({ kind: 'transaction', steps }).violations), ['committed-delivered']);
   assert.deepEqual(checks(checkTransactions(steps, [stored('yes', 0), stored('no', 1)])), ['rolled-back-never']);
   const twice = [stored('yes', 0), stored('perhaps', 1), stored('perhaps', 2)];
   assert.match(checkTransactions(steps, twice)[0]!.text, /^1 committed messages .*"perhaps"/);
@@ -64,7 +70,7 @@ test('a timer message must be delivered once, not early, and never after a recal
   const onTime = stored('a', 0, 1000);
   assert.deepEqual(checkTimers(steps, [onTime]), []);
   assert.deepEqual(checkTimers(steps, [onTime, stored('x', 1, 1500)]), []);
-  assert.deepEqual(checks(checkTimers(steps, [])), ['timer-delivered']);
+  assert.deepEqual(checks(judged({ kind: 'timer', steps }).violations), ['timer-delivered']);
   assert.deepEqual(checks(checkTimers(steps, [onTime, stored('a', 1, 1001)])), ['timer-once']);
   assert.deepEqual(checks(checkTimers(steps, [stored('a', 0, 999)])), ['timer-not-early']);
   assert.deepEqual(checks(checkTimers(steps, [onTime, stored('recalled', 1, 1000)])), ['recalled-never']);
@@ -75,7 +81,7 @@ test('a POP message may be redelivered only after its invisible time, and only i
   const given = (atMs: number, untilMs: number): PopStep => ({ what: 'given', key: 'k', atMs, untilMs });
   const acknowledged = (atMs: number, untilMs: number): PopStep => ({ what: 'acknowledged', key: 'k', atMs, untilMs });
   const hidden: PopStep = { what: 'hidden', key: 'k', atMs: 50, untilMs: 200 };
-  assert.deepEqual(checks(checkPop([sent])), ['pop-delivered']);
+  assert.deepEqual(checks(judged({ kind: 'pop', steps: [sent] }).violations), ['pop-delivered']);
   assert.deepEqual(unacknowledgedPopKeys([sent, given(10, 100)]), ['k']);
   assert.deepEqual(unacknowledgedPopKeys([sent, given(10, 100), acknowledged(20, 100)]), []);
   assert.deepEqual(checkPop([sent, given(10, 100), given(100, 200), acknowledged(150, 200)]), []);

@@ -1,11 +1,10 @@
 // One view of the kinds of messages that a broker holds back.
-import type { Check } from '../checks.ts';
-import { groupBy, type Violation, violationsOf } from '../history/ledger.ts';
-import { checkPop, type PopStep, unacknowledgedPopKeys } from './pop.ts';
-import { checkRetries, type RetryStep, unconsumedRetryKeys } from './retries.ts';
+import { groupBy, type Violation } from '../history/ledger.ts';
+import { checkPop, type PopStep } from './pop.ts';
+import { checkRetries, type RetryStep } from './retries.ts';
 import type { AnsweredStep } from './revoked.ts';
-import { checkTimers, type TimedDelivery, type TimerStep, undeliveredTimers } from './timers.ts';
-import { checkTransactions, openTransactions, type TransactionStep } from './transactions.ts';
+import { checkTimers, type TimedDelivery, type TimerStep } from './timers.ts';
+import { checkTransactions, type TransactionStep } from './transactions.ts';
 
 export type PendingHistory =
   | { readonly kind: 'timer'; readonly steps: readonly TimerStep[] }
@@ -26,35 +25,11 @@ export interface PendingProgress {
   readonly wasHeld: boolean;
 }
 
-/** The keys of messages that have no final outcome yet. @param log everything that the master returns for the topic */
-export function waitingKeys({ kind, steps }: PendingHistory, log: readonly TimedDelivery[]): readonly string[] {
-  if (kind === 'timer') return undeliveredTimers(steps, log);
-  if (kind === 'transaction') return openTransactions(steps, log);
-  return kind === 'pop' ? unacknowledgedPopKeys(steps) : unconsumedRetryKeys(steps);
-}
-
-/** Call this when every message should have completed. */
+/** The violations among the messages that arrived. @param log everything that the master returns for the topic */
 export function checkPending(history: PendingHistory, log: readonly TimedDelivery[]): Violation[] {
   if (history.kind === 'timer') return checkTimers(history.steps, log);
   if (history.kind === 'transaction') return checkTransactions(history.steps, log);
-  const incomplete = (check: Check, keys: readonly string[], what: string) =>
-    violationsOf(
-      check,
-      keys.map((key) => ({ key })),
-      what,
-      { keys },
-    );
-  if (history.kind === 'retry')
-    return [
-      ...incomplete('retry-delivered', waitingKeys(history, log), 'messages were never delivered, or never retried'),
-      ...checkRetries(history.steps, history.topic),
-    ];
-  const given = new Set(history.steps.filter(({ what }) => what === 'given').map(({ key }) => key));
-  const forgotten = waitingKeys(history, log).filter((key) => given.has(key));
-  return [
-    ...incomplete('pop-delivered', forgotten, 'messages that a consumer did not acknowledge were never redelivered'),
-    ...checkPop(history.steps),
-  ];
+  return history.kind === 'retry' ? checkRetries(history.steps, history.topic) : checkPop(history.steps);
 }
 
 export function progressOf({ kind, steps }: PendingHistory, log: readonly TimedDelivery[]): PendingProgress[] {

@@ -20,17 +20,13 @@ export interface PopStep extends Alteration {
 }
 
 /**
- * Checks that the group receives every acknowledged send, and that no message is redelivered while invisible or after a
- * timely ack.
+ * Checks that no message is redelivered while invisible or after a timely ack.
  * @param steps in the order in which the client saw them
  */
 export function checkPop(steps: readonly PopStep[]): Violation[] {
-  const lost: object[] = [];
   const early: object[] = [];
   const again: object[] = [];
   for (const [key, rows] of groupBy(steps, (step) => step.key)) {
-    if (rows.some(({ outcome }) => outcome === 'SEND_OK') && !rows.some(({ what }) => what === 'given'))
-      lost.push({ key });
     // The latest value applies, because a change can also shorten the invisible time.
     let invisibleUntilMs = 0;
     let isDone = false;
@@ -48,14 +44,8 @@ export function checkPop(steps: readonly PopStep[]): Violation[] {
     }
   }
   return [
-    ...violationsOf('pop-delivered', lost, 'messages were never delivered to a consumer'),
     ...violationsOf('pop-invisible', early, 'messages were redelivered while they were invisible'),
     ...violationsOf('pop-acknowledged', again, 'messages were redelivered after they had been acknowledged'),
     ...contentsKept(steps, steps, 'messages of a POP consumer'),
   ];
-}
-
-export function unacknowledgedPopKeys(steps: readonly PopStep[]): string[] {
-  const done = new Set(steps.filter(({ what }) => what === 'acknowledged').map(({ key }) => key));
-  return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !done.has(key)).map(({ key }) => key);
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TimedDelivery } from './timers.ts';
-import { logDifference, queueDifferences } from './replica-differences.ts';
+import { logDifference, queueDifferences, compareLogBytes } from './replica-differences.ts';
 
 /** Files of four bytes. An empty text is a file that does not exist. */
 const log = (...files: string[]) => ({
@@ -25,7 +25,7 @@ const queue = (...places: (number | null)[]) => [
 
 test('a log may have grown or expired, but must otherwise equal the master’s', () => {
   const idOf = (files: string[], expiredBelow = 0) =>
-    logDifference(log('abcd', 'ef'), log(...files), 7, expiredBelow)?.id;
+    logDifference(compareLogBytes(log('abcd', 'ef'), log(...files)), 7, expiredBelow)?.id;
   assert.deepEqual(
     [idOf(['abcd', 'ef']), idOf(['abcd', 'efg']), idOf(['', 'ef'], 4)],
     [undefined, undefined, undefined],
@@ -65,7 +65,7 @@ test('a replica that has reused the offsets of an expired queue is named, but no
 });
 
 test('a longer log is a difference, and one kind of difference does not hide another', () => {
-  assert.equal(logDifference(log('ab'), log('abcd'), 3, 0)?.id, 'extra');
+  assert.equal(logDifference(compareLogBytes(log('ab'), log('abcd')), 3, 0)?.id, 'extra');
   const master = [...queue(10), { ...queue(20)[0]!, name: 'U/0' }];
   assert.deepEqual(
     queueDifferences(master, queue(null), master, 0).map(({ check, topics }) => `${check} ${topics}`),

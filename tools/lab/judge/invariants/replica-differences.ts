@@ -1,6 +1,8 @@
 // Compares what a replica stores with what its master had a moment earlier.
-import type { LogSegment } from '../../traffic/commit-log.ts';
 import type { TimedDelivery } from './timers.ts';
+
+/** A served message. It has no time of reading, so that a history stores it once however often it is read. */
+export type QueueEntry = Omit<TimedDelivery, 'readMs'>;
 
 /** One queue, as a broker serves it to consumers. */
 export interface ServedQueue {
@@ -8,7 +10,7 @@ export interface ServedQueue {
   readonly name: string;
   readonly minOffset: number;
   readonly maxOffset: number;
-  readonly messages: readonly TimedDelivery[];
+  readonly messages: readonly QueueEntry[];
 }
 
 export interface ReplicaDifference {
@@ -28,7 +30,29 @@ export interface ReplicaDifference {
 
 export interface StoredLog {
   readonly maxOffset: number;
-  readonly segments: readonly LogSegment[];
+  readonly segments: readonly { readonly startOffset: number; readonly bytes: Buffer }[];
+}
+
+/** Two commit logs, compared byte by byte. */
+export interface LogComparison {
+  readonly masterEnd: number;
+  readonly replicaEnd: number;
+  /** The master's files that the replica lacks, or in which it has another byte at the offset `differsAt`. */
+  readonly unequal: readonly { readonly startOffset: number; readonly differsAt?: number }[];
+}
+
+export function compareLogBytes(master: StoredLog, replica: StoredLog): LogComparison {
+  const end = Math.min(master.maxOffset, replica.maxOffset);
+  const unequal = master.segments
+    .filter(({ startOffset }) => startOffset < end)
+    .flatMap(({ startOffset, bytes }) => {
+      const own = replica.segments.find((segment) => segment.startOffset === startOffset)?.bytes;
+      if (own === undefined) return [{ startOffset }];
+      const wanted = bytes.subarray(0, end - startOffset);
+      if (wanted.equals(own.subarray(0, wanted.length))) return [];
+      return [{ startOffset, differsAt: startOffset + wanted.findIndex((byte, at) => byte !== own[at]) }];
+    });
+  return { masterEnd: master.maxOffset, replicaEnd: replica.maxOffset, unequal };
 }
 
 /**
@@ -36,27 +60,20 @@ export interface StoredLog {
  * @param expiredBelow either replica may have deleted the files below this offset
  */
 export function logDifference(
-  master: StoredLog,
-  replica: StoredLog,
+  { masterEnd, replicaEnd, unequal }: LogComparison,
   laterEnd: number,
   expiredBelow: number,
 ): ReplicaDifference | null {
   const check = 'replica-log';
-  const end = Math.min(master.maxOffset, replica.maxOffset);
-  for (const { startOffset, bytes } of master.segments) {
-    if (startOffset < expiredBelow || startOffset >= end) continue;
-    const own = replica.segments.find((segment) => segment.startOffset === startOffset)?.bytes;
-    if (own === undefined) return { check, id: 'gap', text: `lacks the log file at offset ${startOffset}` };
-    const wanted = bytes.subarray(0, end - startOffset);
-    if (wanted.equals(own.subarray(0, wanted.length))) continue;
-    const offset = startOffset + wanted.findIndex((byte, at) => byte !== own[at]);
-    return { check, id: 'differs', text: `its log differs from the master's at offset ${offset}` };
-  }
-  if (replica.maxOffset > laterEnd)
-    return { check, id: 'extra', text: `its log ends at ${replica.maxOffset}, beyond the master's at ${laterEnd}` };
-  return end === master.maxOffset
+  const file = unequal.find(({ startOffset }) => startOffset >= expiredBelow);
+  if (file?.differsAt !== undefined)
+    return { check, id: 'differs', text: `its log differs from the master's at offset ${file.differsAt}` };
+  if (file !== undefined) return { check, id: 'gap', text: `lacks the log file at offset ${file.startOffset}` };
+  if (replicaEnd > laterEnd)
+    return { check, id: 'extra', text: `its log ends at ${replicaEnd}, beyond the master's at ${laterEnd}` };
+  return replicaEnd >= masterEnd
     ? null
-    : { check, id: 'behind', text: `its log ends at ${end}, and the master's at ${master.maxOffset}` };
+    : { check, id: 'behind', text: `its log ends at ${replicaEnd}, and the master's at ${masterEnd}` };
 }
 
 /**

@@ -33,11 +33,6 @@ export function checkRetries(steps: readonly RetryStep[], topic: string): Violat
   ];
 }
 
-export function unconsumedRetryKeys(steps: readonly RetryStep[]): string[] {
-  const done = new Set(steps.filter(({ what }) => what === 'consumed').map(({ key }) => key));
-  return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !done.has(key)).map(({ key }) => key);
-}
-
 function tooEarly(rows: readonly RetryStep[]): object[] {
   return rows.flatMap(({ what, key, times, atMs }) => {
     const failed = rows.find((row) => row.what === 'failed' && row.times === times);

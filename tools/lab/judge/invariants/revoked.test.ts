@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkPop, type PopStep } from './pop.ts';
+import type { PopStep } from './pop.ts';
 import { withoutRevocable } from './revoked.ts';
+import { judgePending } from '../pending.ts';
 
-const checksOf = (steps: readonly PopStep[]) => checkPop(steps).map(({ check }) => check);
+const checksOf = (steps: readonly PopStep[]) =>
+  judgePending({
+    history: { kind: 'pop', steps },
+    read: { log: [], atMs: 0 },
+    wait: 'full',
+    transactionTimeOutMs: 0,
+  }).violations.map(({ check }) => check);
 
 test('only responses that a failover may undo are exempt from the checks', () => {
   const steps: PopStep[] = [

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { correctRun } from './correct-run.fixture.ts';
-import { checkHistory } from './checker.ts';
 import type { SendAttempt, Delivery } from '../history/ledger.ts';
-import { EvidenceRounds } from './rounds.ts';
+import { EvidenceRounds, checkRound } from './rounds.ts';
 
 /** Checks a run in rounds. Some messages are read one round before their send completes. */
 function inRounds(attempts: readonly SendAttempt[], log: readonly Delivery[], size: number): string[] {
@@ -14,7 +13,7 @@ function inRounds(attempts: readonly SendAttempt[], log: readonly Delivery[], si
   for (let n = 0; n * size < attempts.length; n++) {
     const read = log.filter((row, i) => Math.max(0, (roundOf.get(row.key) ?? 0) - (i % 2)) === n);
     const round = rounds.next(attempts.slice(n * size, (n + 1) * size), read);
-    const { violations } = checkHistory(round);
+    const violations = checkRound(round);
     found.push(...violations.map(({ check }) => check));
   }
   return found;
@@ -53,7 +52,7 @@ test('a loss is reported in its own round, and a late duplicate in the round in 
       rounds.next([], []);
       const again = { ...log.find((row) => row.key === key)!, queueOffset: 100_000 };
       const late = rounds.next([], [again]);
-      const { violations } = checkHistory(late);
+      const violations = checkRound(late);
       assert.deepEqual(
         violations.map(({ check }) => check),
         ['exactly-once'],

@@ -1,5 +1,7 @@
-import type { MessageEvidence } from './checker.ts';
-import type { SendAttempt, Delivery } from '../history/ledger.ts';
+import { type MessageEvidence, checkHistory } from './checker.ts';
+import type { SendAttempt, Delivery, Violation } from '../history/ledger.ts';
+import { isLoss } from '../checks.ts';
+import { judgePresence } from '../presence.ts';
 
 /**
  * Splits a long run into rounds, so that the check after each fault need not scan the whole history. A round contains
@@ -39,4 +41,12 @@ function add<R extends { readonly key: string }>(rows: Map<string, R[]>, row: R)
   const same = rows.get(row.key);
   if (same === undefined) rows.set(row.key, [row]);
   else same.push(row);
+}
+
+export function checkRound(round: MessageEvidence): Violation[] {
+  const { attempts: sent, readable: served } = round;
+  return [
+    ...judgePresence({ kind: 'message', sent, served, wait: 'full' }).violations.filter(isLoss),
+    ...checkHistory(round).violations,
+  ];
 }

@@ -31,8 +31,7 @@ export interface TimedDelivery extends Delivery {
 }
 
 /**
- * Checks that a timer message is delivered exactly once and not early, and a recalled one never. A message whose send
- * was not acknowledged is delivered at most once.
+ * Checks that a timer message is delivered at most once and not early, and a recalled one never.
  * @param steps in any order
  * @param log every message of the topic, read after the last one was due
  */
@@ -44,13 +43,10 @@ export function checkTimers(steps: readonly TimerStep[], log: readonly TimedDeli
     const came = places.get(key) ?? [];
     return { key, dueMs, outcome, came: came.map((row) => `${queueName(row)}@${row.queueOffset} at ${row.storedMs}`) };
   });
-  const kept = found.filter(({ key }) => !orders.has(key));
-  const lost = kept.filter(({ outcome, came }) => outcome === 'SEND_OK' && came.length === 0);
   const doubled = found.filter(({ came }) => came.length > 1);
   const early = found.filter(({ key, dueMs }) => places.get(key)?.some(({ storedMs }) => storedMs < dueMs));
   const unwanted = found.filter(({ key, came }) => orders.get(key) === 'SEND_OK' && came.length > 0);
   return [
-    ...violationsOf('timer-delivered', lost, 'timer messages were not delivered', { keys: lost.map(({ key }) => key) }),
     ...violationsOf('timer-once', doubled, 'timer messages were delivered more than once'),
     ...violationsOf('timer-not-early', early, 'timer messages were delivered early'),
     ...violationsOf('recalled-never', unwanted, 'timer messages were delivered although they were recalled'),
@@ -63,11 +59,6 @@ export function checkTimers(steps: readonly TimerStep[], log: readonly TimedDeli
 export function wantedTimers(steps: readonly TimerStep[]): string[] {
   const orders = recalls(steps);
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !orders.has(key)).map(({ key }) => key);
-}
-
-export function undeliveredTimers(steps: readonly TimerStep[], log: readonly Delivery[]): string[] {
-  const there = new Set(log.map(({ key }) => key));
-  return wantedTimers(steps).filter((key) => !there.has(key));
 }
 
 function recalls(steps: readonly TimerStep[]): ReadonlyMap<string, OutcomeKind> {

@@ -32,8 +32,8 @@ export interface TransactionStep {
 }
 
 /**
- * Checks that a committed message is stored exactly once and a rolled-back one never, however often the broker checks
- * the transaction. A half message without an acknowledgement is stored at most once.
+ * Checks that a committed message is stored at most once and a rolled-back one never, however often the broker checks
+ * the transaction.
  * @param steps in any order
  * @param log every message of the topic, read after the last transaction ended
  */
@@ -44,7 +44,6 @@ export function checkTransactions(steps: readonly TransactionStep[], log: readon
     return { key, decision, outcome, places: (places.get(key) ?? []).map(placeOf) };
   });
   const commits = found.filter(({ decision }) => decision === 'COMMIT_MESSAGE');
-  const lost = commits.filter(({ outcome, places }) => outcome === 'SEND_OK' && places.length === 0);
   const doubled = commits.filter(({ places }) => places.length > 1);
   const completed = new Set(
     steps.filter(({ what, outcome }) => what === 'ended' && outcome === 'SEND_OK').map(({ key }) => key),
@@ -52,7 +51,6 @@ export function checkTransactions(steps: readonly TransactionStep[], log: readon
   const acknowledged = doubled.filter(({ key }) => completed.has(key));
   const shown = found.filter(({ decision, places }) => decision === 'ROLLBACK_MESSAGE' && places.length > 0);
   return [
-    ...violationsOf('committed-delivered', lost, 'committed messages are missing'),
     ...violationsOf('committed-once', doubled, 'committed messages are stored more than once', {
       fields: { acknowledgedCommits: String(acknowledged.length) },
     }),

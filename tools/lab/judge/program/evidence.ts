@@ -1,7 +1,6 @@
-import type { GroupEvidence } from '../allowance.ts';
 import type { ProgramEvents } from './program-history.ts';
 import type { Copy, Traffic } from './traffic.ts';
-import type { SavedCheck } from '../history/reading.ts';
+import type { BaseReading, GroupEvidence } from '../history/reading.ts';
 
 export interface ProgramLimits {
   /** The most duplicates allowed. If absent, the only violation is resending an acknowledged message before the failure. */
@@ -22,7 +21,7 @@ export interface Observed {
   readonly period: { readonly faultMs: number; readonly endMs: number; readonly readMs: number };
 }
 
-export interface ProgramEvidence extends Observed, SavedCheck {
+export interface ProgramEvidence extends Observed, BaseReading {
   readonly type: 'program-traffic';
   readonly group: GroupEvidence;
   /** Every replica has `allAckInSyncStateSet=true`, or the group has no controllers. Consumers then get nothing that a failover discards. */

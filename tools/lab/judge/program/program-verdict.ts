@@ -1,12 +1,12 @@
 import type { Check } from '../checks.ts';
-import { type SendAttempt, type Violation, violationsOf } from '../history/ledger.ts';
+import { type SendAttempt, type Violation, violationsOf, keysOf } from '../history/ledger.ts';
 import type { MessageCounts, ProgramMessages } from './result.ts';
 import type { Fate, Judgement } from '../account.ts';
-import { granted } from '../allowance.ts';
-import { judgePresence, keysOf } from '../presence.ts';
+import { judgePresence, keyRows } from '../presence.ts';
 import type { ProgramEvidence, ProgramLimits } from './evidence.ts';
 import { type Fates, fatesOf } from './fates.ts';
 import type { Storage } from './storage.ts';
+import { Allowances } from '../allowance.ts';
 
 /** The sends that the brokers answered within the period. */
 export function programAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
@@ -40,14 +40,15 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   const ofServer = judgePresence({
     kind: 'message',
     sent: programAttempts(evidence).filter(({ key }) => !unread.has(key)),
-    found: kept('stored', 'scheduled', 'undecided', 'overdue'),
-    deleted: kept('withdrawn'),
+    served: keyRows(kept('stored', 'scheduled', 'undecided', 'overdue')),
+    wait: 'full',
+    sacrificed: kept('withdrawn'),
     group,
   });
   const isOfCrash = [...ofServer.fates.values()].some((fate) => fate.class === 'allowed' && fate.by.event === 'crash');
   const ofFailover = waitsForAll ? 'enableElectUncleanMaster' : 'allAckInSyncStateSet';
   const unsafeSetting = isOfCrash ? 'transientStorePoolEnable' : ofFailover;
-  const isProtected = waitsForAll && granted(group).mayLose.length === 0;
+  const isProtected = waitsForAll && new Allowances(group).periods.length === 0;
   const acknowledged = keysOf(messages.filter(({ isAcknowledged }) => isAcknowledged));
   const classed = (keys: readonly string[], fate: Fate) =>
     keys.filter((key) => acknowledged.has(key)).map((key) => [key, fate] as const);

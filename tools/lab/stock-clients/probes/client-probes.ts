@@ -21,13 +21,12 @@ import {
   repeatedCount,
   skippedKeys,
 } from '../../judge/invariants/client-kinds.ts';
-import type { SendAttempt, Violation } from '../../judge/history/ledger.ts';
+import { type SendAttempt, type Violation, keysOf } from '../../judge/history/ledger.ts';
 import type { ClientOutage } from '../../run/outage.ts';
 import { drain } from '../../traffic/drain.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { noteAcknowledged, checkPresence } from '../../run/history-file.ts';
-import { keysOf } from '../../judge/presence.ts';
+import { noteAcknowledged } from '../../run/history-file.ts';
 import { type ClientProgram, startProgram } from '../client-program.ts';
 import { namesrvAddressesForClient } from '../namesrv-access.ts';
 import { programEnvironment, type ProgramEvent, protocolReader } from '../protocol.ts';
@@ -215,7 +214,13 @@ export class ClientProbes implements MessageSource, AsyncDisposable {
     const sent = Array.from(lost, (n) => ({ key: `${topicOf(kind)}-${n}` }));
     for (const { key } of sent) noteAcknowledged(evidenceFolder, key);
     this.#violations.push(
-      ...checkPresence(evidenceFolder, { kind: kind === 'timer' ? 'timer' : 'message', sent, found: new Set() }),
+      ...this.#trial.history.record({
+        type: 'presence',
+        kind: kind === 'timer' ? 'timer' : 'message',
+        sent,
+        served: [],
+        wait: 'full',
+      }).violations,
     );
   }
 

@@ -10,7 +10,7 @@ import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
 import { noticedAfterMs, recoveredAfterMs } from '../../assertions/messages/outage-times.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
-import type { Violation } from '../../judge/history/ledger.ts';
+import { type Violation, keysOf } from '../../judge/history/ledger.ts';
 import { faultText, type InjectedFault } from '../../cluster/fault-list.ts';
 import { writeProgramResult } from '../../run/program-result.ts';
 import type { ProgramResult } from '../../judge/program/result.ts';
@@ -18,8 +18,6 @@ import { writeRecovery } from '../../run/recovery.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { createLedger } from '../../traffic/ledger-files.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { saved } from '../../run/history-file.ts';
-import { keysOf } from '../../judge/presence.ts';
 import { readMasterCopies } from './master-copies.ts';
 import { type Condition, polls } from './polls.ts';
 import { RunningProgram } from './running-program.ts';
@@ -231,7 +229,8 @@ export class ProgramWorkload implements AsyncDisposable {
     const sends = observed.traffic.sends.map((send) =>
       withIdsOnly(send, (id) => events.sent.has(id) || events.processed.has(id)),
     );
-    return saved<ProgramEvidence>(trial.options.evidenceFolder, {
+    const evidence: ProgramEvidence = {
+      atMs: Date.now(),
       type: 'program-traffic',
       ...structuredClone({ ...observed, traffic: { ...observed.traffic, sends } }),
       group: groupEvidence(trial),
@@ -239,7 +238,9 @@ export class ProgramWorkload implements AsyncDisposable {
         !trial.isElected || trial.replicas.every((one) => isOn(trial.cluster.configOf(one).allAckInSyncStateSet)),
       wasOverloaded: starvation.stretchIn(endMs, Date.now()) >= severeStretch,
       limits: this.limits,
-    });
+    };
+    trial.history.record(evidence);
+    return evidence;
   }
 
   async #writeLedger(evidence: ProgramEvidence): Promise<void> {

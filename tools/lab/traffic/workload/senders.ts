@@ -8,19 +8,12 @@ import {
   type TransactionProducer,
 } from '../../../../reference-impl/client/transaction-producer.ts';
 import { PropertyName } from '../../../../reference-impl/message/properties.ts';
-import { contentsOf, keyOf } from '../../judge/history/contents.ts';
-import type { SendAttempt } from '../../judge/history/ledger.ts';
+import { keyOf } from '../../judge/history/contents.ts';
 import type { TransactionDecision } from '../../judge/invariants/transactions.ts';
 import { levelsMs } from '../background-delays.ts';
 import { type MessageKind, messageKinds } from './kinds.ts';
-
-export interface WorkloadSend extends SendAttempt {
-  readonly kind: MessageKind;
-  /** For a timer or delayed message: when it should be delivered. */
-  readonly dueMs?: number;
-  /** For a transactional message. */
-  readonly decision?: TransactionDecision;
-}
+import type { WorkloadSend } from '../../judge/workload.ts';
+import { contentsOf } from '../lab-messages.ts';
 
 export interface SenderOptions {
   readonly client: BaseClientOptions;

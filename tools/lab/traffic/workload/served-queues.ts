@@ -4,7 +4,8 @@ import type { QueueRange } from '../../../../reference-impl/client/pull.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { timedDeliveryOf } from '../deliveries.ts';
-import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
+import type { ServedQueue, QueueEntry } from '../../judge/invariants/replica-differences.ts';
+import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 
 export interface ServingBroker {
   readonly brokerName: string;
@@ -43,7 +44,7 @@ export async function readQueues(
       };
       try {
         for await (const some of operator.readQueue(broker.address, range))
-          messages.push(...some.map((message) => timedDeliveryOf(message, { ...broker, consumer: 'verdict' })));
+          messages.push(...some.map((message) => entryOf(message, broker)));
       } catch (thrown) {
         if (!(await isDamage(thrown, operator, broker.address, range))) throw thrown;
       }
@@ -52,6 +53,11 @@ export async function readQueues(
     return queues;
   };
   return (await Promise.all(topics.map(ofTopic))).flat();
+}
+
+function entryOf(message: StoredMessage, broker: ServingBroker): QueueEntry {
+  const { readMs: _readMs, ...entry } = timedDeliveryOf(message, { ...broker, consumer: 'verdict' });
+  return entry;
 }
 
 /** Apache's broker may never answer a pull of an entry that points into other data, although it answers a pull at the queue's end. */

@@ -12,7 +12,8 @@ import { atFixedRate } from '../loops.ts';
 import { provideTopic } from '../provide-topic.ts';
 import { consumerNameFor, type MessageKind, messageKinds, type WorkloadPart } from './kinds.ts';
 import { popRetryTopic, startPopConsumer } from './pop-consumer.ts';
-import { Senders, type WorkloadSend } from './senders.ts';
+import { Senders } from './senders.ts';
+import type { WorkloadSend } from '../../judge/workload.ts';
 
 export interface WorkloadOptions {
   readonly client: BaseClientOptions;

@@ -1,16 +1,18 @@
 import path from 'node:path';
-import { type SendReceipt, type Violation, violationsOf } from '../../judge/history/ledger.ts';
-import { wantedTimers } from '../../judge/invariants/timers.ts';
-import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { type BackgroundDelays, startBackgroundDelays } from '../../traffic/background-delays.ts';
+import type { SendReceipt, Violation } from '../../judge/history/ledger.ts';
+import { type BackgroundDelays, startBackgroundDelays, levelsMs } from '../../traffic/background-delays.ts';
 import { demonstratesHarm, drainsStores, type UpgradePlan } from '../plan-file.ts';
 import type { Site } from '../site.ts';
 import { delayedTopic } from './load-topic.ts';
 import { RetryingConsumer } from './retrying-consumer.ts';
+import { redeliveryMs } from '../../judge/deadlines.ts';
+import type { GroupEvidence } from '../../judge/history/reading.ts';
+import type { Served, PresenceInput } from '../../judge/presence.ts';
+import type { DeliveryKind } from '../../judge/sighting.ts';
+import { noteAcknowledged } from '../../run/history-file.ts';
+import { HistoryRecorder } from '../../run/history-recorder.ts';
 
 const perSecond = 10;
-/** How long after its due time a message may stay missing. A broker that starts delivers nothing for the first second. */
-const overdueMs = 10_000;
 
 /**
  * The delay level of retries. A plan that drains stores gets that of Apache's consumers, 10 s, so that retries outlast
@@ -34,8 +36,6 @@ export interface DelayedCheck {
   /** The number of retries that brokers accepted. */
   readonly retries: number;
   readonly violations: readonly Violation[];
-  /** The keys that arrived. */
-  readonly arrived: ReadonlySet<string>;
 }
 
 /** Sends delayed messages and retries some, so that masters keep appending to their logs after writes have been forbidden. */
@@ -77,31 +77,33 @@ export class DelayedLoad implements AsyncDisposable {
   /**
    * Waits for the acknowledged messages and retries to fall due, and reports those that never arrive. Duplicates are
    * allowed, because a broker saves its progress only periodically.
-   * @param read returns the keys that the masters have in the topic. If the plan drains stores, what was consumed counts instead.
+   * @param read returns what the masters have in the topic. If the plan drains stores, what was consumed counts instead.
    */
-  async check(read: () => Promise<ReadonlySet<string>>, deadline: Deadline): Promise<DelayedCheck> {
-    const { received, retries, retried } = this.#consumer;
-    const steps = this.#rounds.flatMap((round) => round.steps);
-    const wanted = new Set(wantedTimers(steps));
-    let missing = steps.filter(({ key }) => wanted.has(key));
-    const unretried = () => retries.filter(({ key }) => !retried.has(key));
-    const retryMs = 1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10);
-    const lastDueMs = missing.reduce((last, { dueMs }) => Math.max(last, dueMs), Date.now() + retryMs);
-    let arrived = new Set<string>();
-    const poll = async () => {
-      const [atMs, keys] = [Date.now(), drainsStores(this.#plan) ? received : await read()];
-      arrived = arrived.union(keys);
-      missing = missing.filter(({ key }) => !keys.has(key));
-      return missing.length + unretried().length === 0 || atMs > lastDueMs + overdueMs;
-    };
-    const limit = { ...deadline, deadlineMs: deadline.deadlineMs + 2 * overdueMs, pollMs: 500 };
-    await until('the delayed messages have fallen due', poll, (isOver) => isOver, limit);
-    const lost = { keys: missing.map(({ key }) => key) };
+  async check(
+    read: () => Promise<readonly Served[]>,
+    history: HistoryRecorder,
+    group: GroupEvidence,
+  ): Promise<DelayedCheck> {
+    const [{ received, retries }, { receipts }] = [this.#consumer, this];
+    const longestMs = Math.max(...levelsMs, 1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10));
+    const consumed = () => Promise.resolve([...received.values()]);
+    const arrival = (kind: DeliveryKind, sent: PresenceInput['sent'], look: typeof read) =>
+      history.awaitMessages(
+        'the delayed messages and retries have arrived',
+        async () => ({ type: 'presence', kind, sent, served: await look(), group }),
+        { deadlineMs: longestMs + redeliveryMs },
+      );
     const violations = [
-      ...violationsOf('timer-delivered', missing, 'acknowledged delayed messages were not delivered', lost),
-      ...violationsOf('retry-delivered', unretried(), 'acknowledged retries were not delivered'),
+      ...(await arrival('timer', receipts, drainsStores(this.#plan) ? consumed : read)),
+      ...(await arrival('retry', retries, consumed).finally(() => {
+        for (const { key } of retries) noteAcknowledged(this.#evidenceFolder, key);
+      })),
     ];
-    return { acknowledged: wanted.size, retries: retries.length, violations, arrived };
+    return {
+      acknowledged: receipts.filter(({ outcome }) => outcome === 'SEND_OK').length,
+      retries: retries.length,
+      violations,
+    };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

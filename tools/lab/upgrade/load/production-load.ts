@@ -1,17 +1,17 @@
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { overloadOf } from '../../assertions/messages/workload-check.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { inheritedRelease, type Target } from '../../targets/target.ts';
-import { judgePresence, keysOf } from '../../judge/presence.ts';
 import { chooseParts, type WorkloadChoice } from '../../traffic/workload/choose-parts.ts';
 import { consumerGroupFor, messageKinds, type WorkloadPart } from '../../traffic/workload/kinds.ts';
 import { readQueues } from '../../traffic/workload/served-queues.ts';
-import { WorkloadAccount, type WorkloadReading, wronglyServed } from '../../judge/workload.ts';
+import type { WorkloadReading } from '../../judge/workload.ts';
 import { Workload } from '../../traffic/workload/workload.ts';
 import { drainsStores, type UpgradePlan } from '../plan-file.ts';
 import type { Site } from '../site.ts';
 import type { LoadConsumer } from './load.ts';
+import { isLoss } from '../../judge/checks.ts';
+import { HistoryRecorder } from '../../run/history-recorder.ts';
 
 export interface ProductionLoadOptions {
   readonly site: Site;
@@ -92,22 +92,19 @@ export class ProductionLoad implements AsyncDisposable {
   }
 
   /** Waits until the masters of these groups serve every acknowledged message. Call it while the senders are paused. */
-  async check(groups: readonly string[]): Promise<ProductionCheck> {
+  async check(groups: readonly string[], history: HistoryRecorder): Promise<ProductionCheck> {
     const { deadline } = this.#options;
-    const account = new WorkloadAccount();
-    const read = () => this.#read(groups);
-    const isComplete = async () => account.awaited(await read()).length === 0;
     const limit = { deadlineMs: deadline.deadlineMs + transactionCheckMs, pollMs: 500 };
-    const overload = await overloadOf(until('the messages of the workload have arrived', isComplete, Boolean, limit));
-    const reading = await until('the masters serve their queues', read, () => true, deadline);
-    const losses = account.settle(reading, overload === undefined).flatMap((input) => judgePresence(input).violations);
-    if (overload !== undefined && losses.length > 0 && losses.every(({ dependsOnTiming }) => dependsOnTiming))
-      throw overload;
+    const violations = await history.awaitMessages(
+      'the messages of the workload have arrived',
+      () => this.#read(groups),
+      limit,
+    );
     return {
       ...this.#choice,
       acknowledged: this.workload.sends.filter(({ outcome }) => outcome === 'SEND_OK').length,
-      lost: losses.flatMap(({ keys = [] }) => keys).length,
-      violations: [...losses, ...wronglyServed({ ...reading, sends: this.workload.sends })],
+      lost: violations.filter(isLoss).flatMap(({ keys = [] }) => keys).length,
+      violations,
     };
   }
 
@@ -115,13 +112,11 @@ export class ProductionLoad implements AsyncDisposable {
     await this.workload[Symbol.asyncDispose]();
   }
 
-  async #read(groups: readonly string[]): Promise<WorkloadReading> {
-    const [{ site, plan }, { sends, deliveries, topics }, atMs] = [this.#options, this.workload, Date.now()];
+  async #read(groups: readonly string[]): Promise<Omit<WorkloadReading, 'atMs' | 'wait'>> {
+    const [{ site, plan }, { sends, deliveries, topics }, readMs] = [this.#options, this.workload, Date.now()];
     const queuesOf = async (brokerName: string) =>
       await readQueues(site.operator, { brokerName, address: (await site.servingMaster(brokerName)).address }, topics);
     const served = (await Promise.all(groups.map(queuesOf))).flat().flatMap(({ messages }) => messages);
-    // A plan that drains stores discards what the consumers have processed.
-    const done = keysOf(drainsStores(plan) ? deliveries : []);
-    return { sends: sends.filter(({ key }) => !done.has(key)), deliveries, served, atMs, untilMs: Infinity };
+    return { type: 'workload', sends, deliveries, served, readMs, untilMs: Infinity, isDrained: drainsStores(plan) };
   }
 }

@@ -5,6 +5,8 @@ import { keyOf } from '../../judge/history/contents.ts';
 import { type BackgroundLoop, startLoop } from '../../traffic/loops.ts';
 import type { Site } from '../site.ts';
 import { delayedConsumers, delayedTopic, retryingGroup } from './load-topic.ts';
+import type { Served } from '../../judge/presence.ts';
+import { servedOf, retryKeyOf } from '../../traffic/deliveries.ts';
 
 const pauseMs = 250;
 /** Retries are further apart than the quiet period of `not written`, as in production, where they wait for up to 2 hours. */
@@ -12,12 +14,10 @@ const failureEveryMs = 2_000;
 
 /** Consumes the delayed messages, and sends some of them back to their broker for a retry. */
 export class RetryingConsumer implements AsyncDisposable {
-  /** The keys of the messages that were received. */
-  readonly received = new Set<string>();
+  /** The messages and the retries that were received, by key. */
+  readonly received = new Map<string, Served>();
   /** The retries that brokers have accepted. */
   readonly retries: { readonly key: string; readonly address: string; readonly acceptedMs: number }[] = [];
-  /** The keys of the retries that were received. */
-  readonly retried = new Set<string>();
   /** Whether the consumer fails on any more messages. */
   fails = false;
   readonly #operator: Operator;
@@ -73,11 +73,11 @@ export class RetryingConsumer implements AsyncDisposable {
   }
 
   async #consume(group: string, address: string, message: StoredMessage): Promise<void> {
-    const key = keyOf(message);
-    if (message.topic !== delayedTopic) return void this.retried.add(key);
+    const isRetry = message.topic !== delayedTopic;
+    const key = isRetry ? retryKeyOf(message) : keyOf(message);
     if (this.received.has(key)) return;
-    this.received.add(key);
-    if (!this.fails || Date.now() < (this.#failedMs.get(group) ?? 0) + failureEveryMs) return;
+    this.received.set(key, { ...servedOf(message), key });
+    if (isRetry || !this.fails || Date.now() < (this.#failedMs.get(group) ?? 0) + failureEveryMs) return;
     this.#failedMs.set(group, Date.now());
     const failed = {
       consumerGroup: retryingGroup,
@@ -85,7 +85,7 @@ export class RetryingConsumer implements AsyncDisposable {
       delayLevel: this.#delayLevel,
     };
     await this.#operator.sendBack(address, failed).then(
-      () => this.retries.push({ key, address, acceptedMs: Date.now() }),
+      () => this.retries.push({ key: retryKeyOf(message), address, acceptedMs: Date.now() }),
       // A broker that refuses writes refuses retries too. Apache's consumers then keep the message themselves.
       () => undefined,
     );

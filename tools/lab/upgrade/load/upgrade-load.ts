@@ -5,6 +5,7 @@ import {
   type Delivery,
   type Violation,
   violation,
+  keysOf,
 } from '../../judge/history/ledger.ts';
 import { deliveredMessagesKept } from '../../judge/invariants/delivered.ts';
 import {
@@ -20,8 +21,8 @@ import { drainBroker } from '../../traffic/drain.ts';
 import type { Ledger } from '../../traffic/ledger-files.ts';
 import { readerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { withOrigins } from '../../judge/loss-context.ts';
-import { keysOf } from '../../judge/presence.ts';
+import { withOrigins } from '../../judge/origins.ts';
+import { keyRows } from '../../judge/presence.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
 import type { UpgradePlan } from '../plan-file.ts';
@@ -30,6 +31,11 @@ import { delayedConsumers, delayedTopic } from './load-topic.ts';
 import type { ProductionCheck, ProductionLoad } from './production-load.ts';
 import type { InSyncLogs } from './second-loss.ts';
 import { slaveLogs } from './slave-logs.ts';
+import { noLoss } from '../../assertions/messages/message-evidence.ts';
+import { isLoss } from '../../judge/checks.ts';
+import type { GroupEvidence } from '../../judge/history/reading.ts';
+import { HistoryRecorder } from '../../run/history-recorder.ts';
+import { keysInEveryLog, keysStoredBy } from '../stores/stored-keys.ts';
 
 export interface UpgradeLoadOptions {
   readonly site: Site;
@@ -77,6 +83,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   readonly consumers: readonly LoadConsumer[];
   readonly #options: UpgradeLoadOptions;
   readonly #traffic: Traffic;
+  readonly #history: HistoryRecorder;
   /** A string says why there is none. */
   readonly #delayed: DelayedLoad | string | undefined;
   /** When each group's store was discarded, in ms since the epoch. */
@@ -89,6 +96,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     this.#traffic = traffic;
     const { plan, site, seed, evidenceFolder } = options;
     this.#delayed = plan && (whyNoDelayedMessages(plan, site) ?? new DelayedLoad(site, plan, seed, evidenceFolder));
+    this.#history = new HistoryRecorder(evidenceFolder);
     this.topics = [options.topic];
     this.#safeBefore = new Set(this.#safeNow);
     this.consumers = [{ topic: options.topic, consumerGroup: readerGroup }];
@@ -111,11 +119,6 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   get attempts(): readonly SendAttempt[] {
     return this.#ledger.attempts;
-  }
-
-  /** The keys of the acknowledged delayed messages. */
-  get delayedKeys(): readonly string[] {
-    return this.#delayedSends.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key);
   }
 
   get figures(): LoadCounts {
@@ -161,14 +164,15 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   /**
    * Stops the producers, waits for consumers to catch up, reads every master, and compares the result with the ledger.
-   * `found` has the keys of the ordinary and delayed messages that were read.
+   * `losses` reports the messages in `lost`, except those that the scenario has `sacrificed`.
    * @param goesOn keep the consumer running, so that producers can start again
    * @param owedUntilMs do not wait for in-sync replicas to have messages acknowledged after this time
    */
   async checkMessages(
     goesOn = false,
     owedUntilMs = Infinity,
-  ): Promise<MessageCheck & InSyncLogs & { readonly found: ReadonlySet<string> }> {
+    sacrificed?: ReadonlySet<string>,
+  ): Promise<MessageCheck & InSyncLogs & { readonly losses: readonly Violation[] }> {
     await this.off();
     const log = await this.#readable();
     const skipped = await this.#undelivered(new Set(log.map(({ key }) => key)));
@@ -203,19 +207,34 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       deadline,
     });
     const { lost, violations } = checkHistory({ ...messages, replicas, progress: [], calm: [] });
+    const group = this.#group;
+    const judged = this.#history.record({
+      type: 'presence',
+      kind: 'message',
+      sent: this.attempts,
+      served: whole,
+      wait: 'full',
+      logKeys: keysInEveryLog(site, lost),
+      sacrificed,
+      group,
+    });
     const repeated = deliveries.length - new Set(deliveries.map(placeOf)).size;
     const text = `${this.#summary(log, lost.length, repeated)}, not delivered: ${skipped}${unread}`;
     const unknownStored = storedWithoutResponse(this.#ledger.attempts, log).length;
     const figures = { ...this.figures, unknownStored, readable: log.length };
     const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
     const early = await this.#givenTooEarly(deliveries, whole, new Set(lost.map(({ key }) => key)));
-    const { overdue, arrived = [], ...delayed } = await this.#checkDelayed();
-    const production = await this.#options.production?.check(this.#runningGroups);
-    const found = keysOf(whole).union(new Set(arrived));
+    const { overdue, ...delayed } = await this.#checkDelayed();
+    const production = await this.#options.production?.check(this.#runningGroups, this.#history);
     return {
       lost,
-      found,
-      violations: [...violations, ...early, ...skippers, ...overdue, ...(production?.violations ?? [])],
+      losses: judged.violations.filter(isLoss),
+      violations: [
+        ...[...violations, ...early].map((one) => withOrigins(one, this.attempts, group)),
+        ...skippers,
+        ...overdue,
+        ...(production?.violations ?? []),
+      ],
       production,
       skipped,
       repeated,
@@ -226,10 +245,34 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     };
   }
 
-  withOrigins(violations: readonly Violation[]): Violation[] {
+  /** Stops the producers, and checks only that some replica's log has each message. @param isHarmful the plan may lose any */
+  async checkLogs(isHarmful: boolean): Promise<Violation[]> {
+    await this.off();
+    const served = keyRows(new Set(this.#options.site.brokers.flatMap((member) => Array.from(keysStoredBy(member)))));
+    const reading = {
+      type: 'presence',
+      served,
+      wait: 'full',
+      group: this.#group,
+      sacrificed: keysOf(isHarmful ? this.attempts : []),
+    } as const;
+    return [
+      ...this.#history.record({ ...reading, kind: 'message', sent: this.attempts }).violations,
+      ...this.#history.record({ ...reading, kind: 'timer', sent: this.#delayedSends }).violations,
+    ];
+  }
+
+  /** No loss is allowed, because every step of a plan is deliberate. */
+  get #group(): GroupEvidence {
     const { brokers, observer } = this.#options.site;
-    const brokerAt = (storeHost: string) => brokers.find(({ address }) => address === storeHost)?.name;
-    return withOrigins(violations, { attempts: [...this.attempts, ...this.#delayedSends], brokerAt }, observer.history);
+    const history = observer.history.filter(({ kind }) => kind !== 'route');
+    return {
+      name: '',
+      history,
+      brokers: new Map(brokers.map(({ address, name }) => [address, name])),
+      copies: [],
+      tolerance: noLoss,
+    };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -246,16 +289,12 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return this.#delayed instanceof DelayedLoad ? this.#delayed.receipts : [];
   }
 
-  async #checkDelayed(): Promise<
-    Pick<MessageCheck, 'delayed' | 'retries'> & { overdue: readonly Violation[]; arrived?: ReadonlySet<string> }
-  > {
+  async #checkDelayed(): Promise<Pick<MessageCheck, 'delayed' | 'retries'> & { overdue: readonly Violation[] }> {
     if (!(this.#delayed instanceof DelayedLoad)) return { delayed: this.#delayed, overdue: [] };
-    const read = async () => {
-      const logs = await Promise.all(this.#runningGroups.map((group) => this.#messagesOf(group, delayedTopic)));
-      return new Set(logs.flat().map(({ key }) => key));
-    };
-    const { acknowledged, retries, violations, arrived } = await this.#delayed.check(read, this.#options.deadline);
-    return { delayed: acknowledged, retries, overdue: violations, arrived };
+    const read = async () =>
+      (await Promise.all(this.#runningGroups.map((group) => this.#messagesOf(group, delayedTopic)))).flat();
+    const { acknowledged, retries, violations } = await this.#delayed.check(read, this.#history, this.#group);
+    return { delayed: acknowledged, retries, overdue: violations };
   }
 
   /** Every message of the topic on the masters of running groups, once all are visible. */

@@ -10,7 +10,6 @@ import { until } from '../../../base/waiting/until.ts';
 import { PinnedProducer } from '../../../lab/actions/clients/pinned-producer.ts';
 import { healEverything } from '../../../lab/actions/faults/heal-everything.ts';
 import { LedgerCheck } from '../../../lab/assertions/messages/ledger-check.ts';
-import { allowedLossWindows } from '../../../lab/assertions/messages/loss-windows.ts';
 import { OutageMeter } from '../../../lab/assertions/messages/outage-meter.ts';
 import { awaitGroupOnline } from '../../../lab/assertions/roles/group.ts';
 import { startLinkServer } from '../../../lab/network/link-server.ts';
@@ -23,6 +22,7 @@ import { type Site, type SiteMember, isRunning, roleModeOf } from '../../../lab/
 import { keptSettings } from '../../../lab/user-cluster/kept-settings.ts';
 import { withOwnTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
+import { bySettings } from '../../../lab/assertions/messages/message-evidence.ts';
 
 /** The result of disconnecting a master. These fields appear in the JSON output. */
 export type Disconnection = {
@@ -138,7 +138,7 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean) {
   await (hasOwnTimeouts ? producer.stopAfterRouteRefresh() : producer.stop());
   await healEverything(trial);
   await trial.traffic.stopProducing();
-  const { lost, overload } = await trial.with(LedgerCheck).checkAll(allowedLossWindows(trial));
+  const { lost, overload } = await trial.with(LedgerCheck).checkAll(bySettings);
   if (overload !== undefined) throw overload;
   return { acknowledged: trial.traffic.ledger.tally.count('SEND_OK'), lost: lost.length };
 }

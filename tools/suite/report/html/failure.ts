@@ -7,7 +7,7 @@ import { reasonFor } from '../text/reason.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import type { ScenarioResult } from '../types.ts';
 import { wasOverloaded } from '../verdict-of-error.ts';
-import { reasonOf } from '../verdict.ts';
+import { reasonOf, remarksOn } from '../verdict.ts';
 import { fileLink } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
@@ -40,7 +40,7 @@ export function renderCause(scenario: ScenarioResult, { step }: FailurePoint): s
     data === null
       ? ''
       : `<details><summary>Raw data</summary><pre tabindex="0">${escape(data.slice(0, dataMax))}</pre></details>`;
-  return `<section class="why"><h4>Why</h4><p><b>${escape(reasonOf(scenario))}</b></p>${load}${at}${more}</section>`;
+  return `<section class="why"><h4>Why</h4><p><b>${escape(reasonOf(scenario))}</b> ${escape(remarksOn(scenario).join(' '))}</p>${load}${at}${more}</section>`;
 }
 
 /** Longer data is truncated. `report.json` has all of it. */

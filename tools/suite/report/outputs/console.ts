@@ -5,10 +5,11 @@ import { featureFileText } from '../text/feature-file.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
-import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
+import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel, remarksOn } from '../verdict.ts';
 import { counted, secondsText } from '../../../base/text/units.ts';
 import { wrapForTerminal } from '../../../base/text/wrap.ts';
 import { renderCompatibilityTable } from './console-table.ts';
+import { leftUncheckedText } from '../text/left-unchecked.ts';
 
 /** The most scenarios listed per verdict. The HTML report has all of them. */
 const listedMax = 30;
@@ -42,7 +43,11 @@ export function renderSummary(report: RunReport): string {
     ...listOf(report, 'fail', (scenario) => describe(report, scenario)),
     ...listOf(report, 'inconclusive', (scenario) => describe(report, scenario)),
     ...listOf(report, 'deviates', (scenario) =>
-      wrapped(`KNOWN ISSUE  ${reasonOf(scenario)}\n  scenario: ${titleOf(scenario)}`),
+      wrapped(
+        [`KNOWN ISSUE  ${reasonOf(scenario)}`, `scenario: ${titleOf(scenario)}`, ...leftUncheckedText(scenario)].join(
+          '\n  ',
+        ),
+      ),
     ),
     ...unsupported(report),
   ].join('\n\n');
@@ -75,7 +80,7 @@ function describe(report: RunReport, scenario: ScenarioResult): string {
   return [
     wrapped(`${verdictLabel(scenario).toUpperCase()}  ${titleOf(scenario)}`),
     wrapped(`  ${reasonOf(scenario)}`),
-    ...(scenario.clues ?? []).map((clue) => wrapped(`  ${clue}`)),
+    ...remarksOn(scenario).map((clue) => wrapped(`  ${clue}`)),
     `  run it again: ${replayCommand(report, scenario)}`,
   ].join('\n');
 }

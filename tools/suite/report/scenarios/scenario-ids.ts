@@ -6,6 +6,7 @@ import { AstBuilder, compile, GherkinClassicTokenMatcher, Parser } from '@cucumb
 import { type GherkinDocument, IdGenerator, type Pickle, type Scenario } from '@cucumber/messages';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { NamedScenario } from './scenario-names.ts';
+import { refersTo } from '../../../model/known-issues/signature.ts';
 
 const idTagPrefix = '@id:';
 
@@ -58,11 +59,6 @@ let builtIn: readonly DefinedScenario[] | undefined;
 
 export function builtInScenarios(): readonly DefinedScenario[] {
   return (builtIn ??= globSync('features/**/*.feature', { cwd: projectRoot }).sort().flatMap(scenariosOfFile));
-}
-
-/** Whether `reference` selects the scenario `id`. The id of an outline selects all of its rows. */
-export function refersTo(reference: string, id: string | undefined): boolean {
-  return id !== undefined && (id === reference || id.startsWith(`${reference}/`));
 }
 
 /** The built-in scenario with this id, or the rows of the outline. Empty for an unknown id. */

@@ -13,7 +13,7 @@ import { reasonOf, runSummary } from '../verdict.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { failoverFailure } from '../../../lab/assertions/roles/unexpected-failovers.ts';
 import type { MasterSwitch } from '../../../lab/cluster/master-switches.ts';
-import { reportedViolation } from '../evidence.ts';
+import { reportedViolation } from '../message-verdict.ts';
 
 const step = (kind: string, text: string, failure?: FailureDetails): StepResult => ({
   kind,

@@ -49,7 +49,9 @@ export function decisiveViolation(scenario: ScenarioResult): ScenarioResult['bro
   const { broken, failureDetails, steps } = scenario;
   const own = failureDetails === undefined ? [] : violationsIn(failureDetails);
   const { check } = own.find(isSafetyViolation) ?? own[0] ?? {};
-  if (check !== undefined) return broken.find((one) => one.check === check) ?? broken[0];
+  const same = broken.filter((one) => one.check === check);
+  if (check !== undefined)
+    return same.find(({ text }) => failureDetails!.message.includes(text)) ?? same[0] ?? broken[0];
   return failedSteps(steps).length > 1 && failureDetails !== undefined ? undefined : broken[0];
 }
 

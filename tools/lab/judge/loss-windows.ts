@@ -1,13 +1,10 @@
 // Computes when a group's settings allow acknowledged messages to be lost. A window opens only for a broker that was
 // replaced as master or lost unflushed data, and covers only the messages that this broker acknowledged.
-import { starvation } from '../../../base/waiting/starvation.ts';
-import { type FaultName, faults } from '../../faults/faults.ts';
-import { isOn, type Settings } from '../../../base/input/settings-file.ts';
-import type { Trial } from '../../trial/trial.ts';
-import type { Allowance } from '../../judge/allowance.ts';
-import { syncRemovalRangeMs } from '../intervals.ts';
-import { type MasterTerm, masterTerms } from '../../judge/history/master-terms.ts';
-import type { Timed } from '../../judge/history/events.ts';
+import { isOn } from '../../base/input/settings-file.ts';
+import { type MasterTerm, masterTerms, recordsOf } from './history/master-terms.ts';
+import type { Timed } from './history/events.ts';
+import { faultPeriods, type FaultPeriod } from './history/fault-periods.ts';
+import type { Allowance, Durability } from './history/reading.ts';
 
 /** With ASYNC_FLUSH, a message is on the disk at most this long after its acknowledgement (flushCommitLogThoroughInterval). */
 const flushedAfterMs = 10_000;
@@ -17,89 +14,26 @@ const flushedAfterMs = 10_000;
  */
 const committedAfterMs = 2_000;
 
-/** The settings that decide what a group may lose. Each server has one entry for its file, and one for each change at run time. */
-export interface Durability {
-  readonly group: string;
-  /** Keyed by replica name. */
-  readonly brokers: ReadonlyMap<string, readonly Settings[]>;
-  readonly controllers: readonly Settings[];
-  /** How far a slave in the SyncStateSet may lag behind. */
-  readonly lagMs: number;
-  /** The factor by which load delayed flushes. Default: 1. */
-  readonly stretch?: number;
-}
-
-function durabilityOf(trial: Trial): Durability {
-  const { cluster, replicas, controllers, group } = trial;
-  return {
-    group,
-    brokers: new Map(replicas.map((server) => [server.name, cluster.settingsOverTime(server)])),
-    controllers: controllers.flatMap((server) => cluster.settingsOverTime(server)),
-    lagMs: syncRemovalRangeMs(trial)[1],
-  };
-}
-
-/** The periods in which the settings allow a loss, assuming that the servers meet their timeouts. */
-export function allowedLossWindows(trial: Trial): Allowance[] {
-  return lossWindows(trial.cluster.observer.history, durabilityOf(trial));
-}
-
-/** The loss windows if replication and flushes were as slow as the machine. Load cannot explain a loss outside them. */
-export function lossWindowsUnderLoad(trial: Trial): Allowance[] {
-  const [{ history }, durability] = [trial.cluster.observer, durabilityOf(trial)];
-  const stretch = starvation.stretchIn(history[0]?.atMs ?? Date.now(), Date.now());
-  return lossWindows(history, { ...durability, lagMs: durability.lagMs * stretch, stretch });
-}
-
-/** Whether the settings let this master acknowledge a message that a possible successor lacks. */
-export function acknowledgesEarly(trial: Trial, master: string): boolean {
-  return !isReplicatedSafely(master, durabilityOf(trial));
-}
-
-export function lossWindows(history: readonly Timed[], durability: Durability): Allowance[] {
+/** @param stretch the factor by which load delayed replication and flushes */
+export function lossWindows(history: readonly Timed[], durability: Durability, stretch = 1): Allowance[] {
   const terms = masterTerms(history, durability.group);
-  const outages = outagesIn(history);
+  const outages = faultPeriods(history);
   const ofFailovers = terms.slice(0, -1).flatMap((term, i) => {
     if (isReplicatedSafely(term.broker, durability)) return [];
-    return failoverWindow({ term, later: terms.slice(i + 1), outages, history }, durability);
+    return failoverWindow(
+      { term, later: terms.slice(i + 1), outages, history },
+      { ...durability, lagMs: durability.lagMs * stretch },
+    );
   });
-  return [...ofFailovers, ...outages.flatMap((outage) => unflushedWindow(outage, durability))];
+  return [...ofFailovers, ...outages.flatMap((outage) => unflushedWindow(outage, durability, stretch))];
 }
 
 /** Whether every replica that can be elected has a message before this master acknowledges it. */
-function isReplicatedSafely(master: string, { brokers, controllers }: Durability): boolean {
+export function isReplicatedSafely(master: string, { brokers, controllers }: Durability): boolean {
   const isClean = !controllers.some(({ enableElectUncleanMaster }) => isOn(enableElectUncleanMaster));
   return (brokers.get(master) ?? []).every(({ allAckInSyncStateSet, inSyncReplicas = 1 }) =>
     isOn(allAckInSyncStateSet) ? isClean : Number(inSyncReplicas) >= brokers.size,
   );
-}
-
-interface Outage {
-  readonly servers: readonly string[];
-  readonly fault: FaultName | null;
-  readonly fromMs: number;
-  readonly untilMs: number;
-  /** When the process of the server exited, for a fault that ends it. */
-  readonly exitMs: number | null;
-}
-
-function outagesIn(history: readonly Timed[]): Outage[] {
-  return history.flatMap((event, i): Outage[] => {
-    const nextMs = (matches: (later: Timed) => boolean) =>
-      history.find((one, j) => j > i && matches(one))?.atMs ?? Infinity;
-    if (event.kind === 'link' && event.what !== 'healed') {
-      const untilMs = nextMs((one) => one.kind === 'link' && one.link.join() === event.link.join());
-      return [{ servers: event.link, fault: null, fromMs: event.atMs, untilMs, exitMs: null }];
-    }
-    if (event.kind !== 'fault' || event.what !== 'begins') return [];
-    const { server, atMs: fromMs } = event;
-    const fault = event.fault as FaultName;
-    const untilMs = nextMs(
-      (one) => one.kind === 'fault' && one.what === 'mended' && one.server === server && one.fault === fault,
-    );
-    const isExit = (one: Timed) => one.kind === 'process' && one.process === server && one.isExit === true;
-    return [{ servers: [server], fault, fromMs, untilMs, exitMs: faults[fault].endsProcess ? nextMs(isExit) : null }];
-  });
 }
 
 interface Failover {
@@ -107,7 +41,7 @@ interface Failover {
   readonly term: MasterTerm;
   /** The terms after it; at least one. */
   readonly later: readonly MasterTerm[];
-  readonly outages: readonly Outage[];
+  readonly outages: readonly FaultPeriod[];
   readonly history: readonly Timed[];
 }
 
@@ -137,6 +71,7 @@ function failoverWindow({ term, later, outages, history }: Failover, { group, br
   const hasEnded = exitMs !== Infinity && !startedBetween(history, broker, exitMs, replacedMs);
   return {
     event: 'failover',
+    atMs: replacedMs,
     broker,
     afterMs: behindMs - lagMs,
     untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs),
@@ -147,8 +82,8 @@ function failoverWindow({ term, later, outages, history }: Failover, { group, br
  * Returns when a master had left the SyncStateSet before its election: Infinity if it was still a member, and -Infinity
  * if it had never been one.
  */
-function outOfSyncSince(history: readonly Timed[], group: string, { broker, seenMs }: MasterTerm): number {
-  const records = history.filter((event) => event.kind === 'record').filter((record) => record.group === group);
+export function outOfSyncSince(history: readonly Timed[], group: string, { broker, seenMs }: MasterTerm): number {
+  const records = recordsOf(history, group);
   const before = records.filter(({ atMs, master }) => atMs < seenMs && master !== null);
   const lastInSync = before.findLastIndex(({ inSync }) => inSync.includes(broker));
   return lastInSync === -1 ? -Infinity : (before[lastInSync + 1]?.atMs ?? Infinity);
@@ -161,8 +96,9 @@ function startedBetween(history: readonly Timed[], name: string, fromMs: number,
 
 /** The window of messages that a broker had acknowledged but not yet written when its process exited. */
 function unflushedWindow(
-  { servers, fault, fromMs, exitMs }: Outage,
-  { brokers, stretch = 1 }: Durability,
+  { servers, fault, fromMs, exitMs }: FaultPeriod,
+  { brokers }: Durability,
+  stretch: number,
 ): Allowance[] {
   const broker = servers[0]!;
   const lazy = (brokers.get(broker) ?? []).filter(({ flushDiskType }) => flushDiskType !== 'SYNC_FLUSH');
@@ -174,6 +110,7 @@ function unflushedWindow(
     {
       event: fault === 'power-loss' ? fault : 'crash',
       broker,
+      atMs: exitMs,
       afterMs: fromMs - writtenAfterMs * stretch,
       untilMs: exitMs,
     },

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt, Violation } from './history/ledger.ts';
-import { withLossContext, withOrigins } from './loss-context.ts';
+import { type SendAttempt, type Violation, countedViolation } from './history/ledger.ts';
+import { withLossContext, withOrigins } from './origins.ts';
 import type { Timed } from './history/events.ts';
 
 const attempt = (answeredMs: number, port = 1) => {
   const offsetMsgId = `7F000001${port.toString(16).padStart(8, '0')}${'0'.repeat(16)}`;
   return { key: `k${answeredMs}`, outcome: 'SEND_OK', brokerName: 'broker-a', answeredMs, offsetMsgId } as SendAttempt;
 };
-const brokerAt = (address: string) => `broker-a-${Number(address.split(':')[1]) - 1}`;
+const brokers = new Map([0, 1, 2].map((n) => [`127.0.0.1:${n + 1}`, `broker-a-${n}`]));
 const record = (atMs: number, master: string, ...inSync: string[]): Timed => {
   return {
     kind: 'record',
@@ -30,21 +30,14 @@ test('a loss names the broker that acknowledged the messages, and the faults at 
     { kind: 'fault', atMs: 4, server: 'broker-a-1', fault: 'killed', what: 'begins' },
     record(9, 'broker-a-1', 'broker-a-1'),
   ];
-  const violations: Violation[] = [
-    { check: 'no-acknowledged-loss', text: '2 acknowledged messages are not readable', rows: [], keys: ['k5', 'k7'] },
-    { check: 'exactly-once', text: 'stored twice', rows: [] },
-  ];
-  const told = withLossContext(violations, { attempts: [attempt(7), attempt(5), attempt(3)] }, history);
-  assert.deepEqual(
-    told.map(({ text }) => text),
-    [
-      '2 acknowledged messages are lost. broker-a-0 acknowledged the first of them in this state: broker-a-1 is killed, the SyncStateSet is broker-a-0 and broker-a-1',
-      'stored twice',
-    ],
+  const loss = countedViolation('no-acknowledged-loss', 2, 'acknowledged messages are lost', []);
+  assert.equal(
+    withLossContext(loss, [attempt(7), attempt(5)], { history, brokers: new Map() }).text,
+    '2 acknowledged messages are lost. broker-a-0 acknowledged the first of them in this state: fault "killed" on broker-a-1, the SyncStateSet is broker-a-0 and broker-a-1',
   );
-  assert.equal(withLossContext(violations, { attempts: [] }, history), violations);
-  const [byAnother] = withLossContext(violations, { attempts: [attempt(5, 3)], brokerAt }, history);
-  assert.match(byAnother!.text, /^1 acknowledged messages are lost\. broker-a-2 acknowledged the first/);
+  assert.match(withLossContext(loss, [attempt(5, 3)], { history, brokers }).text, /broker-a-2 acknowledged the first/);
+  const other: Violation = { check: 'exactly-once', text: 'stored twice', rows: [] };
+  assert.equal(withLossContext(other, [attempt(5)], { history, brokers }), other);
 });
 
 test('lost messages have one origin for each broker and term', () => {
@@ -52,7 +45,7 @@ test('lost messages have one origin for each broker and term', () => {
   const attempts = [attempt(8), attempt(12), attempt(15, 2), attempt(25), attempt(30)];
   const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k8', 'k12', 'k15', 'k25'] };
   const sends = (...indexes: number[]) => indexes.map((i) => [attempts[i]!.sentMs, attempts[i]!.answeredMs]);
-  assert.deepEqual(withOrigins([loss], { attempts, brokerAt }, history)[0]!.origins, [
+  assert.deepEqual(withOrigins(loss, attempts, { history, brokers }).origins, [
     { broker: 'broker-a-0', fromMs: 8, untilMs: 12, sends: sends(0, 1) },
     { broker: 'broker-a-1', fromMs: 15, untilMs: 15, sends: sends(2) },
     { broker: 'broker-a-0', fromMs: 25, untilMs: 25, sends: sends(3) },
@@ -67,7 +60,10 @@ test("the successor of a broker comes from its own group's terms", () => {
   );
   const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k5', 'k6'] };
   assert.deepEqual(
-    withOrigins([loss], { attempts }, history)[0]!.origins!.map(({ broker, successorId }) => [broker, successorId]),
+    withOrigins(loss, attempts, { history, brokers: new Map() }).origins!.map(({ broker, successorId }) => [
+      broker,
+      successorId,
+    ]),
     [
       ['broker-a-0', undefined],
       ['b-0', 7],
@@ -84,8 +80,8 @@ test('a broker that was upgraded has an origin for each release', () => {
     release,
   });
   const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k5', 'k15'] };
-  const sends = { attempts: [attempt(5), attempt(15)], brokerAt };
-  const { origins } = withOrigins([loss], sends, [start(1, '5.3.3'), start(10, '5.5.1')])[0]!;
+  const sends = [attempt(5), attempt(15)];
+  const { origins } = withOrigins(loss, sends, { history: [start(1, '5.3.3'), start(10, '5.5.1')], brokers });
   assert.deepEqual(
     origins!.map(({ release }) => release),
     ['5.3.3', '5.5.1'],

@@ -1,0 +1,32 @@
+title: A replica that lacks acknowledged messages can lead although another in-sync replica has them. That one then deletes its copy.
+harm: lost
+role: broker
+hits:
+  modes: [controller]
+  settings:
+    flushDiskType: ASYNC_FLUSH
+affected: '>=5.0.0 <=5.5.1'
+seen: []
+fixed: null
+source:
+  - org.apache.rocketmq.controller.elect.impl.DefaultElectPolicy#tryElect
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate
+avoid:
+  text: Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that neither a successor nor a restarted master lacks a message.
+cause: >-
+  A master that lost unflushed messages with its power stays master if it returns before an election. An election compares only the
+  offsets of the last heartbeats. In both cases, the slaves truncate their logs to the master's.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/elect/impl/DefaultElectPolicy.java]
+proof:
+  scenario: master-resumes-with-shorter-log
+shows:
+  - loses:
+      traits: [copy-discarded]
+    settings: {}
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss, timer-delivered, committed-delivered, pop-delivered] }
+audit:
+  leavesDamage: true
+note: >-
+  The range of releases was derived from the source. Switchlab's own server loses these messages too. The election matters only with three
+  or more replicas and without allAckInSyncStateSet, and has no scenario.

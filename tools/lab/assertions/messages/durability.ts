@@ -1,0 +1,27 @@
+import type { Settings } from '../../../base/input/settings-file.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { durabilityKeys, type Durability } from '../../judge/history/reading.ts';
+import { isReplicatedSafely } from '../../judge/loss-windows.ts';
+import { Trial } from '../../trial/trial.ts';
+import { syncRemovalRangeMs } from '../intervals.ts';
+
+export function durabilityOf(trial: Trial): Durability {
+  const { cluster, replicas, controllers, group } = trial;
+  const settingsOf = (server: PlannedServer) => cluster.settingsOverTime(server).map(onlyDurability);
+  return {
+    group,
+    brokers: new Map(replicas.map((server) => [server.name, settingsOf(server)])),
+    controllers: controllers.flatMap(settingsOf),
+    lagMs: syncRemovalRangeMs(trial)[1],
+  };
+}
+
+/** Whether the settings let this master acknowledge a message that a possible successor lacks. */
+export function acknowledgesEarly(trial: Trial, master: string): boolean {
+  return !isReplicatedSafely(master, durabilityOf(trial));
+}
+
+/** The history is saved, and other settings may be secret. */
+function onlyDurability(settings: Settings): Settings {
+  return Object.fromEntries(Object.entries(settings).filter(([key]) => durabilityKeys.includes(key)));
+}

@@ -1,0 +1,108 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Settings } from '../../base/input/settings-file.ts';
+import { allFaultNames, faults } from '../faults/faults.ts';
+import { allAck, begins, failover, fault, first, record, second } from './history/timeline.fixture.ts';
+import { classify } from './classify.ts';
+import { endsProcess, type Timed } from './history/events.ts';
+import type { GroupEvidence } from './history/reading.ts';
+
+const third = 'broker-a-2';
+const copyOn = (broker: string) => ({ copies: [{ broker, keys: new Set(['k']) }] });
+
+/** The class of a missing message that the first broker acknowledged at `answeredMs`, and whether a copy of it was discarded. */
+function classOf(
+  answeredMs: number,
+  events: readonly Timed[],
+  settings: Settings = {},
+  more: Partial<GroupEvidence> = {},
+) {
+  const names = [first, second, third];
+  const group: GroupEvidence = {
+    name: 'broker-a',
+    history: [begins, ...events].sort((a, b) => a.atMs - b.atMs),
+    brokers: new Map(names.map((name) => [name, name])),
+    copies: [],
+    tolerance: { of: 'settings' },
+    durability: {
+      group: 'broker-a',
+      brokers: new Map(names.map((name) => [name, [settings]])),
+      controllers: [{}],
+      lagMs: 2_000,
+    },
+    ...more,
+  };
+  const send = {
+    key: 'k',
+    brokerName: 'broker-a',
+    address: first,
+    sentMs: answeredMs - 5,
+    answeredMs,
+    outcome: 'SEND_OK',
+    offsetMsgId: null,
+  } as const;
+  const { fates, violations } = classify([{ key: 'k', kind: 'message', state: 'gone', send }], { group, wait: 'full' });
+  const name = fates.get('k')!.class;
+  assert.equal(violations.length, name === 'allowed' ? 0 : 1);
+  return violations[0]?.origins![0]!.traits!.includes('copy-discarded') ? `${name}, discarded` : name;
+}
+
+const [powerLoss, kill] = [fault(first, 'power-loss'), [...fault(first, 'killed'), failover]];
+
+test('a power loss allows a loss only if every in-sync copy lost power', () => {
+  assert.equal(classOf(95_000, [...powerLoss, failover], allAck), 'lost');
+  assert.equal(classOf(95_000, powerLoss, allAck), 'lost, discarded');
+  assert.equal(classOf(95_000, [...powerLoss, ...fault(second, 'power-loss'), failover], allAck), 'allowed');
+  assert.equal(classOf(85_000, [...powerLoss, ...fault(second, 'power-loss'), failover], allAck), 'lost');
+  assert.equal(classOf(95_000, [record(90_000, first, 1, first), ...powerLoss], allAck), 'allowed');
+});
+
+test('a DLedger group may lose messages only if a majority lost power', () => {
+  const dledger = { enableDLegerCommitLog: true };
+  assert.match(classOf(95_000, powerLoss, dledger), /^lost/);
+  assert.equal(classOf(95_000, [...powerLoss, ...fault(second, 'power-loss')], dledger), 'allowed');
+});
+
+test('a failover allows no loss of what a surviving in-sync replica had', () => {
+  const ofThree = [record(1, first, 1, first, second, third), ...kill];
+  assert.equal(classOf(99_000, kill), 'allowed');
+  assert.equal(classOf(99_000, kill, {}, copyOn(second)), 'lost');
+  assert.equal(classOf(99_000, ofThree, {}, copyOn(third)), 'lost, discarded');
+  assert.equal(classOf(99_000, kill, {}, copyOn(third)), 'allowed');
+});
+
+test('a successor that joined the SyncStateSet after an acknowledgement had that message, whatever the load', () => {
+  const rejoined = [
+    ...fault(second, 'killed', 94_000),
+    record(94_600, first, 1, first),
+    record(99_000, first, 1, first, second),
+    ...kill,
+  ];
+  assert.equal(classOf(96_000, rejoined, {}, { stretch: 6 }), 'lost');
+  assert.equal(classOf(99_500, rejoined), 'allowed');
+});
+
+test('load makes a loss beyond the replication lag unknown, not allowed', () => {
+  assert.deepEqual(
+    [1, 3].map((stretch) => classOf(96_000, kill, {}, { stretch })),
+    ['lost', 'unchecked'],
+  );
+});
+
+test('a step that accepts the loss of a tail accepts nothing before or after it', () => {
+  const at = (ms: number, awayMs?: number) =>
+    classOf(ms, kill, {}, { tolerance: { of: 'tail', event: 'failover', broker: first, untilMs: 100_000, awayMs } });
+  // At 100,005, the response was in transit when the master failed.
+  assert.deepEqual(
+    [98_000, 98_001, 100_005, 100_006].map((ms) => at(ms)),
+    ['lost', 'allowed', 'allowed', 'lost'],
+  );
+  assert.deepEqual([at(90_000, 89_900), at(90_000, 90_500)], ['allowed', 'lost']);
+});
+
+test('the judge knows which faults end a process', () => {
+  assert.deepEqual(
+    allFaultNames.filter(endsProcess),
+    allFaultNames.filter((name) => faults[name].endsProcess),
+  );
+});

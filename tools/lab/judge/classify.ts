@@ -1,0 +1,95 @@
+// Puts each acknowledged message of a reading into its class. Every reported loss is derived from these classes, so the two cannot disagree.
+import type { FailureFields } from '../../base/failure.ts';
+import type { Fate, Judgement } from './account.ts';
+import { Allowances } from './allowance.ts';
+import { type Violation, countedViolation, keysOf, type SendReceipt, repeatedRows } from './history/ledger.ts';
+import type { Wait, GroupEvidence } from './history/reading.ts';
+import { lossTraits } from './loss-traits.ts';
+import { withLossContext, withOrigins } from './origins.ts';
+import type { Sighting } from './sighting.ts';
+
+const losses = {
+  message: { check: 'no-acknowledged-loss', what: 'acknowledged messages are lost' },
+  timer: { check: 'timer-delivered', what: 'acknowledged timer or delayed messages were not delivered' },
+  transaction: { check: 'committed-delivered', what: 'committed messages are missing' },
+  pop: { check: 'pop-delivered', what: 'messages were never processed by the POP consumer' },
+  retry: { check: 'retry-delivered', what: 'accepted retries were not delivered' },
+  scheduled: { check: 'waiting', id: 'undelivered', what: 'scheduled messages are not delivered' },
+  delivery: { check: 'no-skip', what: 'readable messages were not delivered' },
+} as const;
+
+interface Circumstances {
+  readonly group?: GroupEvidence;
+  readonly wait: Wait;
+  readonly fields?: FailureFields;
+}
+
+/** @param reported keys that are not reported again */
+export function classify(
+  sightings: readonly Sighting[],
+  { group, wait, fields }: Circumstances,
+  reported: ReadonlySet<string> = new Set(),
+): Judgement {
+  const survivors = survivorsAmong(sightings);
+  const [allowances, underLoad] =
+    group === undefined ? [] : [new Allowances(group, 1, survivors), new Allowances(group, group.stretch, survivors)];
+  const fates = new Map<string, Fate>();
+  const [absent, awaited, settles]: [Sighting[], string[], string[]] = [[], [], []];
+  for (const sighting of sightings) {
+    const { key, state, send, isIntact } = sighting;
+    fates.set(key, { class: state === 'found' || state === 'deleted' ? state : 'unchecked' });
+    if (state === 'unread') awaited.push(key);
+    if (state === 'found' || state === 'deleted' || state === 'unread' || reported.has(key)) continue;
+    const allowedBy = (some?: Allowances) => (send === undefined || isIntact ? undefined : some?.fateOf(send));
+    const allowed = allowedBy(allowances);
+    if (allowed === undefined && state !== 'gone') awaited.push(key);
+    if (allowed === undefined && state === 'missing' && wait === 'none') continue;
+    settles.push(key);
+    if (allowed !== undefined) {
+      fates.set(key, allowed);
+      continue;
+    }
+    absent.push(sighting);
+    // Load can make a loss uncertain, but never allowed.
+    if ((state === 'gone' || (state === 'missing' && wait === 'full')) && !allowedBy(underLoad))
+      fates.set(key, { class: 'lost' });
+  }
+  const isLost = ({ key }: Sighting) => fates.get(key)!.class === 'lost';
+  const groups = Map.groupBy(
+    absent.sort((a, b) => Number(isLost(b)) - Number(isLost(a))),
+    (one) => [one.kind, one.id, isLost(one)].join(),
+  );
+  const violations = Array.from(groups.values(), (same) => {
+    const violation = lossViolation(same, isLost(same[0]!), fields);
+    const sends = same.flatMap(({ send }) => send ?? []);
+    if (group === undefined || sends.length < same.length) return violation;
+    return withLossContext(withOrigins(violation, sends, group, lossTraits(same, survivors, group)), sends, group);
+  });
+  return { fates, violations, awaited, settles };
+}
+
+/** The sends that survived. Of a message that was acknowledged twice, either may be lost. */
+function survivorsAmong(sightings: readonly Sighting[]): SendReceipt[] {
+  if (sightings.every(({ state }) => state === 'found' || state === 'deleted')) return [];
+  const repeated = keysOf(repeatedRows(sightings));
+  return sightings.flatMap(({ key, state, send }) => (state === 'found' && !repeated.has(key) ? (send ?? []) : []));
+}
+
+function lossViolation(same: readonly Sighting[], isCertain: boolean, fields?: FailureFields): Violation {
+  const { kind, id } = same[0]!;
+  const { check, what, ...ofKind } = losses[kind];
+  return countedViolation(
+    check,
+    same.length,
+    isCertain ? what : what.replace('are lost', 'are missing'),
+    same.map(({ key, send }) => send ?? { key }),
+    {
+      id,
+      ...ofKind,
+      fields,
+      keys: same.map(({ key }) => key),
+      ...(!isCertain && { dependsOnTiming: true }),
+      ...(isCertain && kind !== 'message' && same.some(({ state }) => state === 'gone') && { isOvertaken: true }),
+    },
+  );
+}

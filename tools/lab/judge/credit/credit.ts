@@ -1,0 +1,114 @@
+// Attributes failures to known issues. Known issues must explain every violation and every lost message, in all steps
+// and in the final audit.
+import { valid } from 'semver';
+import type { FailureDetails } from '../../../base/failure.ts';
+import { type IssueSymptom, type KnownIssue, releaseMayHaveIssue } from '../../../model/known-issues/known-issue.ts';
+import { failureParts, matchesPart, type FailurePart, refersTo } from '../../../model/known-issues/signature.ts';
+import { isSafetyViolation, isLoss } from '../checks.ts';
+import { type ProcessEvidence, settingsApply, isLogged } from './issue-evidence.ts';
+import { wasDeliveredIn, lostMessagesOf, lostThrough, type LostMessage } from './lost-messages.ts';
+
+interface Candidate {
+  readonly issue: KnownIssue;
+  readonly shown: IssueSymptom;
+}
+
+export interface FailedStep {
+  /** Its text, its former texts and the steps that replace it. Empty for the final audit. */
+  readonly texts: readonly string[];
+  readonly details: FailureDetails;
+}
+
+interface FailedScenario {
+  readonly id?: string;
+  readonly failed: readonly FailedStep[];
+  readonly wasOverloaded?: boolean;
+}
+
+export interface Credit {
+  readonly issues: readonly string[];
+  readonly isComplete: boolean;
+  readonly unexplainedMessages?: number;
+}
+
+/** For each failed step, the known issues that explain all or part of its failure. */
+export function creditFailures(
+  scenario: FailedScenario,
+  issues: readonly KnownIssue[],
+  processes: readonly ProcessEvidence[],
+): Credit[] {
+  const symptoms = issues.flatMap((issue) => (issue.shows ?? []).map((shown) => ({ issue, shown })));
+  const namedFirst = symptoms.sort((a, b) => Number(!a.shown.scenarios) - Number(!b.shown.scenarios));
+  const candidatesFor = (part: FailurePart, step: FailedStep) =>
+    namedFirst.filter((one) => matches(one, part, step, scenario, processes));
+
+  const steps = scenario.failed.map((step) => {
+    const parts = failureParts(step.details);
+    const losses = parts.filter(isLoss).map((part) => creditLoss(part, candidatesFor(part, step), processes));
+    return { step, losses, others: parts.filter((part) => !isLoss(part)) };
+  });
+  const losing = new Set(steps.flatMap(({ losses }) => losses.flatMap((loss) => loss.issues)));
+  const explains = ({ issue, shown }: Candidate) => shown.loses === undefined || losing.has(issue.id);
+
+  return steps.map(({ step, losses, others }) => {
+    const causes = others.map((part) => candidatesFor(part, step).find(explains)?.issue.id);
+    const isExcused = (part: FailurePart) => scenario.wasOverloaded === true && isLiveness(part);
+    const unexplainedMessages = losses.reduce((sum, loss) => sum + loss.unexplained, 0);
+    return {
+      // Data loss comes first, because it matters most to the reader.
+      issues: [...new Set([...losses.flatMap((loss) => loss.issues), ...causes.flatMap((id) => id ?? [])])],
+      isComplete: unexplainedMessages === 0 && others.every((part, i) => causes[i] !== undefined || isExcused(part)),
+      ...(unexplainedMessages === 0 ? {} : { unexplainedMessages }),
+    };
+  });
+}
+
+function matches(
+  { issue, shown }: Candidate,
+  part: FailurePart,
+  step: FailedStep,
+  scenario: Pick<FailedScenario, 'id'>,
+  processes: readonly ProcessEvidence[],
+): boolean {
+  const hits = { ...issue.hits, settings: shown.settings ?? issue.hits.settings };
+  return (
+    shown.failure.some((signature) => matchesPart(signature, part)) &&
+    (shown.scenarios === undefined || namesScenario(shown, scenario)) &&
+    (shown.steps === undefined || shown.steps.some((words) => step.texts.some((text) => text.includes(words)))) &&
+    settingsApply({ ...issue, hits }, part, processes) &&
+    (shown.delivered === undefined || wasDeliveredIn(shown.delivered, part, processes)) &&
+    (shown.log === undefined || isLogged(shown.log, part, processes))
+  );
+}
+
+/** Credits each lost message to the first issue whose mechanism it fits. */
+function creditLoss(
+  part: FailurePart,
+  candidates: readonly Candidate[],
+  processes: readonly ProcessEvidence[],
+): { readonly issues: readonly string[]; readonly unexplained: number } {
+  const left = new Set(lostMessagesOf(part));
+  const unidentified = Math.max(0, (part.count ?? 1) - left.size);
+  const issues: string[] = [];
+  for (const { issue, shown } of candidates) {
+    const exposed = [...left].filter((message) => wasExposedTo(issue, message));
+    const own = shown.loses === undefined ? [] : lostThrough(shown.loses, exposed, processes);
+    for (const message of own) left.delete(message);
+    if (own.length > 0) issues.push(issue.id);
+  }
+  return { issues, unexplained: left.size + unidentified };
+}
+
+/** In an upgrade or a mixed group, the broker that stored a message may have run a release without the issue. */
+function wasExposedTo(issue: KnownIssue, { send }: LostMessage): boolean {
+  const release = valid(send?.origin.release);
+  return issue.role !== 'broker' || release === null || releaseMayHaveIssue(release, issue);
+}
+
+function isLiveness({ check, dependsOnTiming }: FailurePart): boolean {
+  return check !== undefined && !isSafetyViolation({ check, dependsOnTiming });
+}
+
+export function namesScenario({ scenarios = [] }: IssueSymptom, { id }: Pick<FailedScenario, 'id'>): boolean {
+  return scenarios.some((reference) => refersTo(reference, id));
+}

@@ -1,0 +1,76 @@
+// Describes how each message was lost, from the timeline and the messages that survive around it.
+import { type LossTrait, lossTraitNames } from '../../base/failure.ts';
+import { Allowances } from './allowance.ts';
+import { faultPeriods } from './history/fault-periods.ts';
+import { type SendReceipt, physicalOffsetOf, storedBy } from './history/ledger.ts';
+import { wasInSync, masterTerms, recordsOf, termAt } from './history/master-terms.ts';
+import type { GroupEvidence } from './history/reading.ts';
+import type { Sighting } from './sighting.ts';
+
+/** How long after a fault a master may still be without its slaves and controllers. */
+const aftermathMs = 5_000;
+
+/** @param lost each must have its send. */
+export function lossTraits(
+  lost: readonly Sighting[],
+  survivors: readonly SendReceipt[],
+  group: GroupEvidence,
+): Map<string, LossTrait[]> {
+  const ofGroups = Map.groupBy(lost, ({ send }) => send!.brokerName);
+  return new Map(
+    [...ofGroups].flatMap(([name, own]) => {
+      const traitsOf = traitsAmong(
+        survivors.filter(({ brokerName }) => brokerName === name),
+        { ...group, name },
+      );
+      return own.map(({ key, send, traits = [] }) => [key, traits.concat(traitsOf(send!))]);
+    }),
+  );
+}
+
+function traitsAmong(survivors: readonly SendReceipt[], group: GroupEvidence): (send: SendReceipt) => LossTrait[] {
+  const { history, name, brokers } = group;
+  const [terms, records, faults] = [masterTerms(history, name), recordsOf(history, name), faultPeriods(history)];
+  const bySettings = new Allowances({ ...group, tolerance: { of: 'settings' } }, 1, survivors);
+  const termOf = (send: SendReceipt) => {
+    const broker = storedBy(send, brokers) ?? terms.findLast(({ seenMs }) => seenMs <= send.sentMs)?.broker;
+    const index = termAt(terms, broker, send.answeredMs);
+    return {
+      log: `${broker} ${index}`,
+      queue: `${broker} ${index} ${send.topic} ${send.queueId}`,
+      next: terms[index + 1],
+    };
+  };
+  /** The first and the last surviving offset in the commit log, for each term and for each of its queues. */
+  const spans = new Map<string, [number, number]>();
+  const spanOf = (place: string): [number, number] => spans.get(place) ?? [Infinity, -Infinity];
+  for (const send of survivors) {
+    const [{ log, queue, next }, offset] = [termOf(send), physicalOffsetOf(send)];
+    // A message that survives its master's replacement belongs to a later term, which the lab had not seen yet.
+    if (offset === Infinity || send.answeredMs > (next?.seenMs ?? Infinity)) continue;
+    for (const place of [log, queue])
+      spans.set(place, [Math.min(spanOf(place)[0], offset), Math.max(spanOf(place)[1], offset)]);
+  }
+  const isDisturbed = (atMs: number) =>
+    faults.some(({ fromMs, untilMs }) => fromMs <= atMs && atMs < untilMs + aftermathMs) ||
+    history.some(
+      (event) =>
+        event.kind === 'process' &&
+        event.what.startsWith('SIG') &&
+        event.atMs <= atMs &&
+        atMs < event.atMs + aftermathMs,
+    );
+  return (send) => {
+    const [{ log, queue, next }, offset, { answeredMs }] = [termOf(send), physicalOffsetOf(send), send];
+    const has: Partial<Record<LossTrait, boolean>> = {
+      tail: offset > spanOf(log)[1],
+      edge: offset < spanOf(queue)[0] || offset > spanOf(queue)[1],
+      'successor-in-sync':
+        next !== undefined &&
+        (answeredMs >= next.seenMs || isDisturbed(answeredMs)) &&
+        wasInSync(records, next.broker, Math.min(answeredMs, next.seenMs - 1), next.seenMs - 1),
+      'copy-discarded': bySettings.wasDiscarded(send),
+    };
+    return lossTraitNames.filter((trait) => has[trait]);
+  };
+}

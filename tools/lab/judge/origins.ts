@@ -1,0 +1,97 @@
+import type { MessageOrigin, LossTrait } from '../../base/failure.ts';
+import { isLoss } from './checks.ts';
+import { type SendReceipt, type Violation, storedBy } from './history/ledger.ts';
+import { masterTerms, recordsOf, termAt } from './history/master-terms.ts';
+import type { Timed } from './history/events.ts';
+import type { GroupEvidence } from './history/reading.ts';
+
+type Group = Pick<GroupEvidence, 'history' | 'brokers'>;
+type Traits = ReadonlyMap<string, readonly LossTrait[]>;
+
+/** Adds to a violation which brokers stored its messages, and when. Known issues are recognized by those times. */
+export function withOrigins(
+  violation: Violation,
+  sends: readonly SendReceipt[],
+  group: Group,
+  traits?: Traits,
+): Violation {
+  const keys = new Set(violation.keys);
+  const counts = ({ outcome }: SendReceipt) => (isLoss(violation) ? outcome === 'SEND_OK' : outcome !== 'refused');
+  const own = sends.filter((send) => keys.has(send.key) && counts(send));
+  if (own.length === 0) return violation;
+  const hasKeys = isLoss(violation) && violation.check !== 'no-acknowledged-loss';
+  const byGroup = Map.groupBy(own, ({ brokerName }) => brokerName);
+  const origins = [...byGroup.values()].flatMap((ofGroup) => originsOf(ofGroup, group, hasKeys, traits));
+  // Only losses are matched to known issues message by message, so other violations omit the long list of sends.
+  return { ...violation, origins: isLoss(violation) ? origins : origins.map(({ sends: _sends, ...rest }) => rest) };
+}
+
+function originsOf(
+  attempts: readonly SendReceipt[],
+  { history, brokers }: Group,
+  hasKeys: boolean,
+  traits?: Traits,
+): MessageOrigin[] {
+  const terms = masterTerms(history, attempts[0]!.brokerName);
+  const starts = history.flatMap((event) => (event.kind === 'process' && event.release !== undefined ? event : []));
+  // Prefer sends with a response, because the others do not show which broker stored the message, or when.
+  const answered = attempts.filter((attempt) => storedBy(attempt, brokers) !== undefined);
+  const stored = (answered.length > 0 ? answered : attempts).map((attempt) => {
+    const atMs = answered.length > 0 ? attempt.answeredMs : attempt.sentMs;
+    const begun = terms.filter(({ seenMs }) => seenMs <= atMs);
+    const broker = storedBy(attempt, brokers) ?? begun.at(-1)?.broker ?? attempt.brokerName;
+    const release = starts.findLast((start) => start.process === broker && start.atMs <= atMs)?.release;
+    return { attempt, broker, release, atMs, term: termAt(terms, broker, atMs) };
+  });
+  const inOrder = stored.sort((a, b) => a.atMs - b.atMs);
+  const successorId = (term: number) => {
+    const name = term === -1 ? undefined : terms[term + 1]?.broker;
+    const id = name && history.flatMap((event) => (event.kind === 'record' ? (event.ids?.[name] ?? []) : [])).at(-1);
+    return typeof id === 'number' ? { successorId: id } : {};
+  };
+  const byOrigin = Map.groupBy(inOrder, ({ broker, release, term, attempt }) =>
+    [broker, release, term, traits?.get(attempt.key)].join(),
+  );
+  return Array.from(byOrigin.values(), (rows) => ({
+    broker: rows[0]!.broker,
+    fromMs: rows[0]!.atMs,
+    untilMs: rows.at(-1)!.atMs,
+    ...(rows[0]!.release !== undefined && { release: rows[0]!.release }),
+    ...successorId(rows[0]!.term),
+    ...(traits && { traits: traits.get(rows[0]!.attempt.key) }),
+    sends: rows.map(({ attempt }) => [attempt.sentMs, attempt.answeredMs] as const),
+    ...(hasKeys && { keys: rows.map(({ attempt }) => attempt.key) }),
+  }));
+}
+
+/**
+ * Adds to a data loss which broker acknowledged the first lost message, and the faults at that time, because the step
+ * that detects a loss is seldom the one that caused it.
+ */
+export function withLossContext(
+  violation: Violation,
+  lost: readonly SendReceipt[],
+  { history, brokers }: Group,
+): Violation {
+  if (violation.check !== 'no-acknowledged-loss') return violation;
+  const first = lost.reduce((a, b) => (b.answeredMs < a.answeredMs ? b : a));
+  const before = history.filter(({ atMs }) => atMs <= first.answeredMs);
+  const record = recordsOf(before, first.brokerName).at(-1);
+  const set = record === undefined ? [] : [`the SyncStateSet is ${record.inSync.join(' and ')}`];
+  const state = [...openFaults(before), ...set];
+  const then = state.length === 0 ? '' : ` in this state: ${state.join(', ')}`;
+  const who = storedBy(first, brokers) ?? record?.master ?? first.brokerName;
+  const context = `. ${who} acknowledged the first of them${then}`;
+  const text = violation.summary + context;
+  return { ...violation, text, summary: text, singular: violation.singular && violation.singular + context };
+}
+
+function openFaults(history: readonly Timed[]): string[] {
+  const open = new Map<string, string>();
+  for (const event of history) {
+    if (event.kind !== 'fault') continue;
+    if (event.what === 'mended') open.delete(`${event.server} ${event.fault}`);
+    else open.set(`${event.server} ${event.fault}`, `fault "${event.fault}" on ${event.server}`);
+  }
+  return [...open.values()];
+}

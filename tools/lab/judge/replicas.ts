@@ -1,0 +1,46 @@
+// Judges whether the slaves in the SyncStateSet hold what their master does.
+import type { Judgement } from './account.ts';
+import type { Violation } from './history/ledger.ts';
+import type { BaseReading } from './history/reading.ts';
+import {
+  type ServedQueue,
+  type LogComparison,
+  logDifference,
+  queueDifferences,
+} from './invariants/replica-differences.ts';
+
+export interface SlaveReading {
+  readonly name: string;
+  readonly log: LogComparison;
+  /** The end of the master's log after the slave's was read. */
+  readonly laterEnd: number;
+  /** Its queues, and then the master's again. They are not read if the logs differ, since their differences would be a consequence. */
+  readonly queues?: readonly [own: readonly ServedQueue[], master: readonly ServedQueue[]];
+}
+
+export interface ReplicasReading extends BaseReading {
+  readonly type: 'replicas';
+  /** The faults since the last reading. */
+  readonly after: string;
+  readonly expiredBelow: number;
+  /** Read before the slaves. */
+  readonly master: { readonly name: string; readonly queues: readonly ServedQueue[] };
+  readonly slaves: readonly SlaveReading[];
+}
+
+export function judgeReplicas({ after, expiredBelow, master, slaves }: Omit<ReplicasReading, 'atMs'>): Judgement {
+  const violations = slaves.flatMap(({ name, log, laterEnd, queues = [[], []] }) => {
+    const ofLog = logDifference(log, laterEnd, expiredBelow);
+    return (ofLog === null ? queueDifferences(master.queues, ...queues, expiredBelow) : [ofLog]).map(
+      ({ check, id, text, topics = '', isOfMaster }): Violation => ({
+        check,
+        id,
+        fields: { after, process: isOfMaster ? master.name : name, topics },
+        text: `${name} is in sync, but ${text}`,
+        rows: [],
+        dependsOnTiming: id === 'behind' || undefined,
+      }),
+    );
+  });
+  return { fates: new Map(), violations };
+}

@@ -1,0 +1,24 @@
+import type { LossTrait } from '../../base/failure.ts';
+import type { LossKind } from './checks.ts';
+import type { SendReceipt } from './history/ledger.ts';
+
+/** How a message reaches its consumer, which decides the check that reports its loss. */
+export type DeliveryKind = Exclude<LossKind, 'queue' | 'unconfirmed'>;
+
+/** What a reading shows of one acknowledged message. */
+export interface Sighting {
+  readonly key: string;
+  readonly kind: DeliveryKind;
+  /**
+   * `unread`: the reading cannot tell. `missing`: it may arrive until the deadline. `gone`: it never will, because a later message has
+   * passed it. `unserved`: it is missing, but no deadline can prove its loss, because a log has it or the master is in doubt.
+   */
+  readonly state: 'found' | 'deleted' | 'unread' | 'missing' | 'gone' | 'unserved';
+  /** Without it, no loss is allowed. */
+  readonly send?: SendReceipt;
+  /** No truncation or power loss has taken it from the master's log, so no allowance covers it. */
+  readonly isIntact?: boolean;
+  readonly traits?: readonly LossTrait[];
+  /** The `id` of its violation, where known issues need one. */
+  readonly id?: string;
+}

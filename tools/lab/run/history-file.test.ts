@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { temporaryFolder } from '../machine/folders.ts';
+import { correctRun } from '../judge/invariants/correct-run.fixture.ts';
+import type { Reading } from '../judge/judge.ts';
+import { HistoryWriter, readHistory, historyFile } from './history-file.ts';
+import { HistoryRecorder } from './history-recorder.ts';
+
+const { attempts, log } = correctRun(1, 1_000);
+
+/** Writes readings of a growing ledger, reads them again, and returns the size of the file. */
+async function roundTrip(count: number): Promise<number> {
+  await using folder = await temporaryFolder();
+  const readings = Array.from({ length: count }, (_, i): Reading => {
+    const end = ((i + 1) * attempts.length) / count;
+    const group = {
+      name: 'a',
+      history: [],
+      brokers: new Map([['x', 'y']]),
+      copies: [{ broker: 'y', keys: new Set(['k']) }],
+      tolerance: { of: 'settings', betweenMs: [-Infinity, Infinity] },
+    } as const;
+    return {
+      type: 'presence',
+      atMs: i,
+      kind: 'message',
+      sent: attempts.slice(0, end),
+      served: log.slice(0, end),
+      wait: 'full',
+      group,
+    };
+  });
+  const [writer, file] = [new HistoryWriter(folder.path), path.join(folder.path, historyFile)];
+  for (const reading of readings) writer.append(reading);
+  appendFileSync(file, gzipSync('{"the lab was killed while it wrote this line":1}\n').subarray(0, 30));
+  assert.deepEqual(readHistory(folder.path).readings, readings);
+  return statSync(file).size;
+}
+
+test('a history reads as it was written, and ten times the readings do not double its size', async () => {
+  assert.ok((await roundTrip(20)) < 2 * (await roundTrip(2)));
+});
+
+test('a message that arrives without its tag is not intact', async () => {
+  await using folder = await temporaryFolder();
+  const read = async () =>
+    ({
+      type: 'presence',
+      kind: 'timer',
+      sent: [{ key: 'k' }],
+      served: [{ key: 'k', altered: 'without their tags' }],
+    }) as const;
+  const violations = await new HistoryRecorder(folder.path).awaitMessages('it arrives', read, { deadlineMs: 1_000 });
+  assert.deepEqual(
+    violations.map(({ check }) => check),
+    ['contents'],
+  );
+});

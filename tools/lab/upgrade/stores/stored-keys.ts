@@ -1,0 +1,28 @@
+import { existsSync, globSync } from 'node:fs';
+import path from 'node:path';
+import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
+import { type SendAttempt, keysOf } from '../../judge/history/ledger.ts';
+import { keysInDledgerLog, keysInCommitLog } from '../../traffic/commit-log.ts';
+import { commitLogFolders } from './stores.ts';
+
+export function keysStoredBy(member: SiteMember): Set<string> {
+  // A broker that runs in another mode serves nothing from its DLedger log.
+  const isIgnored = isRunning(member) && roleModeOf(member.prepared.config) !== 'dledger';
+  const ofDledger = (isIgnored ? [] : globSync('dledger-*/data', { cwd: member.storeFolder! })).map((name) =>
+    path.join(member.storeFolder!, name),
+  );
+  return keysInCommitLog(
+    commitLogFolders(member).filter((folder) => existsSync(folder)),
+    null,
+  ).union(keysInDledgerLog(ofDledger));
+}
+
+/** The keys of those messages that every replica of their group has in its log. A slow master may yet serve them. */
+export function keysInEveryLog(site: Site, sends: readonly SendAttempt[]): Set<string> {
+  return keysOf(
+    [...Map.groupBy(sends, ({ brokerName }) => brokerName)].flatMap(([group, own]) => {
+      const logs = site.replicas(group).map(keysStoredBy);
+      return own.filter(({ key }) => logs.length > 0 && logs.every((keys) => keys.has(key)));
+    }),
+  );
+}
