@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Then, When } from '@cucumber/cucumber';
 import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
-import type { DirectKind } from '../tools/lab/actions/clients/direct-sender.ts';
+import type { DirectKind } from '../tools/lab/actions/clients/direct-kinds.ts';
 import { SentBackMessages } from '../tools/lab/actions/clients/sent-back-messages.ts';
 import { UnreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';

@@ -27,6 +27,9 @@ export interface ProducerOptions extends BaseClientOptions {
   readonly serializeType?: SerializeType;
 }
 
+/** With an address, the message goes to that broker, whatever the route says. */
+export type Destination = MessageQueue & { readonly address?: string };
+
 /** Called once with a send's outcome. */
 export type SendListener = (outcome: SendOutcome) => void;
 
@@ -39,11 +42,11 @@ export interface Producer extends AsyncDisposable {
   publishQueues(topic: string): Promise<readonly MessageQueue[]>;
   /** Fetches the route immediately instead of at the next poll. */
   refreshRoute(topic: string): Promise<void>;
-  send(queue: MessageQueue, message: MessageInit): Promise<SendOutcome>;
+  send(queue: Destination, message: MessageInit): Promise<SendOutcome>;
   /** Like `send`, but with a callback, for high concurrency. The caller must limit the number of pending sends. */
-  sendWith(queue: MessageQueue, message: MessageInit, onOutcome: SendListener): void;
+  sendWith(queue: Destination, message: MessageInit, onOutcome: SendListener): void;
   /** The messages get consecutive offsets from `queueOffset`, or none is stored. */
-  sendBatch(queue: MessageQueue, messages: readonly MessageInit[]): Promise<SendOutcome>;
+  sendBatch(queue: Destination, messages: readonly MessageInit[]): Promise<SendOutcome>;
   /** Pending sends get the outcome `unknown`. */
   close(): Promise<void>;
 }
@@ -73,9 +76,9 @@ export function createProducer(options: ProducerOptions, links = createProducerT
     return { release, producerGroup, bornTimestamp: Date.now(), uniqKey };
   }
 
-  function submit(queue: MessageQueue, request: RequestInit, onOutcome: SendListener): void {
+  function submit(queue: Destination, request: RequestInit, onOutcome: SendListener): void {
     const route = routes.cached(queue.topic);
-    const address = route === null ? null : brokerAddress(route, queue.brokerName, MASTER_ID);
+    const address = queue.address ?? (route && brokerAddress(route, queue.brokerName, MASTER_ID));
     const target: SendTarget = { brokerName: queue.brokerName, address, queueId: queue.queueId };
     if (address === null) return process.nextTick(onOutcome, withoutMaster(target, queue.topic, route === null));
     const open = connections.get(address);
@@ -115,8 +118,8 @@ export function createProducer(options: ProducerOptions, links = createProducerT
   }
 
   /** Loads the route first, since `submit` only reads the cache. */
-  async function submitRouted(queue: MessageQueue, request: RequestInit): Promise<SendOutcome> {
-    await routes.route(queue.topic);
+  async function submitRouted(queue: Destination, request: RequestInit): Promise<SendOutcome> {
+    if (queue.address === undefined) await routes.route(queue.topic);
     return new Promise((resolve) => submit(queue, request, resolve));
   }
 

@@ -12,7 +12,7 @@ import type { RemotingCommand } from '../remoting/types.ts';
 import { call, requestOf } from './call.ts';
 import { producerHeartbeat } from './heartbeat.ts';
 import { joinGroup } from './membership.ts';
-import { createProducer, createProducerTransport, type ProducerOptions } from './producer.ts';
+import { createProducer, createProducerTransport, type ProducerOptions, type Destination } from './producer.ts';
 import { brokerAddress, type MessageQueue } from './queues.ts';
 import type { SendOutcome } from './send-outcome.ts';
 import type { MessageInit } from './send-request.ts';
@@ -42,12 +42,12 @@ export interface HalfMessage {
 export interface TransactionProducer extends AsyncDisposable {
   /** See `Producer.publishQueues`. */
   publishQueues(topic: string): Promise<readonly MessageQueue[]>;
-  sendHalf(queue: MessageQueue, message: MessageInit): Promise<HalfMessage>;
+  sendHalf(queue: Destination, message: MessageInit): Promise<HalfMessage>;
   /**
-   * Commits or rolls back the transaction on the current master. Unlike Apache's client, waits for the response. Throws
+   * Commits or rolls back the transaction at `address`, or on the current master. Unlike Apache's client, waits for the response. Throws
    * `RefusedError`, CONSUMER_NO_BROKER if there is no master, and the errors of `RemotingClient.invoke`.
    */
-  end(half: HalfMessage, state: Exclude<LocalTransactionState, 'UNKNOW'>): Promise<void>;
+  end(half: HalfMessage, state: Exclude<LocalTransactionState, 'UNKNOW'>, address?: string): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -105,10 +105,10 @@ export async function createTransactionProducer(options: TransactionProducerOpti
       const properties = { ...message.properties, ...own };
       return { msgId, outcome: await producer.send(queue, { ...message, msgId, properties }) };
     },
-    async end({ msgId, outcome }, state) {
+    async end({ msgId, outcome }, state, address) {
       const place = parseOffsetMsgId(outcome.offsetMsgId ?? '');
       if (place === null) throw new SwitchlabError('MESSAGE_ID_ILLEGAL', `${msgId} was not stored: nothing to end.`);
-      await call(remoting, await masterOf(outcome), endTransaction, {
+      await call(remoting, address ?? (await masterOf(outcome)), endTransaction, {
         topic: release === 'new' ? topic : null,
         producerGroup,
         tranStateTableOffset: outcome.queueOffset,

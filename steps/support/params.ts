@@ -3,7 +3,7 @@ import { idRequests, shrinkRequestSenders } from '../../tools/lab/actions/protoc
 import { awaitableEvents } from '../../tools/lab/actions/awaited-events.ts';
 import { operatorCommands } from '../../tools/lab/actions/operator-commands.ts';
 import { partitionShapes } from '../../tools/lab/actions/faults/partition.ts';
-import { directKinds } from '../../tools/lab/actions/clients/direct-sender.ts';
+import { directKinds } from '../../tools/lab/actions/clients/direct-kinds.ts';
 import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/clients/pending-messages.ts';
 import { registrationMoments } from '../../tools/lab/actions/faults/registration.ts';
 import { recoveryVariants } from '../../tools/lab/actions/faults/recovery.ts';

@@ -8,7 +8,8 @@ import { canCheck } from './declared-capabilities.ts';
 import { EndingMessages } from './ending-messages.ts';
 import { keyRows } from '../judge/presence.ts';
 import { servedOf } from '../traffic/deliveries.ts';
-import { contentsWith } from '../traffic/lab-messages.ts';
+import { type Hold, levelHold, timerHold } from '../traffic/sender.ts';
+import { DirectSender } from '../trial/direct-sender.ts';
 
 /** No other check sends to this queue. */
 const queueId = 3;
@@ -35,21 +36,22 @@ export class ScheduledMessages {
   }
 
   async send(): Promise<void> {
-    const { operator, group, cluster } = this.#trial;
+    const { operator, cluster } = this.#trial;
     // After a clock jump, the broker's timer continues from the later time, so delivery times are unpredictable.
     if (hadClockJump(cluster.observer.history)) return;
     const { name, address } = await this.#trial.listedMaster();
     this.#first ??= { master: name, sentMs: Date.now() };
-    const target = { topic: changedTopic, brokerName: group, queueId };
     this.#from ??= await operator.maxOffset(address, changedTopic, queueId).catch(() => 0);
     const nowMs = Date.now();
-    const timers = this.#hasTimers ? dueMs.map((ms) => ({ TIMER_DELIVER_MS: String(nowMs + ms) })) : [];
-    const kinds = [...timers, { DELAY: '1' }];
-    const send = async (properties: Readonly<Record<string, string>>) => {
+    const timers = this.#hasTimers ? dueMs.map((ms) => timerHold(nowMs + ms)) : [];
+    const kinds = [...timers, levelHold(1)];
+    const send = async ({ properties }: Hold) => {
       const key = `sent-${nowMs}-${Object.entries(properties).flat().join('-')}`;
-      const sent = await operator.send(address, 'PG_waiting', target, contentsWith(key, properties)).catch(() => null);
+      const { outcome } = await this.#trial
+        .with(DirectSender)
+        .send(cluster.server(name), { topic: changedTopic, queueId }, { keys: [key], properties });
       // Only acknowledged messages must be delivered.
-      if (sent?.outcome.kind !== 'SEND_OK') return;
+      if (outcome.kind !== 'SEND_OK') return;
       this.#acknowledged.push(key);
       this.#trial.with(EndingMessages).unchecked.set(this, () => this.#countArrived());
       noteAcknowledged(this.#trial.options.evidenceFolder, key);

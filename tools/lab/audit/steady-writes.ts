@@ -7,7 +7,7 @@ import { type BackgroundLoop, atFixedRate } from '../traffic/loops.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { EndingMessages } from './ending-messages.ts';
-import { contentsOf } from '../traffic/lab-messages.ts';
+import { DirectSender } from '../trial/direct-sender.ts';
 
 /** No other check sends to this queue. */
 const queueId = 2;
@@ -71,20 +71,17 @@ export class SteadyWrites implements Disposable {
   }
 
   async #send(): Promise<void> {
-    const { cluster, operator, group, replicas } = this.#trial;
+    const { cluster, group, replicas } = this.#trial;
     this.#master = cluster.observer.lastListed(group) ?? this.#master;
     const master = replicas.find(({ name }) => name === this.#master);
     if (master === undefined) return;
-    const sentMs = Date.now();
-    const key = `write-${sentMs}-${this.#count++}`;
-    const target = { topic: changedTopic, brokerName: group, queueId };
-    // A send without an acknowledgement promises nothing.
-    const sent = await operator.send(cluster.addressOf(master), 'PG_ending', target, contentsOf(key)).catch(() => null);
-    if (sent?.outcome.kind !== 'SEND_OK' || this.#hasStopped) return;
+    const key = `write-${Date.now()}-${this.#count++}`;
+    const { outcome, rows } = await this.#trial
+      .with(DirectSender)
+      .send(master, { topic: changedTopic, queueId }, { keys: [key] });
+    if (outcome.kind !== 'SEND_OK' || this.#hasStopped) return;
     noteAcknowledged(this.#trial.options.evidenceFolder, key);
-    const { kind: outcome, code, remark, queueOffset, offsetMsgId } = sent.outcome;
-    const answer = { answeredMs: Date.now(), outcome, code, remark, queueOffset, offsetMsgId };
-    this.#acknowledged.push({ producer: 'ending', key, attemptNo: 1, ...target, sentMs, ...answer });
+    this.#acknowledged.push(...rows);
   }
 
   async #served(address: string): Promise<Delivery[]> {

@@ -1,12 +1,11 @@
 import { systemClock, type Timer } from '../../../reference-impl/base/clock.ts';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
-import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
 import type { SendAttempt } from '../judge/history/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
-import { contentsOf } from './lab-messages.ts';
+import { Sender } from './sender.ts';
 
 export interface BackgroundProducerOptions {
   readonly client: BaseClientOptions;
@@ -71,12 +70,8 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
   const { ledger, topic, name, attemptsMax = 1, bodyBytes, sendMsgTimeout = 3_000 } = options;
   const { tickMs = Math.max(20, (1000 * messagesPerTick) / options.rate) } = options;
   const random = seededRandom(options.seed);
-  const producer = createProducer({
-    ...options.client,
-    producerGroup: `PG_${name}`,
-    sendMsgTimeout,
-    pollNameServerInterval: options.pollNameServerInterval,
-  });
+  const { client, pollNameServerInterval } = options;
+  const sender = new Sender({ client, name, sendMsgTimeout, pollNameServerInterval });
   const again: Pending[] = [];
   let queues: readonly MessageQueue[] = [];
   let started = 0;
@@ -99,7 +94,7 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
     while (maySend()) {
       const shipment = nextShipment();
       budget -= shipment.pending.length;
-      attempt(shipment);
+      void attempt(shipment);
     }
   }
 
@@ -115,63 +110,37 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
     return dice < 30 && !isOrderedInFlight ? { pending: [first], sentAs: 'ordered' } : { pending: [first] };
   }
 
-  function attempt(shipment: Shipment): void {
-    const { pending, sentAs } = shipment;
+  async function attempt({ pending, sentAs }: Shipment): Promise<void> {
     const isOrdered = sentAs === 'ordered';
     if (isOrdered) isOrderedInFlight = true;
-    // If there is no queue, the client itself rejects the send, and that outcome is recorded.
-    const queue = queues[isOrdered ? options.seed % queues.length : random.int(queues.length)];
-    const target = queue ?? { topic, brokerName: '', queueId: 0 };
-    const sentMs = Date.now();
-    const messages = pending.map(({ key }) => contentsOf(key, sentAs === 'large' ? largeBytes : bodyBytes, sentMs));
-    const end = (outcome: SendOutcome) => {
-      inFlight--;
-      if (isOrdered) isOrderedInFlight = false;
-      record(shipment, sentMs, outcome);
-      if (outcome.kind === 'SEND_OK') pump();
-      else if (mayRetry(outcome))
-        for (const { key, attemptNo } of pending)
-          if (attemptNo < attemptsMax) again.push({ key, attemptNo: attemptNo + 1 });
-      if (inFlight === 0) stopping?.();
-    };
     inFlight++;
-    if (sentAs === 'batch') void producer.sendBatch(target, messages).then(end);
-    else producer.sendWith(target, messages[0]!, end);
-  }
-
-  function record({ pending, sentAs }: Shipment, sentMs: number, outcome: SendOutcome): void {
-    if (outcome.kind === 'SEND_OK') acknowledged += pending.length;
-    else failed += pending.length;
-    const { kind, code, remark, brokerName, queueId, queueOffset } = outcome;
-    const ids = outcome.offsetMsgId?.split(',') ?? [];
-    for (const [i, { key, attemptNo }] of pending.entries())
-      ledger.attempted({
-        producer: name,
-        key,
-        attemptNo,
-        topic,
-        brokerName,
-        queueId,
-        sentMs,
-        answeredMs: Date.now(),
-        outcome: kind,
-        code,
-        remark,
-        queueOffset: queueOffset === null ? null : queueOffset + i,
-        offsetMsgId: ids[i] ?? null,
-        ...(sentAs === undefined ? {} : { sentAs }),
-      });
+    const { outcome, rows } = await sender.send({
+      to: queues[isOrdered ? options.seed % queues.length : random.int(queues.length)]!,
+      keys: pending.map(({ key }) => key),
+      isBatch: sentAs === 'batch',
+      bodyBytes: sentAs === 'large' ? largeBytes : bodyBytes,
+    });
+    inFlight--;
+    if (isOrdered) isOrderedInFlight = false;
+    for (const [i, row] of rows.entries()) ledger.attempted({ ...row, ...pending[i], ...(sentAs && { sentAs }) });
+    if (outcome.kind === 'SEND_OK') {
+      acknowledged += rows.length;
+      pump();
+    } else failed += rows.length;
+    for (const { key, attemptNo } of mayRetry(outcome) ? pending : [])
+      if (attemptNo < attemptsMax) again.push({ key, attemptNo: attemptNo + 1 });
+    if (inFlight === 0) stopping?.();
   }
 
   async function tick(): Promise<void> {
-    queues = await producer.publishQueues(topic);
+    queues = await sender.queuesOf(topic);
     // Unused budget from a stall carries over, up to one window.
     const earned = budget + (options.rate * tickMs) / 1000;
     budget = options.rate === Number.POSITIVE_INFINITY ? options.rate : Math.min(earned, options.window);
     pump();
   }
 
-  // `publishQueues` is cached, so only the first call waits for a NameServer.
+  // The route is cached, so only the first call waits for a NameServer.
   await tick();
   const timer: Timer = systemClock.every(tickMs, () => void tick());
 
@@ -184,7 +153,7 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
       stopping = resolve;
       if (inFlight === 0) resolve();
     });
-    await producer.close();
+    await sender[Symbol.asyncDispose]();
   }
 
   return {

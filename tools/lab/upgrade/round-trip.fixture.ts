@@ -14,8 +14,8 @@ import { actionText, type PlanEvent, PlanRunner } from './plan-runner.ts';
 import { isRunning, processOf, roleModeOf, type Site, type SiteMember } from './site.ts';
 import { randomBytes } from 'node:crypto';
 import { createProducer } from '../../../reference-impl/client/producer.ts';
-import { pendingIntervals } from '../traffic/pending-options.ts';
 import { epochFiles } from './stores/stores.ts';
+import { senderIntervals } from '../traffic/sender.ts';
 
 const profile: Profile = readProfile('compressed');
 const deadline: Deadline = { deadlineMs: profile.deadlines.online };
@@ -133,7 +133,7 @@ async function expireMessages(site: Site, group: string): Promise<void> {
 async function fillLogFile(site: Site, { address, group }: SiteMember): Promise<void> {
   const queue = { topic: 'Filler', brokerName: group!, queueId: 0 };
   await site.operator.createTopic(address, { topicName: queue.topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
-  await using producer = createProducer({ ...site.client('new'), ...pendingIntervals, producerGroup: 'Filler' });
+  await using producer = createProducer({ ...site.client('new'), ...senderIntervals, producerGroup: 'Filler' });
   const send = () => producer.send(queue, { body: randomBytes(mappedFileSizeCommitLog / 2) });
   for (let i = 0; i < 2; i++) await until('a message is stored', send, ({ kind }) => kind === 'SEND_OK', deadline);
 }

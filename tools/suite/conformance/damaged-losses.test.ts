@@ -86,7 +86,7 @@ for (const name of [
         others[n],
       );
     });
-    fc.assert(property, { numRuns: Number(process.env.RUNS ?? 5) });
+    fc.assert(property, { numRuns: 5 });
     const empty = without(fates.keys());
     assert.deepEqual([gate(empty), gate(judged(emptied))], [1, 1]);
     assert.equal(

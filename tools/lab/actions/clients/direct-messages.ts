@@ -3,7 +3,13 @@ import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
 import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
-import { ConditionFailure, Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.ts';
+import {
+  ConditionFailure,
+  Inconclusive,
+  ScenarioError,
+  Unsupported,
+  ignoreUnlessLabBug,
+} from '../../../base/errors.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
 import { transactionRoundMs } from '../../assertions/intervals.ts';
 import { groupEvidence, noLoss, bySettings } from '../../assertions/messages/message-evidence.ts';
@@ -17,10 +23,12 @@ import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import type { Served } from '../../judge/presence.ts';
-import { type DirectKind, directKinds, type DirectMessage, DirectSender, initOf } from './direct-sender.ts';
+import { type DirectKind, directKinds, type DirectMessage, orderOf } from './direct-kinds.ts';
 import { levelDelayMs } from './level-delay.ts';
 import type { Tolerance } from '../../judge/history/reading.ts';
 import { servedOf } from '../../traffic/deliveries.ts';
+import { contentsOf } from '../../traffic/lab-messages.ts';
+import { DirectSender } from '../../trial/direct-sender.ts';
 
 export interface MessageBatch {
   readonly count: number;
@@ -59,10 +67,13 @@ export class DirectMessages implements MessageSource {
   ): Promise<void> {
     const all = await this.#prepare(server, batch);
     for (const messages of batch.kind === 'batch' ? [all] : all.map((one) => [one])) {
-      const sentMs = Date.now();
-      const outcome = await this.#trial.with(DirectSender).send(server, messages);
+      const { outcome, rows, end } = await this.#trial
+        .with(DirectSender)
+        .send(server, { topic: singleQueueTopic, queueId: 0 }, orderOf(messages));
+      // A broker that misses or rejects the decision checks the transaction later.
+      if (batch.kind === 'transactional') await end?.().catch(ignoreUnlessLabBug);
       const { kind, code, remark } = outcome;
-      if (kind === 'SEND_OK') this.#record(messages, sentMs, outcome);
+      if (kind === 'SEND_OK') this.#record(messages, rows);
       if (kind !== expected.kind || code !== (expected.code ?? code))
         throw new ConditionFailure(
           `A send to ${server.name} ended with ${kind}${code ? `, code ${code}` : ''}${remark ? `: ${remark}` : '.'}`,
@@ -74,8 +85,12 @@ export class DirectMessages implements MessageSource {
   async storeAlone(server: PlannedServer, batch: MessageBatch): Promise<void> {
     const messages = await this.#prepare(server, batch);
     const { maxOffset: offset } = await logEnds(this.#trial, server);
+    const { bodyBytes, properties } = orderOf(messages);
     for (const message of messages)
-      await sendToSingleQueue(this.#trial, server, { ...initOf(message), waitStoreMsgOK: false });
+      await sendToSingleQueue(this.#trial, server, {
+        ...contentsOf(message.key, bodyBytes, Date.now(), properties),
+        waitStoreMsgOK: false,
+      });
     const { key } = messages[0]!;
     if ((await this.#keyAt(server, offset)) !== key)
       throw new Inconclusive(`${server.name} stored other messages at the same time. Stop the producers first.`);
@@ -151,15 +166,9 @@ export class DirectMessages implements MessageSource {
     return await this.#lossesAt([await this.#trial.master(), ...others], bySettings);
   }
 
-  #record(messages: readonly DirectMessage[], sentMs: number, outcome: SendOutcome): void {
-    const { kind, code, remark, brokerName, queueId, queueOffset, offsetMsgId } = outcome;
-    const request = { producer: 'direct', attemptNo: 1, topic: singleQueueTopic, brokerName, queueId, sentMs };
-    const answer = { answeredMs: Date.now(), outcome: kind, code, remark };
-    for (const [i, message] of messages.entries()) {
-      const place = { queueOffset: queueOffset! + i, offsetMsgId: offsetMsgId?.split(',')[i] ?? null };
-      this.#acknowledged.push({ ...message, ...request, ...answer, ...place });
-      noteAcknowledged(this.#trial.options.evidenceFolder, message.key);
-    }
+  #record(messages: readonly DirectMessage[], rows: readonly SendAttempt[]): void {
+    this.#acknowledged.push(...rows.map((row, i) => Object.assign({}, messages[i], row)));
+    for (const { key } of rows) noteAcknowledged(this.#trial.options.evidenceFolder, key);
     this.hasUnchecked = true;
   }
 

@@ -5,10 +5,13 @@ import type { Violation } from '../../judge/history/ledger.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { bornDeliveryOf } from '../../traffic/deliveries.ts';
 import { drainAs, type DrainedBroker } from '../../traffic/drain.ts';
-import { pendingKinds } from '../../traffic/pending-kinds.ts';
-import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
+import type { PendingTraffic } from '../../traffic/pending/pending-traffic.ts';
 import { redeliveryMs } from '../../judge/deadlines.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
+import { startBackgroundPop } from '../../traffic/pending/pop.ts';
+import { startBackgroundRetries } from '../../traffic/pending/retries.ts';
+import { startBackgroundTimers } from '../../traffic/pending/timers.ts';
+import { startBackgroundTransactions } from '../../traffic/pending/transactions.ts';
 
 export interface PendingDrillOptions {
   readonly client: BaseClientOptions;
@@ -21,6 +24,8 @@ export interface PendingDrillOptions {
 
 /** A low rate is enough: all that matters is that some messages are pending at each kill. */
 const perSecond = 20;
+const since4 = { Transactions: startBackgroundTransactions, Retries: startBackgroundRetries };
+const since5 = { Timers: startBackgroundTimers, Pop: startBackgroundPop };
 
 /** Runs every kind of pending traffic that a release supports, while a broker is killed repeatedly. */
 export class PendingDrill implements AsyncDisposable {
@@ -36,11 +41,11 @@ export class PendingDrill implements AsyncDisposable {
   static async start(options: PendingDrillOptions): Promise<PendingDrill> {
     const { client, operator, from, release, seed, evidenceFolder } = options;
     const traffic = new Map<string, PendingTraffic>();
-    for (const [kind, start] of Object.entries(pendingKinds(release))) {
+    for (const [kind, start] of Object.entries(release === 'old' ? since4 : { ...since4, ...since5 })) {
       const topic = `CrashDrill${kind}`;
       await operator.createTopic(from.address, { topicName: topic, readQueueNums: 2, writeQueueNums: 2, perm: 6 });
       const file = path.join(evidenceFolder, `${topic}.jsonl`);
-      traffic.set(topic, await start({ client, topic, run: `${seed}-${kind}`, seed, perSecond, file }));
+      traffic.set(topic, start({ client, topic, run: `${seed}-${kind}`, seed, perSecond, file }));
     }
     return new PendingDrill(options, traffic);
   }

@@ -14,13 +14,11 @@ import { Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.t
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
-import { startBackgroundDelays } from '../../traffic/background-delays.ts';
-import { startBackgroundPop } from '../../traffic/background-pop.ts';
-import { retryTopicOf, startBackgroundRetries } from '../../traffic/background-retries.ts';
-import { startBackgroundTimers } from '../../traffic/background-timers.ts';
-import { startBackgroundTransactions } from '../../traffic/background-transactions.ts';
-import type { PendingOptions } from '../../traffic/pending-options.ts';
-import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
+import { startBackgroundPop } from '../../traffic/pending/pop.ts';
+import { retryTopicOf, startBackgroundRetries } from '../../traffic/pending/retries.ts';
+import { startBackgroundTimers, startBackgroundDelays } from '../../traffic/pending/timers.ts';
+import { startBackgroundTransactions } from '../../traffic/pending/transactions.ts';
+import type { PendingTraffic, PendingOptions } from '../../traffic/pending/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { repeatToNewMaster } from './repeated-requests.ts';
 import {
@@ -76,8 +74,8 @@ const kinds: readonly Kind[] = [
     begins: 'transactions, some of them open',
     ends: 'every transaction ends once, as its producer decided',
     topic: 'SwitchlabTransactions',
-    async start(options) {
-      const traffic = await startBackgroundTransactions(options);
+    start(options) {
+      const traffic = startBackgroundTransactions(options);
       const number = (kind: string) => numberOf(traffic.steps)(kind);
       const count = () => ({
         ended: number('ended'),

@@ -2,7 +2,7 @@ import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import type { RepeatableRequest } from '../../traffic/pending-traffic.ts';
+import type { RepeatableRequest } from '../../traffic/pending/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { serversOf } from '../../trial/who.ts';
 

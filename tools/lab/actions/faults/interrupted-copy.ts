@@ -4,7 +4,7 @@ import { historiesOf, logFolder } from '../../assertions/replication/replica-log
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { zeroLastProperties } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { taggedPropertyBytes } from '../clients/direct-sender.ts';
+import { taggedPropertyBytes } from '../clients/direct-kinds.ts';
 import { isAlive } from './faults.ts';
 
 /** Leaves the log of a killed broker as if it had died before it copied the properties of its last message. */

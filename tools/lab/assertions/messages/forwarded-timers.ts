@@ -8,7 +8,8 @@ import { noteAcknowledged } from '../../run/history-file.ts';
 import { createSingleQueue, sendAndReplicate, singleQueueTopic } from '../replication/copied-queue.ts';
 import { violationsOf, repeatedRows, type Delivery } from '../../judge/history/ledger.ts';
 import { keyRows } from '../../judge/presence.ts';
-import { contentsWith } from '../../traffic/lab-messages.ts';
+import { contentsOf } from '../../traffic/lab-messages.ts';
+import { timerHold } from '../../traffic/sender.ts';
 
 /** More messages than a broker has threads for delivering timer messages. */
 const keys = Array.from({ length: 8 }, (_, i) => `timer-${i}`);
@@ -29,10 +30,10 @@ export class ForwardedTimers {
   async send(): Promise<void> {
     await createSingleQueue(this.#trial);
     this.#dueMs = Date.now() + delayMs;
-    const properties = { TIMER_DELIVER_MS: String(this.#dueMs) };
+    const { properties } = timerHold(this.#dueMs);
     await sendAndReplicate(
       this.#trial,
-      keys.map((key) => contentsWith(key, properties)),
+      keys.map((key) => contentsOf(key, undefined, Date.now(), properties)),
     );
     for (const key of keys) noteAcknowledged(this.#trial.options.evidenceFolder, key);
   }

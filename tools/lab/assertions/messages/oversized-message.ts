@@ -1,22 +1,17 @@
 import { BrokenPromise } from '../../../base/errors.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { storedKeys } from './master-read.ts';
 import { keyRows } from '../../judge/presence.ts';
-import { contentsOf } from '../../traffic/lab-messages.ts';
+import { DirectSender } from '../../trial/direct-sender.ts';
 
 export async function assertOversizedMessageRefused(trial: Trial, server: PlannedServer): Promise<void> {
-  const { cluster, operator, group, options } = trial;
+  const { cluster, options } = trial;
   const key = 'oversized-0';
-  const message = contentsOf(key, Number(cluster.configOf(server).mappedFileSizeCommitLog) + 1);
-  const { outcome } = await operator.send(
-    addressOf(server),
-    'PG_oversized',
-    { topic, brokerName: group, queueId: 0 },
-    message,
-  );
+  const bodyBytes = Number(cluster.configOf(server).mappedFileSizeCommitLog) + 1;
+  const { outcome } = await trial.with(DirectSender).send(server, { topic, queueId: 0 }, { keys: [key], bodyBytes });
   if (outcome.kind === 'SEND_OK') {
     noteAcknowledged(options.evidenceFolder, key);
     const keys = storedKeys(trial, server);
@@ -32,7 +27,7 @@ export async function assertOversizedMessageRefused(trial: Trial, server: Planne
     );
   }
   if (outcome.kind !== 'refused')
-    throw new BrokenPromise(`${server.name} answered a message of ${message.body.length} bytes with ${outcome.kind}.`, {
+    throw new BrokenPromise(`${server.name} answered a message of ${bodyBytes} bytes with ${outcome.kind}.`, {
       id: 'oversized-message-refused',
       fields: { outcome: outcome.kind },
     });

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { drainAs } from '../../traffic/drain.ts';
-import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
+import type { PendingTraffic } from '../../traffic/pending/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { Judgement } from '../../judge/account.ts';
 import type { PendingEvidence } from '../../judge/pending.ts';

@@ -1,8 +1,8 @@
 import { utimesSync } from 'node:fs';
 import { segmentFiles } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { longTimerMs } from '../../traffic/workload/senders.ts';
 import { logFolder } from './replica-logs.ts';
+import { longTimerMs } from '../../traffic/workload/workload.ts';
 
 /** With this `deleteWhen`, brokers delete expired files at any time of day. */
 export const everyHour = Array.from({ length: 24 }, (_, hour) => String(hour).padStart(2, '0')).join(';');

@@ -12,8 +12,8 @@ import { atFixedRate } from '../loops.ts';
 import { provideTopic } from '../provide-topic.ts';
 import { consumerNameFor, type MessageKind, messageKinds, type WorkloadPart } from './kinds.ts';
 import { popRetryTopic, startPopConsumer } from './pop-consumer.ts';
-import { Senders } from './senders.ts';
 import type { WorkloadSend } from '../../judge/workload.ts';
+import { Sender, type Hold, levelHold, timerHold } from '../sender.ts';
 
 export interface WorkloadOptions {
   readonly client: BaseClientOptions;
@@ -25,7 +25,7 @@ export interface WorkloadOptions {
   readonly name: string;
   readonly evidenceFolder: string;
   readonly deadline: Deadline;
-  /** See `SenderOptions`. */
+  /** Sends no long timers and leaves no transaction undecided, so that a check need not wait for them. */
   readonly isBrief?: boolean;
   /** How the pull consumers keep their offsets. By default, the last messages before an idle period can stay uncommitted. */
   readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
@@ -35,6 +35,10 @@ const ticksPerSecond = 5;
 /** After this time, the first messages of a burst have reached the master but few are replicated. */
 const inFlightMs = 2;
 const burstRounds = 2;
+const batchSize = 3;
+const shortTimerMs = { least: 500, more: 3_000 };
+/** Long timers outlast a fault or two. They fall due together at this interval, so that the log can be idle in between. */
+export const longTimerMs = 20_000;
 
 /** The producers and consumers of the production workload. They keep running during faults. */
 export class Workload implements AsyncDisposable {
@@ -44,7 +48,9 @@ export class Workload implements AsyncDisposable {
   readonly #ledger: Ledger;
   readonly #resources = new AsyncDisposableStack();
   readonly #inFlight = new Set<Promise<void>>();
-  #senders: Senders | null = null;
+  readonly #sender: Sender;
+  #count = 0;
+  #isOrderedInFlight = false;
   #isIdle = false;
 
   private constructor(options: WorkloadOptions) {
@@ -52,6 +58,9 @@ export class Workload implements AsyncDisposable {
     this.#options = options;
     this.#random = seededRandom(options.seed + 1);
     this.#ledger = this.#resources.use(createLedger(path.join(options.evidenceFolder, options.name)));
+    this.#sender = this.#resources.use(
+      new Sender({ client: options.client, name: options.name, pollNameServerInterval: 500 }),
+    );
   }
 
   /** Creates the topics, and starts the clients. */
@@ -118,12 +127,7 @@ export class Workload implements AsyncDisposable {
   }
 
   async #start(): Promise<void> {
-    const [{ client, seed, name, isBrief }, ledger, resources, { kinds }] = [
-      this.#options,
-      this.#ledger,
-      this.#resources,
-      this,
-    ];
+    const [{ client }, ledger, resources, { kinds }] = [this.#options, this.#ledger, this.#resources, this];
     const operator = resources.use(createOperator(client));
     await this.#createTopics(operator);
     for (const kind of kinds) {
@@ -140,9 +144,6 @@ export class Workload implements AsyncDisposable {
           : await startBackgroundConsumer({ client, ledger, topic, name: consumerNameFor(kind), brokerId: 0, ...pace });
       resources.defer(() => consumer.stop());
     }
-    this.#senders = resources.use(
-      await Senders.start({ client, seed, name, kinds, isBrief, record: (row) => ledger.attempted(row) }),
-    );
     const ticking = atFixedRate(ticksPerSecond, async () =>
       this.#send(kinds.filter((kind) => this.#random.next() < messageKinds[kind].perSecond / ticksPerSecond)),
     );
@@ -177,8 +178,37 @@ export class Workload implements AsyncDisposable {
     if (this.#isIdle) return;
     for (const left = [...kinds]; left.length > 0; ) {
       const [kind] = left.splice(this.#random.int(left.length), 1);
-      const sending = this.#senders!.send(kind!).finally(() => this.#inFlight.delete(sending));
+      const sending = this.#sendOne(kind!).finally(() => this.#inFlight.delete(sending));
       this.#inFlight.add(sending);
     }
+  }
+
+  /** An ordered message is left out while the previous one has no response. */
+  async #sendOne(kind: MessageKind): Promise<void> {
+    if (kind === 'ordered' && this.#isOrderedInFlight) return;
+    if (kind === 'ordered') this.#isOrderedInFlight = true;
+    const [{ name, isBrief }, random, isBatch] = [this.#options, this.#random, kind === 'batch'];
+    const queues = await this.#sender.queuesOf(messageKinds[kind].topic);
+    const keys = Array.from({ length: isBatch ? batchSize : 1 }, () => `${name}-${kind}-${this.#count++}`);
+    const { dueMs, properties } = this.#holdOf(kind) ?? {};
+    const decision = kind !== 'transactional' ? undefined : random.int(4) === 0 ? 'ROLLBACK_MESSAGE' : 'COMMIT_MESSAGE';
+    const { rows, end } = await this.#sender.send({
+      to: queues[random.int(queues.length)]!,
+      keys,
+      isBatch,
+      properties,
+      decision,
+    });
+    if (kind === 'ordered') this.#isOrderedInFlight = false;
+    for (const row of rows) this.#ledger.attempted(Object.assign(row, { kind, dueMs, decision }));
+    // A broker that gets no decision checks the transaction later.
+    if (end !== undefined && (isBrief || random.int(8) > 0)) end().catch(() => undefined);
+  }
+
+  #holdOf(kind: MessageKind): Hold | undefined {
+    if (kind !== 'timer') return kind === 'delayed' ? levelHold(1) : undefined;
+    return !this.#options.isBrief && this.#random.int(3) === 0
+      ? timerHold((Math.ceil(Date.now() / longTimerMs) + 1) * longTimerMs)
+      : timerHold(Date.now() + shortTimerMs.least + this.#random.int(shortTimerMs.more));
   }
 }

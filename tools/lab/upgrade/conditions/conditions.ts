@@ -23,7 +23,7 @@ import {
   slavesOf,
 } from './slave-conditions.ts';
 import { epochFiles, hasDledgerLog, namesInStore } from '../stores/stores.ts';
-import { levelsMs } from '../../traffic/background-delays.ts';
+import { levelsMs } from '../../traffic/sender.ts';
 
 /** The number of new acknowledgements that prove that a group accepts writes. */
 const proofAcknowledgements = 5;

@@ -1,6 +1,5 @@
 import path from 'node:path';
 import type { SendReceipt, Violation } from '../../judge/history/ledger.ts';
-import { type BackgroundDelays, startBackgroundDelays, levelsMs } from '../../traffic/background-delays.ts';
 import { demonstratesHarm, drainsStores, type UpgradePlan } from '../plan-file.ts';
 import type { Site } from '../site.ts';
 import { delayedTopic } from './load-topic.ts';
@@ -11,6 +10,8 @@ import type { Served, PresenceInput } from '../../judge/presence.ts';
 import type { DeliveryKind } from '../../judge/sighting.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
+import { type BackgroundDelays, startBackgroundDelays } from '../../traffic/pending/timers.ts';
+import { levelsMs } from '../../traffic/sender.ts';
 
 const perSecond = 10;
 

@@ -19,7 +19,6 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import type { TopologyGroup } from '../../../lab/settings/topology.ts';
 import { apacheTarget } from '../../../lab/targets/apache.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
-import { pendingIntervals } from '../../../lab/traffic/pending-options.ts';
 import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/cluster/conditions/conditions.ts';
 import { fetchPendingMessages, type PendingMessages } from '../../../model/cluster/pending-messages.ts';
@@ -28,6 +27,7 @@ import { testUserName } from './testing/expectations.fixture.ts';
 import { type PrintedCheck, printedChecks, checkedReleases } from './testing/printed-checks.fixture.ts';
 import { type StockMqadmin, stockMqadmin } from './testing/stock-mqadmin.fixture.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
+import { senderIntervals } from '../../../lab/traffic/sender.ts';
 
 const skip = await skipWithout('java', 'javac', 'mvn');
 const printed = skip ? [] : await printedChecks();
@@ -208,7 +208,7 @@ async function holdBack(cluster: Cluster, runner: CheckRunner, group: CheckedGro
   let outcome: LocalTransactionState = 'UNKNOW';
   await using producer = await createTransactionProducer({
     ...clientOptions(cluster, cluster.addresses('namesrv'), 'old'),
-    ...pendingIntervals,
+    ...senderIntervals,
     producerGroup: 'PG_transactions',
     topic,
     checkLocalTransaction: () => outcome,

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
-import { directDial } from '../../../reference-impl/base/address.ts';
-import { silentLog } from '../../../reference-impl/base/log.ts';
-import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts';
-import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
-import { createOperator } from '../../../reference-impl/client/operator.ts';
-import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
-import { temporaryFolder } from '../machine/folders.ts';
-import { until } from '../../base/waiting/until.ts';
-import { startBackgroundPop } from './background-pop.ts';
-import { startBackgroundRetries } from './background-retries.ts';
-import { startBackgroundTimers } from './background-timers.ts';
-import { startBackgroundTransactions } from './background-transactions.ts';
-import { bornDeliveryOf } from './deliveries.ts';
-import { drainAs } from './drain.ts';
-import { judgePending } from '../judge/pending.ts';
+import { directDial } from '../../../../reference-impl/base/address.ts';
+import { silentLog } from '../../../../reference-impl/base/log.ts';
+import { onlyInFullRun } from '../../../../reference-impl/base/full-run.fixture.ts';
+import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
+import { createOperator } from '../../../../reference-impl/client/operator.ts';
+import { startTestNamesrv } from '../../../../reference-impl/namesrv/test-namesrv.fixture.ts';
+import { temporaryFolder } from '../../machine/folders.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { startBackgroundPop } from './pop.ts';
+import { startBackgroundRetries } from './retries.ts';
+import { startBackgroundTimers } from './timers.ts';
+import { startBackgroundTransactions } from './transactions.ts';
+import { bornDeliveryOf } from '../deliveries.ts';
+import { drainAs } from '../drain.ts';
+import { judgePending } from '../../judge/pending.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
 
 const deadline = { deadlineMs: 20_000 };
@@ -48,7 +48,7 @@ test(
         address: broker.address,
         consumer: 'verdict',
       });
-    await using transactions = await startBackgroundTransactions(await optionsOf('Transactions'));
+    await using transactions = startBackgroundTransactions(await optionsOf('Transactions'));
     await using timers = startBackgroundTimers(await optionsOf('Timers'));
     await using pop = startBackgroundPop(await optionsOf('Pop'));
     await using retries = startBackgroundRetries(await optionsOf('Retries'));

@@ -1,0 +1,68 @@
+import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
+import { keyOf } from '../../judge/history/contents.ts';
+import type { PopStep } from '../../judge/invariants/pop.ts';
+import { type PendingTraffic, pendingClients, type PendingOptions } from './pending-traffic.ts';
+import { startLoop } from '../loops.ts';
+import { servedOf } from '../deliveries.ts';
+import { popOnce } from '../pop-consumer.ts';
+import type { ServingBroker } from '../workload/served-queues.ts';
+
+export interface BackgroundPop extends PendingTraffic {
+  readonly steps: readonly PopStep[];
+}
+
+const invisibleMs = 2_000;
+/**
+ * The invisible time after a change. Brokers redeliver up to 5 s late, so a message whose change was lost still returns
+ * before this.
+ */
+const longerMs = 8_000;
+const pauseMs = 25;
+
+/**
+ * Sends messages and consumes them by POP, also during faults. Half are acknowledged immediately. The rest, some with
+ * an extended invisible time, are acknowledged when they are redelivered.
+ */
+export function startBackgroundPop(options: PendingOptions): BackgroundPop {
+  const { topic } = options;
+  const { steps, random, resources, operator, note, send, begin, keep } = pendingClients<PopStep>(options);
+  const consumerGroup = `CG_${topic}`;
+
+  async function consume(popped: PoppedMessage, { address }: ServingBroker): Promise<void> {
+    note({ ...givenStep(popped), address });
+    const fate = popped.message.reconsumeTimes > 0 ? 0 : random.int(4);
+    if (fate === 3) return;
+    const seen = seenOf(popped);
+    if (fate === 2) {
+      // Without a response, either the old or the new invisible time may apply.
+      const next = await operator.changeInvisibleTime(address, consumerGroup, popped, longerMs).catch(() => null);
+      if (next === null) return;
+      note({ what: 'hidden', ...seenOf(next), address, atMs: next.popTime });
+      keep(async (master) => {
+        note({ what: 'repeated', key: seen.key, atMs: Date.now() });
+        await operator.changeInvisibleTime(master, consumerGroup, popped, longerMs);
+      });
+      return;
+    }
+    const isAnswered = await operator.ack(address, consumerGroup, popped).then(
+      () => true,
+      () => false,
+    );
+    // Without a response, the message may or may not be redelivered, so the ack is recorded as too late.
+    note({ what: 'acknowledged', ...seen, ...(isAnswered ? {} : { untilMs: 0 }), address, atMs: Date.now() });
+    if (isAnswered) keep((master) => operator.ack(master, consumerGroup, popped));
+  }
+
+  const request = { consumerGroup, topic, maxMsgNums: 8, invisibleTime: invisibleMs, pollTime: 500 };
+  const consuming = startLoop(pauseMs, (pause) => popOnce(operator, request, consume).then(pause));
+  resources.defer(() => consuming.stop());
+  return begin({ kind: 'pop', steps }, async () => note((await send()).step));
+}
+
+export function givenStep(popped: PoppedMessage): PopStep {
+  return { what: 'given', ...seenOf(popped), ...servedOf(popped.message), atMs: popped.popTime };
+}
+
+function seenOf({ message, popTime, invisibleTime }: PoppedMessage) {
+  return { key: keyOf(message), untilMs: popTime + invisibleTime };
+}

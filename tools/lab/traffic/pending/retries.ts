@@ -1,0 +1,65 @@
+import { PropertyName, propertyOf, propertyPattern } from '../../../../reference-impl/message/properties.ts';
+import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
+import { alterationOf, keyOf } from '../../judge/history/contents.ts';
+import type { RetryStep } from '../../judge/invariants/retries.ts';
+import { type PendingTraffic, pendingClients, type PendingOptions } from './pending-traffic.ts';
+import { followQueues } from '../queue-follower.ts';
+
+export interface BackgroundRetries extends PendingTraffic {
+  readonly steps: readonly RetryStep[];
+}
+
+/** The first level of `messageDelayLevel`. */
+const level = { delayLevel: 1, delayMs: 1_000 };
+const failuresMost = 2;
+const pauseMs = 100;
+const ownTopic = propertyPattern(PropertyName.RETRY_TOPIC);
+
+export function retryTopicOf(topic: string): string {
+  return `%RETRY%${groupOf(topic)}`;
+}
+
+/**
+ * Sends and consumes messages, also during faults. The consumer fails on some messages once or twice and sends them
+ * back for a retry.
+ */
+export function startBackgroundRetries(options: PendingOptions): BackgroundRetries {
+  const { topic } = options;
+  const { steps, random, resources, operator, note, send, begin, keep } = pendingClients<RetryStep>(options);
+  const consumerGroup = groupOf(topic);
+  const failures = new Map<string, number>();
+  /** A message that is read again must not be sent back again, because that would replace a lost retry. */
+  const handled = new Set<string>();
+
+  /** Throws if the message could not be sent back, so that it is read again. */
+  async function consume(message: StoredMessage, address: string): Promise<void> {
+    const key = keyOf(message);
+    const { reconsumeTimes: times, physicalOffset } = message;
+    if (!failures.has(key)) failures.set(key, random.int(failuresMost + 1));
+    const seenTopic = propertyOf(message.properties, ownTopic) ?? message.topic;
+    note({ what: 'given', key, times, topic: seenTopic, atMs: Date.now(), ...alterationOf(key, message) });
+    if (times >= failures.get(key)!) return note({ what: 'consumed', key, atMs: Date.now() });
+    // Record this first, because the broker may process the request even if its response is lost.
+    note({ what: 'failed', key, times: times + 1, delayMs: level.delayMs, atMs: Date.now() });
+    const request = { consumerGroup, physicalOffset, delayLevel: level.delayLevel };
+    await operator.sendBack(address, request);
+    keep((master) => operator.sendBack(master, request));
+  }
+
+  const consuming = followQueues(
+    operator,
+    [{ topic }, { topic: retryTopicOf(topic) }],
+    pauseMs,
+    async (message, { address }) => {
+      const place = `${keyOf(message)} ${message.physicalOffset}`;
+      if (!handled.has(place)) await consume(message, address);
+      handled.add(place);
+    },
+  );
+  resources.defer(() => consuming.stop());
+  return begin({ kind: 'retry', topic, steps }, async () => note((await send()).step));
+}
+
+function groupOf(topic: string): string {
+  return `CG_${topic}`;
+}

@@ -1,0 +1,28 @@
+import { brokerAddress } from '../../../reference-impl/client/queues.ts';
+import type { Operator } from '../../../reference-impl/client/operator.ts';
+import type { PoppedMessage } from '../../../reference-impl/client/pop-calls.ts';
+import type { ServingBroker } from './workload/served-queues.ts';
+
+export interface PopConsumerOptions {
+  readonly topic: string;
+  readonly consumerGroup: string;
+  readonly maxMsgNums: number;
+  readonly invisibleTime: number;
+  readonly pollTime: number;
+}
+
+/** Pops once from the master of each group. It does not throw, because requests fail during faults. */
+export async function popOnce(
+  operator: Operator,
+  options: PopConsumerOptions,
+  consume: (popped: PoppedMessage, from: ServingBroker) => Promise<void>,
+): Promise<void> {
+  const route = await operator.topicRoute(options.topic).catch(() => null);
+  const take = async ({ brokerName }: { readonly brokerName: string }) => {
+    const address = brokerAddress(route!, brokerName, 0);
+    if (address === null) return;
+    const messages = await operator.pop(address, { ...options, brokerName });
+    await Promise.allSettled(messages.map((popped) => consume(popped, { brokerName, address })));
+  };
+  await Promise.allSettled(route?.queueDatas.map(take) ?? []);
+}

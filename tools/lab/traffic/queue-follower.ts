@@ -1,0 +1,61 @@
+import { brokerAddress } from '../../../reference-impl/client/queues.ts';
+import type { Operator } from '../../../reference-impl/client/operator.ts';
+import type { StoredMessage } from '../../../reference-impl/message/types.ts';
+import { type BackgroundLoop, startLoop } from './loops.ts';
+import type { ServingBroker } from './workload/served-queues.ts';
+
+/**
+ * Consumes topics message by message from the masters in the first topic's route. A master that has failed a request or has changed may
+ * have other offsets, so its queues are read again from the start.
+ * @param sources with a `consumerGroup`, the offsets are committed
+ */
+export function followQueues(
+  operator: Operator,
+  sources: readonly { readonly topic: string; readonly consumerGroup?: string }[],
+  pauseMs: number,
+  consume: (message: StoredMessage, from: ServingBroker) => Promise<void>,
+): BackgroundLoop {
+  /** The next offset in each queue, by the address of its master. */
+  let positions = new Map<string, Map<string, number>>();
+
+  async function read(from: ServingBroker): Promise<void> {
+    const { address } = from;
+    const offsets = positions.get(address)!;
+    for (const { topic, consumerGroup } of sources)
+      for (const {
+        queue: { queueId },
+        minOffset,
+        maxOffset,
+      } of await operator.topicStats(address, topic)) {
+        const committed = offsets.get(`${topic}/${queueId}`);
+        // An empty queue gets a commit too, because its messages may have expired unread.
+        if (committed === maxOffset) continue;
+        let offset = committed === undefined || committed > maxOffset ? minOffset : Math.max(committed, minOffset);
+        for await (const messages of operator.readQueue(address, {
+          topic,
+          queueId,
+          fromOffset: offset,
+          toOffset: maxOffset,
+        }))
+          for (const message of messages) {
+            await consume(message, from);
+            offset = message.queueOffset + 1;
+          }
+        if (consumerGroup !== undefined)
+          await operator.commitOffset(address, { topic, consumerGroup, queueId, offset });
+        offsets.set(`${topic}/${queueId}`, offset);
+      }
+  }
+
+  async function readAll(): Promise<void> {
+    const route = await operator.topicRoute(sources[0]!.topic);
+    const masters = route.queueDatas.flatMap(({ brokerName }) => {
+      const address = brokerAddress(route, brokerName, 0);
+      return address === null ? [] : [{ brokerName, address }];
+    });
+    positions = new Map(masters.map(({ address }) => [address, positions.get(address) ?? new Map()]));
+    await Promise.all(masters.map((master) => read(master).catch(() => positions.delete(master.address))));
+  }
+
+  return startLoop(pauseMs, (pause) => readAll().then(pause, pause));
+}
