@@ -42,7 +42,7 @@ import { hasSuccessor, failOverTwice } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { checkLongPollWakeup } from './long-polling.ts';
 import type { FailedStep } from '../judge/credit/credit.ts';
-import { KnownLosses } from './known-losses.ts';
+import type { KnownLosses } from './known-losses.ts';
 
 /** An Apache RocketMQ slave briefly lacks entries of a metadata table while it copies the table. */
 const copyingMs = 1_000;

@@ -3,7 +3,7 @@ import type { Destination } from '../../../reference-impl/client/producer.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { type SendOrder, type SentRequest, Sender } from '../traffic/sender.ts';
-import { Trial } from './trial.ts';
+import type { Trial } from './trial.ts';
 
 /** Longer than a master waits for its disk or its slaves by default, so that its own answer is seen. */
 const sendMsgTimeout = 8_000;

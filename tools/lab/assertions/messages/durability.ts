@@ -2,7 +2,7 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { durabilityKeys, type Durability } from '../../judge/history/reading.ts';
 import { isReplicatedSafely } from '../../judge/loss-windows.ts';
-import { Trial } from '../../trial/trial.ts';
+import type { Trial } from '../../trial/trial.ts';
 import { syncRemovalRangeMs } from '../intervals.ts';
 
 export function durabilityOf(trial: Trial): Durability {

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { ignoreUnlessLabBug, Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
+import { ignoreUnlessLabBug, type Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
 import type { FailureFields } from '../../../base/failure.ts';
 import { type Violation, keysOf } from '../../judge/history/ledger.ts';
 import { clientOptions } from '../../cluster/client-options.ts';

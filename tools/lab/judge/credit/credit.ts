@@ -54,12 +54,12 @@ export function creditFailures(
     const causes = others.map((part) => candidatesFor(part, step).find(explains)?.issue.id);
     const isExcused = (part: FailurePart) => scenario.wasOverloaded === true && isLiveness(part);
     const unexplainedMessages = losses.reduce((sum, loss) => sum + loss.unexplained, 0);
-    return {
+    const credit = {
       // Data loss comes first, because it matters most to the reader.
       issues: [...new Set([...losses.flatMap((loss) => loss.issues), ...causes.flatMap((id) => id ?? [])])],
       isComplete: unexplainedMessages === 0 && others.every((part, i) => causes[i] !== undefined || isExcused(part)),
-      ...(unexplainedMessages === 0 ? {} : { unexplainedMessages }),
     };
+    return unexplainedMessages === 0 ? credit : Object.assign(credit, { unexplainedMessages });
   });
 }
 

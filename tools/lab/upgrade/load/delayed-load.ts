@@ -9,7 +9,7 @@ import type { GroupEvidence } from '../../judge/history/reading.ts';
 import type { Served, PresenceInput } from '../../judge/presence.ts';
 import type { DeliveryKind } from '../../judge/sighting.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
-import { HistoryRecorder } from '../../run/history-recorder.ts';
+import type { HistoryRecorder } from '../../run/history-recorder.ts';
 import { type BackgroundDelays, startBackgroundDelays } from '../../traffic/pending/timers.ts';
 import { levelsMs } from '../../traffic/sender.ts';
 

@@ -11,7 +11,7 @@ import { drainsStores, type UpgradePlan } from '../plan-file.ts';
 import type { Site } from '../site.ts';
 import type { LoadConsumer } from './load.ts';
 import { isLoss } from '../../judge/checks.ts';
-import { HistoryRecorder } from '../../run/history-recorder.ts';
+import type { HistoryRecorder } from '../../run/history-recorder.ts';
 
 export interface ProductionLoadOptions {
   readonly site: Site;
