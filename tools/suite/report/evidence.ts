@@ -63,7 +63,11 @@ export function withEvidence(result: ScenarioResult, runFolder: string, isRerun 
     ledger: ledgerSummary(found.attempts, countLines(path.join(found.folder, 'deliveries.jsonl'))),
     broken: found.violations
       .map(reportedViolation)
-      .concat(judged.broken.filter(({ text }) => found.violations.every((one) => one.text !== text))),
+      .concat(
+        (judged === result ? [] : judged.broken).filter(({ text }) =>
+          found.violations.every((one) => one.text !== text),
+        ),
+      ),
     asked: cluster?.asked ?? [],
   };
 }

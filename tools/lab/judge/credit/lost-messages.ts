@@ -33,13 +33,15 @@ export function lostThrough(
   processes: readonly ProcessEvidence[],
 ): LostMessage[] {
   const has = ({ send }: LostMessage, trait: LossTrait) => send?.origin.traits?.includes(trait) === true;
+  const isTimed = Object.keys(timing).length > 0;
+  // Results from before histories were saved have no traits, and keep the credit that their times gave them.
+  const hasTraits = (one: LostMessage) =>
+    (isTimed && one.send?.origin.traits === undefined) || traits.every((trait) => has(one, trait));
   const fitting = messages
-    .filter(
-      (message) => traits.every((trait) => has(message, trait)) && (emptiesMaster || !has(message, 'empty-master')),
-    )
+    .filter((message) => hasTraits(message) && (emptiesMaster || !has(message, 'empty-master')))
     .filter(({ key = '' }) => pattern === undefined || new RegExp(`^(?:${pattern})$`).test(key));
   const named = namedBy === undefined ? fitting : fitting.filter(isNamedIn(namedBy, processes));
-  if (Object.keys(timing).length === 0) return named.slice(0, atMost);
+  if (!isTimed) return named.slice(0, atMost);
   return [...Map.groupBy(named, ({ send }) => send?.origin)]
     .flatMap(([origin, own]) => (origin === undefined ? [] : own.filter(hasTiming(timing, origin, processes))))
     .slice(0, atMost);
