@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { checkTopic } from '../assertions/messages/topic-check.ts';
 import { nothingInvented } from '../judge/invariants/messages.ts';
-import type { SendAttempt, Violation } from '../judge/history/ledger.ts';
+import { type SendAttempt, type Violation, keysOf } from '../judge/history/ledger.ts';
 import { faultText, type InjectedFault } from '../cluster/fault-list.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { isStoredElsewhere } from '../assertions/roles/masters.ts';
@@ -11,13 +11,12 @@ import type { MessageSource } from '../trial/message-source.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import { assertNoViolations } from '../run/violations.ts';
-import { keysOf } from '../judge/presence.ts';
+import { keyRows } from '../judge/presence.ts';
 import { ClientPair, type ClientPairOptions } from './client-pair.ts';
 import { checkClientRun, duplicateCount } from '../judge/invariants/stock-clients.ts';
 import { recoveryTimes } from './recovery-times.ts';
 import { prepareStockClient } from './stock-client.ts';
 import { createStockTopic, stockTopic } from './stock-topic.ts';
-import { checkPresence } from '../run/history-file.ts';
 
 type Clients = Pick<ClientPairOptions, 'client' | 'endpoint' | 'messages' | 'perSecond'>;
 
@@ -101,9 +100,11 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
     this.#isChecked = true;
     const stored = keysOf(log);
     const lost = [
-      { sent: attempts, found: stored },
-      { sent: attempts.filter(({ key }) => stored.has(key)), found: keysOf(deliveries) },
-    ].flatMap((read) => checkPresence(options.evidenceFolder, { kind: 'message', ...read }));
+      { sent: attempts, served: keyRows(stored) },
+      { sent: attempts.filter(({ key }) => stored.has(key)), served: keyRows(keysOf(deliveries)) },
+    ].flatMap(
+      (read) => this.#trial.history.record({ type: 'presence', kind: 'message', wait: 'full', ...read }).violations,
+    );
     // The Proxy reports no queues or offsets, so only the keys of its messages can be checked.
     const others =
       endpoint === undefined
