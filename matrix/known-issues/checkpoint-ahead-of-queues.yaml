@@ -21,7 +21,7 @@ shows:
   - scenarios: [power-loss-after-new-log-file]
     steps: [no acknowledged message is lost]
     loses:
-      traits: [in-log, edge]
+      traits: [in-log, edge, former-master]
       acknowledged: { from: 'Begin to change to master', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, order-within-queue] }

@@ -40,9 +40,9 @@ shows:
   # Every idle failover logs the rejected epoch, so the line explains a loss only where the former master had unreplicated messages.
   - scenarios: [empty-epoch-loss]
     loses:
-      traits: [edge]
+      traits: [edge, former-master]
       acknowledged:
-        from: 'epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,'
+        from: 'epoch=(\d+), startOffset=([1-9]\d*), \S+ is not bigger than lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,'
         to: 'Begin to change to slave|$'
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }

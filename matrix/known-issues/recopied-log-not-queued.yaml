@@ -29,7 +29,7 @@ shows:
   - scenarios: [new-log-disk]
     steps: [no acknowledged message is lost]
     loses:
-      traits: [in-log, edge]
+      traits: [in-log, edge, former-master]
       acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: '$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }

@@ -36,7 +36,7 @@ shows:
   - scenarios: [new-log-disk-after-failover]
     steps: [no acknowledged message is lost]
     loses:
-      emptiesMaster: true
+      emptiesQueues: true
       acknowledged: { from: 'Begin to change to master', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch] }

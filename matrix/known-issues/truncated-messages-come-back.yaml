@@ -39,7 +39,7 @@ shows:
     steps: [no acknowledged message is lost]
     # The old master's log diverges where epoch 2 begins, so it cannot serve the messages of that epoch.
     loses:
-      traits: [edge]
+      traits: [edge, former-master]
       acknowledged: { from: 'Begin to change to master.*new Epoch:2\b', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }

@@ -64,8 +64,10 @@ export const lossTraitNames = [
   'successor-in-sync',
   /** The next master was allowed to lack it, and an in-sync replica truncated its copy. */
   'copy-discarded',
-  /** The master serves no message of its topic. */
-  'empty-master',
+  /** Another broker became master after its acknowledgement. */
+  'former-master',
+  /** The master serves no acknowledged message of its queue. */
+  'empty-queue',
 ] as const;
 export type LossTrait = (typeof lossTraitNames)[number];
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { SurvivingCopies } from '../assertions/messages/surviving-copies.ts';
-import { isLoss, isSafetyViolation } from '../judge/checks.ts';
+import { isGrave } from '../judge/checks.ts';
 import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { faultFreePeriodsOf } from '../assertions/messages/fault-free-periods.ts';
 import { whyCopyIsRefused } from '../assertions/metadata/copy-permission.ts';
@@ -48,8 +48,6 @@ import type { KnownLosses } from './known-losses.ts';
 const copyingMs = 1_000;
 /** A master that responds sooner than this has waited for its slaves. After this time it may have given up on one. */
 const slaveAnswerMs = 900;
-
-const isGrave = (violation: Violation) => isSafetyViolation(violation) || isLoss(violation);
 
 /**
  * Checks the invariants that hold for a broker group in every scenario. Recording starts with the traffic, and the

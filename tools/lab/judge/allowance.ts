@@ -55,15 +55,15 @@ export class Allowances {
   }
 
   /** The fate of a missing message whose loss is allowed. Undefined if it is not. */
-  fateOf(send: SendReceipt): Fate | undefined {
-    const by = this.#covering(send).find((period) => this.#keepers(send, period).length === 0);
+  fateOf(send: SendReceipt, keptUntilMs: number): Fate | undefined {
+    const by = this.#covering(send, keptUntilMs).find((period) => this.#keepers(send, period).length === 0);
     if (by === undefined) return undefined;
     return { class: 'allowed', by, survivor: this.#intactBeside(send, by).find((name) => this.#hasCopy(name, send)) };
   }
 
   /** Whether the next master was allowed to lack the message, while another replica had it and truncated it to follow that master. */
-  wasDiscarded(send: SendReceipt): boolean {
-    return this.#covering(send).some((period) => {
+  wasDiscarded(send: SendReceipt, keptUntilMs: number): boolean {
+    return this.#covering(send, keptUntilMs).some((period) => {
       const keepers = this.#keepers(send, period);
       return keepers.length > 0 && !keepers.includes(this.#masterAfter(period));
     });
@@ -105,8 +105,12 @@ export class Allowances {
     )?.atMs;
   }
 
-  #covering(send: SendReceipt): Granted[] {
-    return this.periods.filter((period) => this.#isIn(period, send) && physicalOffsetOf(send) > this.#keptEnd(period));
+  /** @param keptUntilMs the message is known to have survived every event before this time */
+  #covering(send: SendReceipt, keptUntilMs: number): Granted[] {
+    return this.periods.filter(
+      (period) =>
+        period.atMs > keptUntilMs && this.#isIn(period, send) && physicalOffsetOf(send) > this.#keptEnd(period),
+    );
   }
 
   #isIn(period: Granted, send: SendReceipt): boolean {

@@ -130,3 +130,8 @@ export function isSafetyFailure(failure: FailureDetails): boolean {
   const isMarked = failure.safety === true || failure.consequence?.safety === true;
   return isMarked || violationsIn(failure).some(isSafetyViolation);
 }
+
+/** Whether a violation counts even after another failure, of which anything else may be a consequence. */
+export function isGrave(violation: ViolatedInvariant): boolean {
+  return isSafetyViolation(violation) || isLoss(violation);
+}

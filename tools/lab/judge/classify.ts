@@ -6,7 +6,7 @@ import { type Violation, countedViolation, keysOf, type SendReceipt, repeatedRow
 import type { Wait, GroupEvidence } from './history/reading.ts';
 import { lossTraits } from './loss-traits.ts';
 import { withLossContext, withOrigins } from './origins.ts';
-import type { Sighting } from './sighting.ts';
+import { type Sighting, nothingEarlier } from './sighting.ts';
 
 const losses = {
   message: { check: 'no-acknowledged-loss', what: 'acknowledged messages are lost' },
@@ -24,23 +24,23 @@ interface Circumstances {
   readonly fields?: FailureFields;
 }
 
-/** @param reported keys that are not reported again */
 export function classify(
   sightings: readonly Sighting[],
   { group, wait, fields }: Circumstances,
-  reported: ReadonlySet<string> = new Set(),
+  { reported, foundMs } = nothingEarlier,
 ): Judgement {
   const survivors = survivorsAmong(sightings);
   const [allowances, underLoad] =
     group === undefined ? [] : [new Allowances(group, 1, survivors), new Allowances(group, group.stretch, survivors)];
+  const keptUntilMs = ({ key, isIntact }: Sighting) => (isIntact ? Infinity : (foundMs.get(key) ?? -Infinity));
   const fates = new Map<string, Fate>();
   const [absent, awaited, settles]: [Sighting[], string[], string[]] = [[], [], []];
   for (const sighting of sightings) {
-    const { key, state, send, isIntact } = sighting;
+    const { key, state, send } = sighting;
     fates.set(key, { class: state === 'found' || state === 'deleted' ? state : 'unchecked' });
     if (state === 'unread') awaited.push(key);
     if (state === 'found' || state === 'deleted' || state === 'unread' || reported.has(key)) continue;
-    const allowedBy = (some?: Allowances) => (send === undefined || isIntact ? undefined : some?.fateOf(send));
+    const allowedBy = (some?: Allowances) => send && some?.fateOf(send, keptUntilMs(sighting));
     const allowed = allowedBy(allowances);
     if (allowed === undefined && state !== 'gone') awaited.push(key);
     if (allowed === undefined && state === 'missing' && wait === 'none') continue;
@@ -63,7 +63,11 @@ export function classify(
     const violation = lossViolation(same, isLost(same[0]!), fields);
     const sends = same.flatMap(({ send }) => send ?? []);
     if (group === undefined || sends.length < same.length) return violation;
-    return withLossContext(withOrigins(violation, sends, group, lossTraits(same, survivors, group)), sends, group);
+    return withLossContext(
+      withOrigins(violation, sends, group, lossTraits(same, survivors, group, keptUntilMs)),
+      sends,
+      group,
+    );
   });
   return { fates, violations, awaited, settles };
 }

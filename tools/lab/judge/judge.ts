@@ -25,7 +25,9 @@ export interface History {
 
 export class Judge {
   readonly #reported = new Set<string>();
-  /** Where each message of the workload was first found in the commit log, which tells when it may expire. */
+  /** Those of them that were missing. One that turns up must be reported if it disappears again. */
+  readonly #missing = new Set<string>();
+  readonly #foundMs = new Map<string, number>();
   readonly #places = new Map<string, number>();
 
   /** The keys that the readings so far have reported, or accepted as lost. */
@@ -36,20 +38,38 @@ export class Judge {
   /** Judges a reading as if it were the next, without remembering it. */
   preview(reading: Reading): Judgement {
     const reported = reading.skipsReported ? this.#reported : new Set<string>();
-    if (reading.type === 'stored') return judgeStored(reading, reported);
-    if (reading.type === 'presence') return judgePresence(reading, reported);
+    const earlier = { reported, foundMs: this.#foundMs, places: this.#places };
+    if (reading.type === 'stored') return judgeStored(reading, earlier);
+    if (reading.type === 'presence') return judgePresence(reading, earlier);
     if (reading.type === 'pending') return judgePending(reading);
-    if (reading.type === 'workload') return judgeWorkload(reading, reported, this.#places);
+    if (reading.type === 'workload') return judgeWorkload(reading, earlier);
     return reading.type === 'replicas' ? judgeReplicas(reading) : judgeProgram(reading);
   }
 
   next(reading: Reading): Judgement {
     const judgement = this.preview(reading);
-    for (const key of judgement.settles ?? []) this.#reported.add(key);
+    const confirmedMs = confirmedMsOf(reading);
+    for (const [key, fate] of confirmedMs === undefined ? [] : judgement.fates) {
+      if (fate.class !== 'found') continue;
+      this.#foundMs.set(key, confirmedMs!);
+      if (this.#missing.delete(key)) this.#reported.delete(key);
+    }
+    for (const key of judgement.settles ?? []) {
+      this.#reported.add(key);
+      if (judgement.fates.get(key)?.class !== 'found') this.#missing.add(key);
+    }
     for (const { key, physicalOffset } of reading.type === 'workload' ? reading.served : [])
       if (!this.#places.has(key) && judgement.fates.get(key)?.class === 'found') this.#places.set(key, physicalOffset);
     return judgement;
   }
+}
+
+/** When a confirmed master was read. Any other log may yet be truncated. */
+function confirmedMsOf(reading: Reading): number | undefined {
+  if (reading.type === 'workload') return reading.readMs;
+  return reading.type === 'stored' && reading.master.standing === 'confirmed' && !reading.acceptsUnserved
+    ? reading.atMs
+    : undefined;
 }
 
 export interface HistoryVerdict {

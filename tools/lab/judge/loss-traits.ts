@@ -15,6 +15,7 @@ export function lossTraits(
   lost: readonly Sighting[],
   survivors: readonly SendReceipt[],
   group: GroupEvidence,
+  keptUntilMs: (sighting: Sighting) => number,
 ): Map<string, LossTrait[]> {
   const ofGroups = Map.groupBy(lost, ({ send }) => send!.brokerName);
   return new Map(
@@ -23,12 +24,15 @@ export function lossTraits(
         survivors.filter(({ brokerName }) => brokerName === name),
         { ...group, name },
       );
-      return own.map(({ key, send, traits = [] }) => [key, traits.concat(traitsOf(send!))]);
+      return own.map((one) => [one.key, traitsOf(one.send!, keptUntilMs(one)).concat(one.traits ?? [])]);
     }),
   );
 }
 
-function traitsAmong(survivors: readonly SendReceipt[], group: GroupEvidence): (send: SendReceipt) => LossTrait[] {
+function traitsAmong(
+  survivors: readonly SendReceipt[],
+  group: GroupEvidence,
+): (send: SendReceipt, keptUntilMs: number) => LossTrait[] {
   const { history, name, brokers } = group;
   const [terms, records, faults] = [masterTerms(history, name), recordsOf(history, name), faultPeriods(history)];
   const bySettings = new Allowances({ ...group, tolerance: { of: 'settings' } }, 1, survivors);
@@ -60,7 +64,7 @@ function traitsAmong(survivors: readonly SendReceipt[], group: GroupEvidence): (
         event.atMs <= atMs &&
         atMs < event.atMs + aftermathMs,
     );
-  return (send) => {
+  return (send, keptUntilMs) => {
     const [{ log, queue, next }, offset, { answeredMs }] = [termOf(send), physicalOffsetOf(send), send];
     const has: Partial<Record<LossTrait, boolean>> = {
       tail: offset > spanOf(log)[1],
@@ -69,7 +73,8 @@ function traitsAmong(survivors: readonly SendReceipt[], group: GroupEvidence): (
         next !== undefined &&
         (answeredMs >= next.seenMs || isDisturbed(answeredMs)) &&
         wasInSync(records, next.broker, Math.min(answeredMs, next.seenMs - 1), next.seenMs - 1),
-      'copy-discarded': bySettings.wasDiscarded(send),
+      'copy-discarded': bySettings.wasDiscarded(send, keptUntilMs),
+      'former-master': next !== undefined,
     };
     return lossTraitNames.filter((trait) => has[trait]);
   };

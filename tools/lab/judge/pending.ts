@@ -7,7 +7,7 @@ import { type BornDelivery, earlyTransactionChecks } from './invariants/early-tr
 import { overtakenMs } from './deadlines.ts';
 import type { BaseReading, Wait, GroupEvidence } from './history/reading.ts';
 import { classify } from './classify.ts';
-import type { SendReceipt } from './history/ledger.ts';
+import { type SendReceipt, keysOf } from './history/ledger.ts';
 import { openTransactions } from './invariants/transactions.ts';
 import type { Sighting } from './sighting.ts';
 
@@ -25,7 +25,7 @@ export interface PendingEvidence extends BaseReading {
 export function judgePending(reading: Omit<PendingEvidence, 'type' | 'atMs'>): Judgement {
   const { group, history, read, transactionTimeOutMs } = reading;
   const { log = [], atMs: readMs = 0 } = read ?? {};
-  const progress = progressOf(history, log);
+  const [progress, stored] = [progressOf(history, log), keysOf(log)];
   const passedMs = progress
     .filter(({ wasHeld, arrivedMs = Infinity }) => wasHeld && arrivedMs + overtakenMs < readMs)
     .reduce((latest, { dueMs }) => Math.max(latest, dueMs), -Infinity);
@@ -40,7 +40,13 @@ export function judgePending(reading: Omit<PendingEvidence, 'type' | 'atMs'>): J
       ? { key, brokerName: group.name, address, sentMs: atMs, answeredMs: atMs, outcome: 'SEND_OK', offsetMsgId: null }
       : undefined;
   const judgement = classify(
-    progress.map((one) => ({ key: one.key, kind: history.kind, state: stateOf(one), send: sendOf(one) })),
+    progress.map((one) => ({
+      key: one.key,
+      kind: history.kind,
+      state: stateOf(one),
+      send: sendOf(one),
+      isIntact: stored.has(one.key),
+    })),
     reading,
   );
 

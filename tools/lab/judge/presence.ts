@@ -6,7 +6,7 @@ import { contentsKept } from './history/contents.ts';
 import { type SendReceipt, type Violation, type Delivery, keysOf } from './history/ledger.ts';
 import type { Wait, BaseReading, GroupEvidence, MasterStanding } from './history/reading.ts';
 import { movedMessages } from './invariants/messages.ts';
-import type { DeliveryKind, Sighting } from './sighting.ts';
+import type { DeliveryKind, Sighting, Earlier } from './sighting.ts';
 
 /** A message that was read. One that was found in a log file, or by a stock client, has only its key. */
 export type Served = Pick<Delivery, 'key'> & Partial<Delivery>;
@@ -33,7 +33,7 @@ export interface PresenceEvidence extends BaseReading {
 
 export type PresenceInput = Omit<PresenceEvidence, 'type' | 'atMs'>;
 
-export function judgePresence(reading: PresenceInput, reported?: ReadonlySet<string>): Judgement {
+export function judgePresence(reading: PresenceInput, earlier?: Earlier): Judgement {
   const { kind, sent, served, standing, logKeys, sacrificed, marks } = reading;
   const rows = served ?? [];
   const placed = standing === undefined ? [] : rows;
@@ -56,7 +56,7 @@ export function judgePresence(reading: PresenceInput, reported?: ReadonlySet<str
         send: 'outcome' in row ? row : undefined,
       }),
     );
-  const judgement = classify(sightings, { ...reading, fields: marks?.fields }, reported);
+  const judgement = classify(sightings, { ...reading, fields: marks?.fields }, earlier);
   return {
     ...judgement,
     violations: [

@@ -22,3 +22,15 @@ export interface Sighting {
   /** The `id` of its violation, where known issues need one. */
   readonly id?: string;
 }
+
+/** What the judge knows from the earlier readings of a history. */
+export interface Earlier {
+  /** Keys that are not reported again. */
+  readonly reported: ReadonlySet<string>;
+  /** When a confirmed master last served each message. */
+  readonly foundMs: ReadonlyMap<string, number>;
+  /** Where each message of the workload was first found in the commit log, which tells when it may expire. */
+  readonly places: ReadonlyMap<string, number>;
+}
+
+export const nothingEarlier: Earlier = { reported: new Set(), foundMs: new Map(), places: new Map() };

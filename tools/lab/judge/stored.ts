@@ -1,13 +1,12 @@
 // Judges the ordinary messages of a ledger by what the master served.
-import { checkHistory, type MessageEvidence, missingDeliveries } from './invariants/checker.ts';
+import { checkHistory, type MessageEvidence, missingDeliveries, acknowledgedOf } from './invariants/checker.ts';
 import { type Delivery, type SendAttempt, type Violation, physicalOffsetOf, keysOf } from './history/ledger.ts';
 import type { Judgement } from './account.ts';
 import { Allowances } from './allowance.ts';
 import { withOrigins } from './origins.ts';
 import type { BaseReading, GroupEvidence, MasterStanding } from './history/reading.ts';
-import type { LossTrait } from '../../base/failure.ts';
 import { classify } from './classify.ts';
-import type { Sighting } from './sighting.ts';
+import type { Sighting, Earlier } from './sighting.ts';
 
 export interface MasterAnswer {
   readonly name: string;
@@ -39,9 +38,9 @@ type Row = SendAttempt | Delivery;
 /** The checks that examine only what was read. An incomplete read, or a read from the wrong broker, cannot make them fail. */
 const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
 
-export function judgeStored(reading: StoredInput, reported: ReadonlySet<string> = new Set()): Judgement {
+export function judgeStored(reading: StoredInput, earlier: Earlier): Judgement {
   const { group, ledger, master, members = [] } = reading;
-  const read = interpreted(reading, reported);
+  const read = interpreted(reading, earlier.reported);
   const { lost, violations } = checkHistory(read.required);
   const certain = violations.length === 0 ? [] : certainViolations(reading, read);
   const others = violations
@@ -55,7 +54,7 @@ export function judgeStored(reading: StoredInput, reported: ReadonlySet<string> 
   const own = classify(
     others.length + lost.length > 0 ? sightings : withDeliveries(sightings, reading),
     { group, wait: 'full' },
-    reported,
+    earlier,
   );
   return {
     fates: own.fates,
@@ -112,7 +111,7 @@ function interpreted(
     if (isDeleted(row)) return 'deleted';
     return isGone(row) ? 'gone' : 'unserved';
   };
-  const ofMaster: LossTrait[] = readable.length === 0 ? ['empty-master'] : [];
+  const servedQueues = new Set(acknowledgedOf(ledger.attempts, readable).map(({ queueId }) => queueId));
   return {
     required: withOptional({ ...ledger, mayLose: new Allowances(group).periods, readable }, isOptional),
     isPresent,
@@ -123,7 +122,10 @@ function interpreted(
       state: stateOf(send),
       send,
       isIntact: isUnserved(send) && physicalOffsetOf(send) < servedEnd,
-      traits: isUnserved(send) ? ['in-log', ...ofMaster] : ofMaster,
+      traits: [
+        ...(isUnserved(send) ? ['in-log' as const] : []),
+        ...(servedQueues.has(send.queueId) ? [] : ['empty-queue' as const]),
+      ],
     }),
   };
 }

@@ -117,3 +117,18 @@ test('the last reading requires that the pull consumers have every served messag
     'contents',
   ]);
 });
+
+test('a failover excuses neither a message that was found after it, nor a stored one that POP never delivers', () => {
+  const periods = [{ event: 'failover', broker: 'b', afterMs: -1, untilMs: 5_000, atMs: 5_000 }] as const;
+  const group = {
+    name: 'a',
+    history: [],
+    brokers: new Map([['a:1', 'b']]),
+    copies: [],
+    tolerance: { of: 'periods', periods },
+  } as const;
+  const popped = sent('pop', 0);
+  assert.equal(checked([first], [{ group }]).lost, 0);
+  assert.equal(checked([first], [{ group }, { group, served: stored(first) }, { group }]).lost, 1);
+  assert.equal(checked([popped], [{ group, served: stored(popped) }]).lost, 1);
+});

@@ -10,7 +10,7 @@ import type { Wait, GroupEvidence, BaseReading } from './history/reading.ts';
 import { movedMessages } from './invariants/messages.ts';
 import type { QueueEntry } from './invariants/replica-differences.ts';
 import type { TransactionDecision } from './invariants/transactions.ts';
-import type { Sighting, DeliveryKind } from './sighting.ts';
+import type { Sighting, DeliveryKind, Earlier } from './sighting.ts';
 
 export interface WorkloadSend extends SendAttempt {
   readonly kind: 'ordinary' | 'batch' | 'ordered' | 'quiet' | 'delayed' | 'timer' | 'transactional' | 'pop';
@@ -48,12 +48,7 @@ export interface WorkloadReading extends BaseReading {
 const isHeld = ({ dueMs, decision }: WorkloadSend) => dueMs !== undefined || decision !== undefined;
 const isRolledBack = ({ decision }: WorkloadSend) => decision === 'ROLLBACK_MESSAGE';
 
-/** @param places where earlier readings found each message in the commit log */
-export function judgeWorkload(
-  reading: Omit<WorkloadReading, 'atMs'>,
-  reported: ReadonlySet<string>,
-  places: ReadonlyMap<string, number>,
-): Judgement {
+export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: Earlier): Judgement {
   const { sends, deliveries, served, untilMs, expiredBelow = 0, truncated, isDrained } = reading;
   const [stored, consumed] = [keysOf(served), keysOf(deliveries)];
   const [isPassed, isOvertaken] = [passedIn(served), overtakenIn(reading)];
@@ -63,7 +58,7 @@ export function judgeWorkload(
       (kind === 'transactional' && !stored.has(key)) || (kind === 'pop' && stored.has(key) && !consumed.has(key));
     return Math.max(dueMs, answeredMs + (isSlow ? redeliveryMs : 0));
   };
-  const owed = owedToConsumers(reading, reported);
+  const owed = owedToConsumers(reading, earlier.reported);
   const sightingOf = (send: WorkloadSend): Sighting => {
     const { key } = send;
     const held = (kind: DeliveryKind, isGone = false): Sighting => {
@@ -72,15 +67,15 @@ export function judgeWorkload(
     };
     const plain = (state: Sighting['state']): Sighting => ({ key, kind: 'message', send, state });
     if (isRolledBack(send)) return plain('deleted');
-    if ((places.get(key) ?? Infinity) < expiredBelow || (consumed.has(key) && (isDrained || stored.has(key))))
+    if ((earlier.places.get(key) ?? Infinity) < expiredBelow || (consumed.has(key) && (isDrained || stored.has(key))))
       return plain('found');
-    if (stored.has(key) && send.kind === 'pop') return held('pop');
+    if (stored.has(key) && send.kind === 'pop') return { ...held('pop'), isIntact: true };
     if (stored.has(key)) return owed.has(key) ? { key, kind: 'delivery', state: 'missing' } : plain('found');
     if (send.kind === 'transactional') return held('transaction');
     return isHeld(send) ? held('timer', isOvertaken(send)) : plain(isPassed(send) ? 'gone' : 'missing');
   };
   const due = sends.filter((send) => send.outcome === 'SEND_OK' && dueMsOf(send) < untilMs);
-  const judgement = classify(due.map(sightingOf), reading, reported);
+  const judgement = classify(due.map(sightingOf), reading, earlier);
   return { ...judgement, violations: [...judgement.violations, ...wronglyServed(reading)] };
 }
 
@@ -91,10 +86,17 @@ function overtakenIn({ sends, served, readMs }: Omit<WorkloadReading, 'atMs'>): 
     sends.filter(({ key, dueMs }) => dueMs !== undefined && old.has(key)),
     queueName,
   );
-  return (send) =>
-    queues.get(queueName(send))?.findLast((other) => other.sentMs > send.answeredMs && other.dueMs! > send.dueMs!) !==
-    undefined;
+  return (send) => {
+    // The sends are in the order of their responses, so the search can end at the first that is not later.
+    const last = queues
+      .get(queueName(send))
+      ?.findLast((other) => other.answeredMs <= send.answeredMs || overtakes(other, send));
+    return last !== undefined && overtakes(last, send);
+  };
 }
+
+const overtakes = (other: WorkloadSend, send: WorkloadSend) =>
+  other.sentMs > send.answeredMs && other.dueMs! > send.dueMs!;
 
 function owedToConsumers(reading: Omit<WorkloadReading, 'atMs'>, reported: ReadonlySet<string>): Set<string> {
   const { needsDelivery, group, served } = reading;

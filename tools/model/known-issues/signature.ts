@@ -52,8 +52,8 @@ export const lossMechanism = z
     traits: z.array(z.enum(lossTraitNames)).min(1).optional(),
     /** The mechanism loses no more than this many messages at a time. */
     atMost: z.int().positive().optional(),
-    /** The mechanism can leave a master that serves nothing. No other explains that. */
-    emptiesMaster: z.literal(true).optional(),
+    /** The mechanism can cost the traffic a whole queue. No other explains that. */
+    emptiesQueues: z.literal(true).optional(),
   })
   .refine((given) => Object.keys(given).length > 0, { error: 'needs a condition' });
 

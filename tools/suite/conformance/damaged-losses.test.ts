@@ -44,12 +44,28 @@ function recorded(name: string) {
   return { history, before, judged, gate, without };
 }
 
-const emptied = (reading: Reading): Reading =>
+/** The master serves nothing of one queue, although its log has every message. */
+const withoutQueue = (reading: Reading): Reading =>
   reading.type === 'stored'
     ? {
         ...reading,
         acceptsUnserved: false,
-        master: { ...reading.master, readable: [], logKeys: keysOf(reading.ledger.attempts) },
+        master: {
+          ...reading.master,
+          readable: reading.master.readable.filter(({ queueId }) => queueId !== 0),
+          logKeys: keysOf(reading.ledger.attempts),
+        },
+      }
+    : reading;
+
+const altered = (reading: Reading): Reading =>
+  reading.type === 'stored'
+    ? {
+        ...reading,
+        master: {
+          ...reading.master,
+          readable: reading.master.readable.map((row) => Object.assign({ altered: 'without their tags' }, row)),
+        },
       }
     : reading;
 
@@ -63,6 +79,7 @@ for (const name of [
   'truncated-messages-come-back',
   'truncated-queue-entries-come-back',
   'waiting-sends-acknowledged-after-truncation',
+  'variant-empty-epoch-loss',
   'timer-messages-dropped-after-three-tries',
   'empty-queue-file-hides-message',
 ])
@@ -86,9 +103,11 @@ for (const name of [
         others[n],
       );
     });
-    fc.assert(property, { numRuns: 5 });
+    fc.assert(property, { numRuns: 3, examples: [[0], [others.length - 1]] });
     const empty = without(fates.keys());
-    assert.deepEqual([gate(empty), gate(judged(emptied))], [1, 1]);
+    assert.deepEqual([empty, judged(withoutQueue)].map(gate), [1, 1]);
+    // Queue entries that point into other data do damage messages.
+    if (name !== 'truncated-queue-entries-come-back') assert.equal(gate(judged(altered)), 1);
     assert.equal(
       lossOf(empty).parts.reduce((sum, { count = 0 }) => sum + count, 0),
       empty.messages!.lost,

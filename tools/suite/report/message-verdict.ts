@@ -1,6 +1,6 @@
 // Applies the verdict on a history to the result of its scenario, so that the result does not depend on what the steps threw.
 import type { ViolatedInvariant, SingleFailure } from '../../base/failure.ts';
-import { isLoss, violationsIn, isSafetyViolation } from '../../lab/judge/checks.ts';
+import { isLoss, violationsIn, isSafetyViolation, isGrave } from '../../lab/judge/checks.ts';
 import { type Violation, exampleRows } from '../../lab/judge/history/ledger.ts';
 import { violationFailure } from '../../lab/run/violations.ts';
 import { addsUp, type MessageAccount } from '../../lab/judge/account.ts';
@@ -42,7 +42,7 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
     steps: withAwaitedLosses(all, fates),
     broken: findings
       .map(({ violation }) => violation)
-      .filter(isLoss)
+      .filter(isGrave)
       .map(reportedViolation),
     verdict: worstVerdict(failed),
     ...failureFieldsOf(failed[0]!),
@@ -70,8 +70,8 @@ function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['fi
     const [reporter] = reporters.sort((a, b) => Math.abs(a.endedMs - atMs) - Math.abs(b.endedMs - atMs));
     if (reporter !== undefined) return isLoss(violation) ? reporter : undefined;
     const step = since.find(({ endedMs }) => endedMs >= atMs) ?? audit;
-    // The final audit drops violations that are known issues, or consequences of a failed step, but never a loss.
-    if (step.kind === 'Hook' && !isLoss(violation)) return undefined;
+    // The final audit drops liveness violations that are known issues, or consequences of a failed step.
+    if (step.kind === 'Hook' && !isGrave(violation)) return undefined;
     return step.status === 'PASSED' ? step : audit;
   };
   const byStep = Map.groupBy(findings, stepOf);

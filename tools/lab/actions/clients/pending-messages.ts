@@ -1,6 +1,6 @@
 import { checkPendingTraffic } from '../../assertions/messages/pending-check.ts';
 import { logFolder } from '../../assertions/replication/replica-logs.ts';
-import { isLoss } from '../../judge/checks.ts';
+import { isGrave } from '../../judge/checks.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { wantedTimers } from '../../judge/invariants/timers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
@@ -314,9 +314,7 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
         const waits = { text: kind.ends, ...kind.waits(this.#trial), quietMs: 0, mayBeUnhealthy: !isHealthy };
         return checkPendingTraffic(this.#trial, kind.topic, traffic, waits);
       });
-    return (await Promise.all(checks)).flatMap(({ violations }) =>
-      violations.filter((one) => isLoss(one) || one.check === 'contents'),
-    );
+    return (await Promise.all(checks)).flatMap(({ violations }) => violations.filter(isGrave));
   }
 
   /** All kinds stop together, so that their last messages wait at the same time. */

@@ -18,7 +18,7 @@ import { newestMaster, standingOf } from './master-read.ts';
 import { groupEvidence } from './message-evidence.ts';
 import { WrittenDeliveries } from './written-deliveries.ts';
 import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
-import { isLoss } from '../../judge/checks.ts';
+import { isGrave } from '../../judge/checks.ts';
 
 /** The production workload on the group of a trial, and the checks of its messages. */
 export class WorkloadCheck implements MessageSource, AsyncDisposable {
@@ -99,7 +99,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     await this.workload.pause();
     const reading = await this.#reader(Date.now())().catch(ignoreUnlessLabBug);
     if (reading === null) return [];
-    return this.#trial.history.record({ ...reading, wait: 'none' }).violations.filter(isLoss);
+    return this.#trial.history.record({ ...reading, wait: 'none' }).violations.filter(isGrave);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -28,7 +28,7 @@ export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, '
 
 /** The messages that meet every condition of the mechanism. */
 export function lostThrough(
-  { namedBy, key: pattern, traits = [], atMost, emptiesMaster, ...timing }: LossMechanism,
+  { namedBy, key: pattern, traits = [], atMost, emptiesQueues, ...timing }: LossMechanism,
   messages: readonly LostMessage[],
   processes: readonly ProcessEvidence[],
 ): LostMessage[] {
@@ -38,7 +38,7 @@ export function lostThrough(
   const hasTraits = (one: LostMessage) =>
     (isTimed && one.send?.origin.traits === undefined) || traits.every((trait) => has(one, trait));
   const fitting = messages
-    .filter((message) => hasTraits(message) && (emptiesMaster || !has(message, 'empty-master')))
+    .filter((message) => hasTraits(message) && (emptiesQueues || !has(message, 'empty-queue')))
     .filter(({ key = '' }) => pattern === undefined || new RegExp(`^(?:${pattern})$`).test(key));
   const named = namedBy === undefined ? fitting : fitting.filter(isNamedIn(namedBy, processes));
   if (!isTimed) return named.slice(0, atMost);
