@@ -201,7 +201,7 @@ Feature: Master epochs and logs after a failover
 
   Rule: Logs converge when a master loses unflushed messages and resumes in the same epoch
 
-    @id:master-resumes-with-shorter-log @longest-log-leads
+    @id:master-resumes-with-shorter-log @longest-log-leads @gate
     Scenario: no message that the slave has is lost when the master returns from a power loss before an election
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
