@@ -1219,8 +1219,8 @@
   "请先确认："
 "producers may still have their old routes":
   "生产者可能仍在使用旧的路由"
-"Do not continue: {0} still runs with the release or the settings of the upgrade. Stop it, revert its files as the runbook says, and start it again.":
-  "不要继续：{0} 仍在使用升级后的版本或配置。请停止它，按操作手册还原它的文件，然后重新启动。"
+"Do not continue: {0} still runs with the release or the settings of the upgrade. Stop it, wait for its exit, revert its files as the runbook says, and start it again.":
+  "不要继续：{0} 仍在使用升级后的版本或配置。请停止它，等进程退出，按操作手册还原它的文件，然后重新启动。"
 "Do not continue: the commit log of {0} had reached {1} before it stopped, and ends at {2} now. If it stays shorter, stop the broker, delete nothing, and check that it has its own store.":
   "不要继续：{0} 的 CommitLog 在停止前已到达 {1}，现在却止于 {2}。如果它一直偏短，请停止该 Broker，不要删除任何内容，并检查它使用的是否是自己的存储目录。"
 "Press Enter when that is done: follow cannot observe it.":
@@ -1353,12 +1353,12 @@
   "启动 {0}："
 "If that is intended, continue with follow --done {0}.":
   "如果这是有意的，请用 follow --done {0} 继续。"
-"Do not continue: on {0}, {1} was {2} before the upgrade, and is {3} now. The runbook does not list this change. Stop the broker, check {4}, and start it again. {5}":
-  "请勿继续：{0} 的{1}在升级前是“{2}”，现在是“{3}”。操作手册没有列出这项变化。请停止该 Broker，检查 {4}，然后重新启动。{5}"
+"Do not continue: on {0}, {1} was {2} before the upgrade, and is {3} now. The runbook does not list this change. Stop the broker, wait for its exit, check {4}, and start it again. {5}":
+  "请勿继续：{0} 的{1}在升级前是“{2}”，现在是“{3}”。操作手册没有列出这项变化。请停止该 Broker，等进程退出，检查 {4}，然后重新启动。{5}"
 "Not checked: whether {0} has kept its store and its guarantees. follow has not seen its settings both before and after the restart.":
   "未检查：{0} 是否保留了存储目录和各项保证。follow 没能在重启前后都读到它的配置。"
-"Stop it, and delete nothing. Check that it has its old volume, user and working folder, and that its store is {0}; then start it again.{1} {2}":
-  "请停止它，不要删除任何东西。确认它使用原来的卷、用户和工作目录，且存储目录是 {0}，然后重新启动。{1}{2}"
+"Stop it, wait for its exit, and delete nothing. Check that it has its old volume, user and working folder, and that its store is {0}; then start it again.{1} {2}":
+  "请停止它，等进程退出，不要删除任何东西。确认它使用原来的卷、用户和工作目录，且存储目录是 {0}，然后重新启动。{1}{2}"
 "Do not continue: {0} {1} {2}":
   "请勿继续：{0} {1}{2}"
 "Its commit log had reached {0} before it stopped, and ended at {1} after its restart.":
@@ -1461,6 +1461,14 @@
   "{0} 的 Master 要等待该处的 Slave，因此发送失败"
 "sends to {0} fail, because too few replicas remain":
   "{0} 剩余的副本不足，因此发送失败"
+"writes to {0} stop, because several of its replicas run there":
+  "{0} 的写入停止，因为它的多个副本都在那里运行"
+"{0} fails over only if a majority of its controllers remains, which the files do not show":
+  "只有多数 Controller 仍在运行，{0} 才能主备切换，而从文件中看不出这一点"
+"writes to {0} can stall until a slave is in sync with the new master, on stock releases for over a minute":
+  "{0} 的写入可能停滞，直到有 Slave 与新 Master 同步；在官方版本上可能超过一分钟"
+"Step {0} is the first to stop a slave while its group accepts writes. {1} {2}":
+  "从第 {0} 步起，会在副本组仍接受写入时停止 Slave。{1}{2}"
 "writes to {0} can pause, and resume without an operator":
   "{0} 的写入可能暂停，随后自动恢复"
 "the only controller stops, so no master can be elected":
@@ -1563,8 +1571,8 @@
   "如需把错误存储目录的 brokerIdentity 交给原存储目录"
 "{0} runs with the change of step {1}, which belongs to a later restart":
   "{0} 已带着第 {1} 步的修改运行，而该修改属于之后的一次重启"
-"Do not continue: {0}. Stop it, undo that step, and start it again. {1}":
-  "请勿继续：{0}。请停止它，撤销该步骤，然后重新启动。{1}"
+"Do not continue: {0}. Stop it, wait for its exit, undo that step, and start it again. {1}":
+  "请勿继续：{0}。请停止它，等进程退出，撤销该步骤，然后重新启动。{1}"
 "Rollback is not possible after step {0}: {1}":
   "第 {0} 步之后无法回滚：{1}"
 "No step has changed anything: there is nothing to roll back.":

@@ -85,6 +85,7 @@ test('the manual, the samples and the best measured choice have the recommended 
   const settings = Array.from(section.matchAll(/^\| `(\w+)=(\w+)`/gm), ([, key, value]) => [key, value]);
   assert.deepEqual(Object.fromEntries(settings), recommendedSettings);
   assert.match(section, /\*\*two replicas\*\*/);
+  assert.match(section, /ASYNC_FLUSH.*shorter-log-leads/);
   assert.equal(measuredChoices()[0]!.layout, 'pair');
   for (const paths of [['production'], ['two-sites'], ['broker-0.conf', 'broker-1.conf']]) {
     const { groups } = readDeployment({ base: path.join(projectRoot, 'configs/samples'), paths }).deployment;
@@ -110,4 +111,15 @@ test('a runbook that raises minInSyncReplicas states the stall, and can be told 
   };
   assert.match(await pageWith(), /minInSyncReplicas will be above 1.* stopped writes for over a minute/);
   assert.doesNotMatch(await pageWith('minInSyncReplicas=1'), /minInSyncReplicas will be above 1/);
+});
+
+test('a runbook names the loss through a busy slave only if it stops one', async () => {
+  const pair = caseNamed('issues-of-other-layouts');
+  const pageOf = async (files: string, options: Parameters<typeof dryRun>[1]) =>
+    String((await dryRun([files], { from: '4.9.7', to: '5.3.3', ...options })).written.get('runbook.md'));
+  const note = /Step \d+ is the first to stop a slave.* busy slave.* stop the writes to its group/;
+  assert.match(await pageOf(pair, {}), note);
+  assert.match(await pageOf(path.join(projectRoot, production), { from: '5.3.3', plan: 'rolling-restart' }), note);
+  assert.doesNotMatch(await pageOf(pair, { controllers: '10.4.0.20,10.4.0.21,10.4.0.22' }), note);
+  assert.doesNotMatch(await pageOf(caseNamed('loss-without-a-scenario'), {}), note);
 });

@@ -1,12 +1,14 @@
 // What the loss of each host or pod stops, derived from the files alone.
+import { splitAddresses } from '../../../reference-impl/base/address.ts';
 import { acknowledgementsOf } from './acknowledgements.ts';
 import type { ConfFile } from './conf-file.ts';
-import { type ConfiguredGroup, type Deployment, isLearner } from './deployment.ts';
+import { connectedComponents } from './connected-components.ts';
+import { memberAddresses } from './controllers.ts';
+import { type ConfiguredGroup, type Deployment, inControllerMode, isLearner } from './deployment.ts';
 import { inDLedgerMode } from './dledger-groups.ts';
 import { controllerDomains, domainKey, type FailureDomain, namesrvDomains, replicaDomains } from './failure-domains.ts';
 import { hasFixedRole, isFixedSlave } from './fixed-roles.ts';
-import { isLoopback } from './host.ts';
-import { controllerSets } from './sites.ts';
+import { isLoopback, normalizedAddress } from './host.ts';
 
 export type EffectKind =
   | 'only-replica'
@@ -17,6 +19,9 @@ export type EffectKind =
   | 'fixed-master'
   | 'needed-slave'
   | 'too-few-replicas'
+  | 'spare-replicas'
+  | 'unknown-failover'
+  | 'stalling-failover'
   | 'failover'
   | 'only-controller'
   | 'controller-majority'
@@ -43,13 +48,15 @@ interface ServerSet extends Omit<LossEffect, 'kind'> {
   effectOf(lost: string): EffectKind | null;
 }
 
+interface ControllerSet extends ServerSet {
+  readonly addresses: readonly string[];
+}
+
 /** Loopback addresses are left out: they belong to a test cluster, or do not identify a host. */
 export function hostLossesOf(deployment: Deployment): HostLoss[] {
-  const controllers = controllerSets(deployment).flatMap((files) => controllerSet(deployment, files));
-  // With several controller groups, it is certain only that none can elect.
-  const canElect = (lost: string) => controllers.length === 0 || controllers.some((set) => set.effectOf(lost) === null);
+  const controllers = allControllerSets(deployment);
   const sets = [
-    ...deployment.groups.map((group) => replicaSet(deployment, group, canElect)),
+    ...deployment.groups.map((group) => replicaSet(deployment, group, controllersOf(group, controllers))),
     ...controllers,
     ...namesrvSet(deployment),
   ];
@@ -76,13 +83,34 @@ export function isOneHost(losses: readonly HostLoss[]): boolean {
 const countLeft = (domains: readonly FailureDomain[], lost: string) =>
   domains.filter((one) => domainKey(one) !== lost).length;
 
-function controllerSet(deployment: Deployment, files: readonly ConfFile[]): ServerSet[] {
+const dialledBy = (broker: ConfFile) => splitAddresses(broker.text('controllerAddr')).map(normalizedAddress);
+
+/** Without the controllers' files, brokers that list a common address share a controller group. */
+function allControllerSets(deployment: Deployment): ControllerSet[] {
+  const { controllerGroups, controllerModeBrokers } = deployment;
+  if (controllerGroups.length > 0)
+    return controllerGroups.map((files) => ({
+      ...controllerSet(deployment, files),
+      addresses: files.flatMap(memberAddresses).map(normalizedAddress),
+    }));
+  return connectedComponents(controllerModeBrokers, dialledBy).map((brokers) => ({
+    ...controllerSet(deployment.with(brokers), []),
+    addresses: brokers.flatMap(dialledBy),
+  }));
+}
+
+/** The controller groups that may serve a broker group. An unlisted address, such as that of a Service, can lead to any. */
+function controllersOf({ replicas }: ConfiguredGroup, all: readonly ControllerSet[]): ServerSet[] {
+  const dialled = new Set(replicas.filter(inControllerMode).flatMap(dialledBy));
+  const own = all.filter(({ addresses }) => addresses.some((address) => dialled.has(address)));
+  return (own.length > 0 ? own : all).filter(({ domains }) => domains.length > 0);
+}
+
+function controllerSet(deployment: Deployment, files: readonly ConfFile[]): ServerSet {
   const domains = controllerDomains(deployment, files);
   const kind = domains.length === 1 ? 'only-controller' : 'controller-majority';
   const effectOf = (lost: string) => (countLeft(domains, lost) * 2 > domains.length ? null : kind);
-  return domains.length === 0
-    ? []
-    : [{ domains, group: null, file: files[0] ?? deployment.controllerModeBrokers[0]!, effectOf }];
+  return { domains, group: null, file: files[0] ?? deployment.controllerModeBrokers[0]!, effectOf };
 }
 
 function namesrvSet(deployment: Deployment): ServerSet[] {
@@ -92,7 +120,7 @@ function namesrvSet(deployment: Deployment): ServerSet[] {
   return deployment.brokers.slice(0, 1).map((file) => ({ domains, group: null, file, effectOf }));
 }
 
-function replicaSet(deployment: Deployment, group: ConfiguredGroup, canElect: (lost: string) => boolean): ServerSet {
+function replicaSet(deployment: Deployment, group: ConfiguredGroup, controllers: readonly ServerSet[]): ServerSet {
   const all = replicaDomains(deployment, group);
   const file = group.replicas.find((one) => !isFixedSlave(one) && !isLearner(one)) ?? group.replicas[0]!;
   const counting = all.filter((replica) => !isLearner(replica.file));
@@ -108,9 +136,14 @@ function replicaSet(deployment: Deployment, group: ConfiguredGroup, canElect: (l
       if (left.every((replica) => isFixedSlave(replica.file))) return 'fixed-master';
       return areTooFew && needed <= counting.length ? 'needed-slave' : null;
     }
+    if (areTooFew && counting.length > needed) return 'spare-replicas';
     if (left.length === 0) return 'no-successor';
-    if (!canElect(lost)) return 'no-failover';
-    return areTooFew ? 'too-few-replicas' : 'failover';
+    const canElect = controllers.map((set) => set.effectOf(lost) === null);
+    if (canElect.length > 0 && !canElect.includes(true)) return 'no-failover';
+    if (areTooFew) return 'too-few-replicas';
+    if (canElect.length === 0 || canElect.includes(false)) return 'unknown-failover';
+    // The known issue `slave-stays-with-former-master` can leave a new master without the slave that it needs.
+    return needed > 1 ? 'stalling-failover' : 'failover';
   };
   return { domains, group: group.name, file, effectOf };
 }

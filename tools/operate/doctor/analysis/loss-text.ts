@@ -12,6 +12,11 @@ const clauses: Readonly<Record<EffectKind, (group: string | null) => string>> = 
   'fixed-master': (group) => t`writes to ${group} stop, including the acknowledgements of POP and gRPC consumers`,
   'needed-slave': (group) => t`sends to ${group} fail, because the master waits for a slave there`,
   'too-few-replicas': (group) => t`sends to ${group} fail, because too few replicas remain`,
+  'spare-replicas': (group) => t`writes to ${group} stop, because several of its replicas run there`,
+  'unknown-failover': (group) =>
+    t`${group} fails over only if a majority of its controllers remains, which the files do not show`,
+  'stalling-failover': (group) =>
+    t`writes to ${group} can stall until a slave is in sync with the new master, on stock releases for over a minute`,
   failover: (group) => t`writes to ${group} can pause, and resume without an operator`,
   'only-controller': () => t`the only controller stops, so no master can be elected`,
   'controller-majority': () => t`the controllers have no majority, so no master can be elected`,

@@ -63,7 +63,10 @@ test('a master that has become asynchronous blocks the upgrade, unless the runbo
 test('a master restarted on an empty store blocks the upgrade, even after its new log has outgrown the old one', () => {
   const { cluster, restart, isHeld, poll, tracker } = stopped(master, {}, {});
   cluster.emptyStore(master);
-  assert.match(restart(), /broker-a restarted with an empty or older store.* Stop it, and delete nothing/);
+  assert.match(
+    restart(),
+    /broker-a restarted with an empty or older store.* Stop it, wait for its exit, and delete nothing/,
+  );
   for (let i = 0; i < 30; i++) {
     cluster.lateWrites.add('broker-a');
     poll();

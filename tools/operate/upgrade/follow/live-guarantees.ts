@@ -112,7 +112,7 @@ export function changedGuarantees(
     .map(({ guarantee, before, after }) => {
       const { title, settings } = guaranteeDescriptions[guarantee];
       return deviationMessage(
-        t`Do not continue: on ${name}, ${translated(title)} was ${translated(before)} before the upgrade, and is ${translated(after)} now. The runbook does not list this change. Stop the broker, check ${settings}, and start it again. ${skipStepAdvice(step)}`,
+        t`Do not continue: on ${name}, ${translated(title)} was ${translated(before)} before the upgrade, and is ${translated(after)} now. The runbook does not list this change. Stop the broker, wait for its exit, check ${settings}, and start it again. ${skipStepAdvice(step)}`,
       );
     });
 }

@@ -69,7 +69,7 @@ export function checkLostStore(
   const before = baseline.find((one) => one.name === name);
   const broker = brokerNamed(now, name);
   if (before?.logEnd == null || broker?.logEnd?.atMs !== now.atMs) return [];
-  const remedy = t`Stop it, and delete nothing. Check that it has its old volume, user and working folder, and that its store is ${before.guarantees.data}; then start it again.${identityAdvice(broker)} ${skipStepAdvice(step)}`;
+  const remedy = t`Stop it, wait for its exit, and delete nothing. Check that it has its old volume, user and working folder, and that its store is ${before.guarantees.data}; then start it again.${identityAdvice(broker)} ${skipStepAdvice(step)}`;
   const stop = (what: string): OperatorMessage[] => [
     {
       kind: 'event',

@@ -80,6 +80,10 @@ test("--back prints the runbook's warnings for the steps that it covers, once ea
 });
 
 test('--back without a recorded step says that its entries may be incomplete', () => {
+  assert.match(
+    rollbackInstructions(runbook, { done: 12 }).join('\n'),
+    /Do not start \S+ until its previous process has exited/,
+  );
   assert.match(rollbackInstructions(runbook, { done: 0 })[0]!, /^WARNING: No completed step is recorded.*--live/);
 });
 

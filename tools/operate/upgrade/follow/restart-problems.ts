@@ -25,7 +25,7 @@ export function restartProblems(position: Position, restarted: Restarted): Opera
       const what = t`${name} runs with the change of step ${early.number}, which belongs to a later restart`;
       return [
         deviationMessage(
-          t`Do not continue: ${what}. Stop it, undo that step, and start it again. ${skipStepAdvice(step)}`,
+          t`Do not continue: ${what}. Stop it, wait for its exit, undo that step, and start it again. ${skipStepAdvice(step)}`,
         ),
       ];
     }

@@ -9,6 +9,7 @@ const flaws = new Set<EffectKind>([
   ...ofControllers,
   'all-replicas',
   'no-successor',
+  'spare-replicas',
   'dledger-majority',
   'all-namesrvs',
 ]);

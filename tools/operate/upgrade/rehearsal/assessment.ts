@@ -9,6 +9,7 @@ import { type ReleaseAdvice, releaseAdviceFor } from './release-advice.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 import { hostLossNotes } from '../guarantees/host-losses.ts';
+import { busySlaveNotes } from '../runbook/busy-slaves.ts';
 
 /** What is known about an upgrade before anything runs. */
 export interface Assessment extends RunbookSections, ReleaseAdvice {
@@ -30,6 +31,7 @@ export function assessUpgrade(
   const sections = runbookSectionsOf({ ...files, proxies, releaseQuestions });
   const newConf = path.join(evidenceFolder, 'new-conf');
   const notes = [
+    ...busySlaveNotes(files),
     ...planScopeText(plan, from, to),
     ...leftOut,
     ...generalRunbookNotes(plan, settings),

@@ -44,6 +44,16 @@ export const cases: readonly RuleTestCase[] = [
     nearMiss: [fixedBroker(0), fixedBroker(1)],
   },
   {
+    finds: ['D98/spare-replicas'],
+    bad: [0, 1, 2].map((i) => broker(i, { minInSyncReplicas: 2, ...(i === 1 && besideFirst) })),
+    nearMiss: [0, 1, 2].map((i) => broker(i, { minInSyncReplicas: 2 })),
+  },
+  {
+    finds: ['D98/spare-replicas'],
+    bad: [broker(0), broker(1, besideFirst), broker(2, { asyncLearner: true })],
+    nearMiss: [broker(0), broker(1), broker(2, { asyncLearner: true })],
+  },
+  {
     finds: ['D98/dledger-majority'],
     bad: [0, 1, 2].map((i) => dledgerBroker(i, { dLegerPeers, ...(i === 1 && besideFirst) })),
     nearMiss: dledgerGroup(),

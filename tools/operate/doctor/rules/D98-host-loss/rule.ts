@@ -34,6 +34,15 @@ export const rule: Rule = {
       requirement: 'CTL-RIP-02',
       proof: 'a group without a running replica cannot fail over',
     },
+    'spare-replicas': {
+      severity: 'warning',
+      harm: 'advice',
+      finds: 'so many replicas on one host or in one pod that the others cannot accept writes',
+      consequence: 'Only learners remain, or fewer replicas than a send needs.',
+      remedy: 'Run each replica of the group on another host, and in a pod of its own.',
+      requirement: 'CTL-BRK-19',
+      proof: 'conformance --cluster tests the loss of each host',
+    },
     'dledger-majority': {
       severity: 'warning',
       harm: 'advice',

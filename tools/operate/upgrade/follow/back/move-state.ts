@@ -96,7 +96,7 @@ export function startProblems(move: Move, scene: Scene): string[] {
   return (move.verb === 'start' ? move.servers : []).flatMap((name) => {
     const verdict = verdictFor(move, name, scene);
     if (verdict === 'after' || verdict === 'mixed')
-      return t`Do not continue: ${name} still runs with the release or the settings of the upgrade. Stop it, revert its files as the runbook says, and start it again.`;
+      return t`Do not continue: ${name} still runs with the release or the settings of the upgrade. Stop it, wait for its exit, revert its files as the runbook says, and start it again.`;
     const before = scene.brokers.find((one) => one.name === name)?.logEnd;
     const end = brokerNamed(scene.now, name)?.logEnd?.offset;
     const isReplaced = section.some((step) => replacesLog(step) && step.servers.includes(name));
