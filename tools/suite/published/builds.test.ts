@@ -201,3 +201,7 @@ test('the search of an earlier series has a row of its own', () => {
   const page = pageOf([runOf({}, {})], [searchOf({ patches, series: 'older' })]);
   assert.match(page, /\| 5\.5\.1 with patches older \(an earlier series\) \| 1 \| 40 \|/);
 });
+
+test('the results page says so if no scenario has run with all fixes', () => {
+  assert.match(resultsPage([], []), /No scenario has a published\srun with all of them/);
+});

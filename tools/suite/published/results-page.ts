@@ -135,8 +135,9 @@ function leftByFixes(published: readonly PublishedBuild[]): string {
     (issue) =>
       `- ${markdownText(titleWithEvidence(issue))} ${causeLink(issue.id, fixes.includes(issue.id) ? 'The rules are incomplete' : 'No rules')}${patchOf(issue.id) ? ', but a source patch exists' : ''}.`,
   );
-  return `Each of the ${fixes.length} [fixes](../targets.md#fixes-and-planted-regressions) by Byteman rules confirms a cause in one scenario. Only ${scenarios.size} scenarios have a published
-run with all of them; the others ran with fewer. These causes of data loss remain with them in controller mode on ${fixedRelease}:
+  const covered = scenarios.size === 0 ? 'No scenario has' : `Only ${scenarios.size} scenarios have`;
+  return `Each of the ${fixes.length} [fixes](../targets.md#fixes-and-planted-regressions) by Byteman rules confirms a cause in one scenario. ${covered} a published
+run with all of them. These causes of data loss remain with them in controller mode on ${fixedRelease}:
 
 ${items.join('\n')}
 

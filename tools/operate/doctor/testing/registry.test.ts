@@ -33,3 +33,7 @@ test('--rules prints every case of every rule', () => {
   for (const { id, cases } of rules)
     for (const { finds } of Object.values(cases)) assert.ok(text.includes(`### ${id}: `) && text.includes(finds));
 });
+
+test('no rule denies that the lab can start a proxy, fill a disk or cut the power', () => {
+  assert.doesNotMatch(renderRules(references), /does not start a proxy|no scenario fills a disk|cannot be simulated/);
+});

@@ -185,8 +185,7 @@ export const rule: Rule = {
       remedy:
         'No change is needed: the recommended configuration accepts that risk. docs/concepts.md#recommended-configuration has the costs of the alternatives.',
       requirement: 'CTL-PAR-10',
-      proof:
-        'a power failure cannot be simulated on one machine; CTL-RIP-03 shows that a master without slaves acknowledges messages',
+      proof: 'CTL-RIP-03 shows that a master without slaves acknowledges messages',
     },
     'unclean-lossless': {
       severity: 'error',

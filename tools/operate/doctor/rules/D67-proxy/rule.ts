@@ -62,7 +62,7 @@ function unfit(brokers: readonly ConfFile[]): Diagnostic[] {
   });
 }
 
-const proof = 'the lab does not start a proxy';
+const proof = 'no scenario gives a proxy these settings';
 
 export const rule: Rule = {
   title: 'A proxy belongs to the cluster of its brokers',

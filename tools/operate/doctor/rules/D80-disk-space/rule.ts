@@ -21,7 +21,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
 
 const remedy =
   'Remove the line. To free space, keep messages for a shorter time (fileReservedTime, in hours), or use a larger disk.';
-const proof = 'no scenario fills a disk';
+const proof = 'no scenario tests these limits';
 
 export const rule: Rule = {
   title: 'A broker deletes old files before its disk is too full to accept messages',

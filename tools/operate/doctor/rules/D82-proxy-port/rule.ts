@@ -42,7 +42,7 @@ export const rule: Rule = {
         'A client connects to the host port, but the proxy redirects it to its port inside the container. The host does not forward that port, so the client fails with "Expected the service ProducerImpl [FAILED] to be RUNNING", or DEADLINE_EXCEEDED.',
       remedy: "Set the proxy's grpcServerPort to the published port, and publish it under the same number.",
       reason: 'The routes that a proxy returns contain its grpcServerPort.',
-      proof: 'the lab does not start a proxy',
+      proof: 'no scenario gives a proxy these settings',
     },
   },
   check: (deployment) => deployment.workloads.flatMap((workload) => findProblems(workload, deployment)),

@@ -84,7 +84,7 @@ const refused = {
   severity: 'error',
   harm: 'start',
   link: 'https://github.com/apache/rocketmq/issues/9958',
-  proof: 'the lab does not start a proxy',
+  proof: 'no scenario gives a proxy these settings',
 } as const;
 const exits = 'exits with code 1: "create system broadcast topic DefaultHeartBeatSyncerTopic failed".';
 

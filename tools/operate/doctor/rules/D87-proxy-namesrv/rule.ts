@@ -36,7 +36,7 @@ export const rule: Rule = {
       consequence: 'The process exits at start: "The configuration item NamesrvAddr is not configured".',
       remedy: 'Pass the NameServers with -n, or in the environment variable NAMESRV_ADDR.',
       link: 'https://github.com/apache/rocketmq/issues/6868',
-      proof: 'the lab does not start a proxy',
+      proof: 'no scenario gives a proxy these settings',
     },
   },
   check: ({ brokers }) => brokers.flatMap(findProblems),
