@@ -223,6 +223,7 @@ Feature: Master epochs and logs after a failover
       And 2 replicas under an embedded controller, with traffic
       # Only unacknowledged messages stay unflushed. The scenario above is about the others.
       And producers stop
+      And the master is sent 1 direct message
       And the scenario waits for 2 s
       And the master has a stalled disk
       And the master alone stores 20 direct messages

@@ -12,7 +12,7 @@ source:
   - org.apache.rocketmq.controller.elect.impl.DefaultElectPolicy#tryElect
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate
 avoid:
-  text: Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that neither a successor nor a restarted master lacks a message.
+  text: Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that a restarted master has its messages. This was not measured.
 cause: >-
   A master that lost unflushed messages with its power stays master if it returns before an election. An election compares only the
   offsets of the last heartbeats. In both cases, the slaves truncate their logs to the master's.

@@ -307,8 +307,8 @@
   "使用 SYNC_FLUSH 时，Slave 在消息落盘之前就确认，因此断电后可能缺少这些消息。"
 "A replica that lacks acknowledged messages can lead although another in-sync replica has them. That one then deletes its copy.":
   "缺少已确认消息的副本可能担任 Master，即使另一个同步副本拥有这些消息；后者随后会删除自己的副本。"
-"Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that neither a successor nor a restarted master lacks a message.":
-  "请同时设置 allAckInSyncStateSet=true 和 flushDiskType=SYNC_FLUSH，使继任者和重启后的 Master 都不会缺少消息。"
+"Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that a restarted master has its messages. This was not measured.":
+  "请同时设置 allAckInSyncStateSet=true 和 flushDiskType=SYNC_FLUSH，使重启后的 Master 保有其消息。此方法未经实测。"
 "After a power loss of both replicas, start the former master first.":
   "两个副本都断电后，请先启动原 Master。"
 "With RocksDB queues, a truncation of the log can also remove queue entries of earlier messages.":

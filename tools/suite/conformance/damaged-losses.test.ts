@@ -75,6 +75,7 @@ for (const name of [
   'recopied-log-not-queued',
   'replaced-master-skips-its-slaves',
   'restart-skips-first-unconfirmed-message',
+  'shorter-log-leads',
   'slave-acknowledges-unflushed-data',
   'truncated-messages-come-back',
   'truncated-queue-entries-come-back',

@@ -45,6 +45,7 @@ const lostIn: Readonly<Record<string, number>> = {
   'restart-skips-first-unconfirmed-message': 1,
   'resumed-epoch-loses-its-start': 0,
   'sent-back-message-not-replicated': 1,
+  'shorter-log-leads': 136,
   'slave-acknowledges-unflushed-data': 87,
   'slave-reports-log-it-lacks': 1198,
   'slave-stays-with-former-master': 0,
