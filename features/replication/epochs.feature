@@ -218,22 +218,16 @@ Feature: Master epochs and logs after a failover
     @id:master-and-controller-lose-power @quick
     Scenario: replicas have the same log after the master and the controller lose power together
       Given brokers that wait for every in-sync replica
-      And brokers with the settings
-        | flushCommitLogLeastPages | 0 |
       And 2 replicas under an embedded controller, with traffic
-      # Only unacknowledged messages stay unflushed. The scenario above is about the others.
-      And producers stop
-      And the master is sent 1 direct message
-      And the scenario waits for 2 s
       And the master has a stalled disk
-      And the master alone stores 20 direct messages
-      And the slave has caught up
+      And the scenario waits until 50 more messages are acknowledged
       When the master and the leading controller lose power together
-      # The slave has messages that the master has lost. It resumes only after the master has written others at the same offsets.
-      And the second replica is paused
+      # The slave has flushed messages that the master has lost. It returns only after the master has written others at the same offsets.
+      # The settings allow that loss only if the slave loses power too; otherwise, see the scenario above.
+      And the scenario waits for 1 s
+      And the second replica loses power
       And the controller comes back
       And that master comes back
-      And producers start again
       And the master writes 256 KiB
       Then the cluster recovers once all faults are cleared
       And all replicas have the same epochs and the same log

@@ -52,6 +52,7 @@ const [powerLoss, kill] = [fault(first, 'power-loss'), [...fault(first, 'killed'
 test('a power loss allows a loss only if every in-sync copy lost power', () => {
   assert.equal(classOf(95_000, [...powerLoss, failover], allAck), 'lost');
   assert.equal(classOf(95_000, powerLoss, allAck), 'lost, discarded');
+  assert.equal(classOf(95_000, [...fault(second, 'paused', 99_000), ...powerLoss], allAck), 'lost, discarded');
   assert.equal(classOf(95_000, [...powerLoss, ...fault(second, 'power-loss'), failover], allAck), 'allowed');
   assert.equal(classOf(85_000, [...powerLoss, ...fault(second, 'power-loss'), failover], allAck), 'lost');
   assert.equal(classOf(95_000, [record(90_000, first, 1, first), ...powerLoss], allAck), 'allowed');

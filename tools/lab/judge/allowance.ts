@@ -146,7 +146,9 @@ export class Allowances {
     const last = this.#records.findLast(({ atMs, master }) => atMs < period.atMs && master === period.broker);
     if (last === undefined) return [];
     const next = this.#masterAfter(period);
+    // An election cannot wait for a replica that is down, and without allAckInSyncStateSet it need not.
     const isDown = (name: string) =>
+      period.event === 'failover' &&
       this.#faults.some(
         ({ servers, fault, fromMs, untilMs }) =>
           blocking.has(fault) && servers[0] === name && fromMs <= period.atMs && untilMs > period.atMs,
