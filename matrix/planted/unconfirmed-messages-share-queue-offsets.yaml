@@ -7,4 +7,5 @@ changes:
       void [queue, queueOffset, count];
 noticedBy:
   - master-and-controller-lose-power
+  - unconfirmed-messages-at-restart
 says: acknowledged messages

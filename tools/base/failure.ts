@@ -68,6 +68,8 @@ export const lossTraitNames = [
   'former-master',
   /** The master serves no acknowledged message of its queue. */
   'empty-queue',
+  /** The master served it after the last fault and election, so none of those lost it. */
+  'outlived-faults',
 ] as const;
 export type LossTrait = (typeof lossTraitNames)[number];
 

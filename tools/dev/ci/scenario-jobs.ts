@@ -27,6 +27,8 @@ export function scenarioPart({ weight, minutes, options = [], ...part }: Scenari
     return {
       title: part.title,
       items,
+      // A run on an Apache release is compared with its published results.
+      reads: part.needs === undefined ? [] : ['measurements'],
       weight,
       minutes,
       command: process.execPath,

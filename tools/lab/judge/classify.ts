@@ -76,7 +76,9 @@ export function classify(
 function survivorsAmong(sightings: readonly Sighting[]): SendReceipt[] {
   if (sightings.every(({ state }) => state === 'found' || state === 'deleted')) return [];
   const repeated = keysOf(repeatedRows(sightings));
-  return sightings.flatMap(({ key, state, send }) => (state === 'found' && !repeated.has(key) ? (send ?? []) : []));
+  return sightings.flatMap(({ key, state, send, isIntact }) =>
+    state === 'found' && isIntact !== false && !repeated.has(key) ? (send ?? []) : [],
+  );
 }
 
 function lossViolation(same: readonly Sighting[], isCertain: boolean, fields?: FailureFields): Violation {

@@ -55,6 +55,7 @@ function traitsAmong(
     for (const place of [log, queue])
       spans.set(place, [Math.min(spanOf(place)[0], offset), Math.max(spanOf(place)[1], offset)]);
   }
+  const lastEventMs = history.findLast(({ kind }) => kind !== 'record' && kind !== 'route')?.atMs ?? Infinity;
   const isDisturbed = (atMs: number) =>
     faults.some(({ fromMs, untilMs }) => fromMs <= atMs && atMs < untilMs + aftermathMs) ||
     history.some(
@@ -74,6 +75,7 @@ function traitsAmong(
         (answeredMs >= next.seenMs || isDisturbed(answeredMs)) &&
         wasInSync(records, next.broker, Math.min(answeredMs, next.seenMs - 1), next.seenMs - 1),
       'copy-discarded': bySettings.wasDiscarded(send, keptUntilMs),
+      'outlived-faults': keptUntilMs !== Infinity && keptUntilMs > lastEventMs,
       'former-master': next !== undefined,
     };
     return lossTraitNames.filter((trait) => has[trait]);

@@ -35,9 +35,9 @@ export function judgePending(reading: Omit<PendingEvidence, 'type' | 'atMs'>): J
     if (isWithdrawn) return 'deleted';
     return dueMs < passedMs ? 'gone' : 'missing';
   };
-  const sendOf = ({ key, sent: { address, atMs } }: PendingProgress): SendReceipt | undefined =>
+  const sendOf = ({ key, sent: { address, atMs, offsetMsgId = null } }: PendingProgress): SendReceipt | undefined =>
     group?.brokers.has(address ?? '')
-      ? { key, brokerName: group.name, address, sentMs: atMs, answeredMs: atMs, outcome: 'SEND_OK', offsetMsgId: null }
+      ? { key, brokerName: group.name, address, sentMs: atMs, answeredMs: atMs, outcome: 'SEND_OK', offsetMsgId }
       : undefined;
   const judgement = classify(
     progress.map((one) => ({

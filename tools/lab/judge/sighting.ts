@@ -16,7 +16,7 @@ export interface Sighting {
   readonly state: 'found' | 'deleted' | 'unread' | 'missing' | 'gone' | 'unserved';
   /** Without it, no loss is allowed. */
   readonly send?: SendReceipt;
-  /** No truncation or power loss has taken it from the master's log, so no allowance covers it. */
+  /** No truncation or power loss has taken it from the master's log, so no allowance covers it. A consumer can have got one that is not. */
   readonly isIntact?: boolean;
   readonly traits?: readonly LossTrait[];
   /** The `id` of its violation, where known issues need one. */

@@ -121,7 +121,7 @@ function interpreted(
       kind: 'message',
       state: stateOf(send),
       send,
-      isIntact: isUnserved(send) && physicalOffsetOf(send) < servedEnd,
+      isIntact: isPresent(send) || (isUnserved(send) && physicalOffsetOf(send) < servedEnd),
       traits: [
         ...(isUnserved(send) ? ['in-log' as const] : []),
         ...(servedQueues.has(send.queueId) ? [] : ['empty-queue' as const]),

@@ -39,6 +39,8 @@ export interface SentRequest {
 export interface SenderOptions extends Partial<Pick<ProducerOptions, 'sendMsgTimeout' | 'pollNameServerInterval'>> {
   readonly client: BaseClientOptions;
   readonly name: string;
+  /** The answer to a check of a transaction that another client began. Default: none. */
+  readonly otherwise?: TransactionDecision;
   readonly onCheck?: (key: string, decision: TransactionDecision) => void;
 }
 
@@ -128,6 +130,6 @@ export class Sender implements AsyncDisposable {
   #check(key: string): LocalTransactionState {
     const decision = this.#decisions.get(key);
     if (decision !== undefined) this.#options.onCheck?.(key, decision);
-    return decision ?? 'UNKNOW';
+    return decision ?? this.#options.otherwise ?? 'UNKNOW';
   }
 }

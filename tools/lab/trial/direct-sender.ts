@@ -26,6 +26,7 @@ export class DirectSender implements AsyncDisposable {
     const sender = (this.#senders[release] ??= new Sender({
       client: clientOptions(cluster, cluster.addresses('namesrv'), release),
       name: 'direct',
+      otherwise: 'COMMIT_MESSAGE',
       sendMsgTimeout,
     }));
     return await sender.send({

@@ -56,7 +56,7 @@ for (const [name, groups] of [
   ['dledger-beside', 1],
 ] as const)
   test(`${name} loses retries unless it waits until nothing is pending`, async () => {
-    await assert.rejects(rehearse(name, groups, 'nothing pending'), /acknowledged retr\w+ \w+ not delivered/);
+    await assert.rejects(rehearse(name, groups, 'nothing pending'), /accepted retr\w+ \w+ not delivered/);
   });
 
 for (const name of ['access-control', 'elected-roles-to-users'])

@@ -6,8 +6,9 @@ import { scenario } from './draft.fixture.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 import type { SendAttempt, Delivery, Violation } from '../../lab/judge/history/ledger.ts';
-import { noAcknowledgedLoss, nothingInvented } from '../../lab/judge/invariants/messages.ts';
+import { nothingInvented } from '../../lab/judge/invariants/messages.ts';
 import { reportedViolation } from '../report/message-verdict.ts';
+import { noAcknowledgedLoss } from '../../lab/judge/invariants/correct-run.fixture.ts';
 
 const causeOfLoss = (violations: readonly Violation[]) =>
   causeOf({ ...scenario, broken: violations.map(reportedViolation) });

@@ -10,7 +10,7 @@ import { restore, readRecording } from './fixture/recording.ts';
 import { readProcesses } from '../../lab/audit/process-files.ts';
 import { Allowances } from '../../lab/judge/allowance.ts';
 import type { Timed } from '../../lab/judge/history/events.ts';
-import { keysOf } from '../../lab/judge/history/ledger.ts';
+import { keysOf, storedBy } from '../../lab/judge/history/ledger.ts';
 import { recordsOf } from '../../lab/judge/history/master-terms.ts';
 import type { Allowance } from '../../lab/judge/history/reading.ts';
 import { judgeHistory, type Reading } from '../../lab/judge/judge.ts';
@@ -33,8 +33,8 @@ function recorded(name: string) {
   const place = restore(recording, path.join(folder.path, name));
   const [history, processes] = [readHistory(place), readProcesses(place)];
   const issues = knownIssues().map((issue) => Object.assign({ mustShow: false, isPresumed: false }, issue));
-  const judged = (change: (reading: Reading) => Reading) => {
-    const result = withMessageVerdict(recording.result, { ...history, readings: history.readings.map(change) });
+  const judged = (change: (reading: Reading) => Reading | Reading[]) => {
+    const result = withMessageVerdict(recording.result, { ...history, readings: history.readings.flatMap(change) });
     return applyKnownIssues([result], issues, () => processes)[0]!;
   };
   const before = judged((reading) => reading);
@@ -159,4 +159,17 @@ test('a loss in the final audit hides neither the failed step nor what was left 
   const [step, unchecked] = remarksOn(without(history.acknowledged));
   assert.match(step!, /^Before that, the step “.*that producer/);
   assert.match(unchecked!, /^Not checked after this failure: \d+ steps, from “/);
+});
+
+test('a known issue does not cover a message that was served after its last fault', () => {
+  const { history, judged } = recorded('slave-acknowledges-unflushed-data');
+  const [reading] = history.readings as [StoredEvidence];
+  const ofFirst = keysOf(
+    reading.ledger.attempts.filter((one) => storedBy(one, reading.group.brokers) === 'broker-a-0'),
+  );
+  const tail = reading.master.readable
+    .filter(({ key }) => ofFirst.has(key))
+    .sort((a, b) => a.physicalOffset - b.physicalOffset)
+    .slice(-20);
+  assert.equal(judged((one) => [one, { ...withoutMessages(one, keysOf(tail)), skipsReported: true }]).verdict, 'fail');
 });

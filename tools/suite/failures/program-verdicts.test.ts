@@ -195,3 +195,20 @@ test('the headline counts the failed sends that were never sent again', async ()
   const { summary } = viewOfProgram({ program: '', server: '', rows: [row], notes: [] });
   assert.match(summary[0]!, /; at least 6 failed sends were never sent again\.$/);
 });
+
+test('settings that allow a loss in a failover do not excuse the retries that the new master loses', async () => {
+  const { verdict, account } = await replayed('spring-retries', (evidence) => {
+    const { traffic, log, group, period } = evidence;
+    const periods = [
+      { event: 'failover', broker: 'broker-a-0', afterMs: period.faultMs - 2_000, untilMs: period.faultMs },
+    ] as const;
+    return {
+      ...evidence,
+      waitsForAll: false,
+      group: { ...group, tolerance: { of: 'periods', periods } },
+      traffic: { ...traffic, deliveries: traffic.deliveries.filter(({ reconsumeTimes }) => reconsumeTimes === 0) },
+      log: log.filter(({ reconsumeTimes }) => reconsumeTimes === 0),
+    };
+  });
+  assert.deepEqual([verdict[0], account.lost > 0], [1, true]);
+});

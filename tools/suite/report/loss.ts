@@ -2,7 +2,7 @@
 import { deliveryWait } from '../../base/retry-rule.ts';
 import { counted } from '../../base/text/units.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { isSafetyViolation, lossKindOf, violationsIn } from '../../lab/judge/checks.ts';
+import { isSafetyViolation, lossKindOf, violationsIn, isMissingMessage } from '../../lab/judge/checks.ts';
 import { type Ending, endingNames } from '../../lab/settings/endings.ts';
 import { failedSteps, numberedSteps } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';
@@ -37,7 +37,12 @@ export function mayHaveLost(result: Result): boolean {
 
 /** Like `mayHaveLost`, and also if the consumer did not get stored messages. No retry can clear such a result. */
 export function hadMissingMessages(result: Result): boolean {
-  return mayHaveLost(result) || failedSteps(result.steps).some((step) => detailsOfStep(step).id === deliveryWait);
+  return (
+    mayHaveLost(result) ||
+    failedSteps(result.steps)
+      .map(detailsOfStep)
+      .some((details) => details.id === deliveryWait || violationsIn(details).some(isMissingMessage))
+  );
 }
 
 function lossOfRun(result: Result): Loss {

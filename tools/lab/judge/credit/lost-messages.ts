@@ -38,7 +38,10 @@ export function lostThrough(
   const hasTraits = (one: LostMessage) =>
     (isTimed && one.send?.origin.traits === undefined) || traits.every((trait) => has(one, trait));
   const fitting = messages
-    .filter((message) => hasTraits(message) && (emptiesQueues || !has(message, 'empty-queue')))
+    .filter(
+      (message) =>
+        hasTraits(message) && !has(message, 'outlived-faults') && (emptiesQueues || !has(message, 'empty-queue')),
+    )
     .filter(({ key = '' }) => pattern === undefined || new RegExp(`^(?:${pattern})$`).test(key));
   const named = namedBy === undefined ? fitting : fitting.filter(isNamedIn(namedBy, processes));
   if (!isTimed) return named.slice(0, atMost);

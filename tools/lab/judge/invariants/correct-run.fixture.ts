@@ -1,5 +1,7 @@
 import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
-import type { SendAttempt, Delivery, OutcomeKind } from '../history/ledger.ts';
+import type { SendAttempt, Delivery, OutcomeKind, Violation } from '../history/ledger.ts';
+import { isLoss } from '../checks.ts';
+import { judgePresence } from '../presence.ts';
 
 const outcomes: readonly OutcomeKind[] = ['SEND_OK', 'SEND_OK', 'SEND_OK', 'FLUSH_SLAVE_TIMEOUT', 'refused', 'unknown'];
 
@@ -71,4 +73,9 @@ function shuffled<T>(rows: T[], random: Random): T[] {
     [rows[i], rows[j]] = [rows[j]!, rows[i]!];
   }
   return rows;
+}
+
+/** The judge's losses for a complete read. */
+export function noAcknowledgedLoss(sent: readonly SendAttempt[], served: readonly Delivery[]): Violation[] {
+  return judgePresence({ kind: 'message', sent, served, wait: 'full' }).violations.filter(isLoss);
 }

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
-import { correctRun } from './correct-run.fixture.ts';
+import { correctRun, noAcknowledgedLoss } from './correct-run.fixture.ts';
 import type { SendAttempt, Delivery } from '../history/ledger.ts';
 import {
   exactlyOnce,
-  noAcknowledgedLoss,
   nothingInvented,
   oneMessagePerOffset,
   orderWithinQueue,

@@ -11,18 +11,6 @@ import {
 } from '../history/ledger.ts';
 
 /**
- * Checks that every message acknowledged with `SEND_OK` is readable.
- * @param log every message of the topic, read after the run from every broker group that accepted sends
- */
-export function noAcknowledgedLoss(attempts: readonly SendAttempt[], log: readonly Delivery[]): Violation[] {
-  const readable = new Set(log.map((row) => row.key));
-  const lost = attempts.filter((attempt) => attempt.outcome === 'SEND_OK' && !readable.has(attempt.key));
-  return violationsOf('no-acknowledged-loss', lost, 'acknowledged messages are not readable', {
-    keys: lost.map(({ key }) => key),
-  });
-}
-
-/**
  * Checks that a message is stored at most once per attempt that was not refused, and at the offset that each `SEND_OK`
  * reported. An attempt without a response allows one more copy but requires none.
  */

@@ -5,6 +5,8 @@ export interface AnsweredStep {
   readonly atMs: number;
   /** The broker that responded. */
   readonly address?: string | null;
+  /** For a send: where the broker stored it. Absent in old histories. */
+  readonly offsetMsgId?: string | null;
   readonly outcome?: OutcomeKind;
   readonly untilMs?: number;
 }

@@ -55,7 +55,8 @@ test('an undelivered message is classified by where its consumer is, and how it 
   assert.deepEqual(found({ ...run, deliveries: queue('a b') }), {});
   assert.deepEqual(found({ ...run, subscription: { filtered: new Set('b') } }), {});
   assert.deepEqual(found({ ...run, progress: { passed: [[0, 1]] } }), { skipped: 'b' });
-  assert.deepEqual(found(behind), { stalled: 'b' });
+  assert.deepEqual(found({ ...behind, readMs: 75_000 }), { stalled: 'b' });
+  assert.deepEqual(found({ ...behind, readMs: 35_000 }), { doubts: 'backlog' });
   assert.deepEqual(found({ ...behind, deliveries: queue('a', { atMs: 69_000 }) }), { doubts: 'backlog' });
   assert.deepEqual(found({ ...run, log: queue('a b', { queueId: 1 }) }), { doubts: 'unassigned' });
   assert.deepEqual(found({ ...run, sends: [send('b', { sentMs: 50 })], deliveries: [], progress: { passed: [] } }), {

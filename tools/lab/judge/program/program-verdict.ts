@@ -7,6 +7,7 @@ import type { ProgramEvidence, ProgramLimits } from './evidence.ts';
 import { type Fates, fatesOf } from './fates.ts';
 import type { Storage } from './storage.ts';
 import { Allowances } from '../allowance.ts';
+import { truncationOf } from './truncation.ts';
 
 /** The sends that the brokers answered within the period. */
 export function programAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
@@ -48,7 +49,14 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   const isOfCrash = [...ofServer.fates.values()].some((fate) => fate.class === 'allowed' && fate.by.event === 'crash');
   const ofFailover = waitsForAll ? 'enableElectUncleanMaster' : 'allAckInSyncStateSet';
   const unsafeSetting = isOfCrash ? 'transientStorePoolEnable' : ofFailover;
-  const isProtected = waitsForAll && new Allowances(group).periods.length === 0;
+  const { periods } = new Allowances(group);
+  const causeOf = truncationOf(periods, evidence.traffic.deliveries);
+  const affected = fates.receipts.filter(({ state }) => state === 'retryLost' || state === 'displaced');
+  const unexcused = keysOf(affected.filter((one) => causeOf(one) === undefined).map(({ message }) => message));
+  const [lostRetries, displaced] = [
+    lists.lostRetries.filter((key) => unexcused.has(key)),
+    lists.displaced.filter((key) => unexcused.has(key)),
+  ];
   const acknowledged = keysOf(messages.filter(({ isAcknowledged }) => isAcknowledged));
   const classed = (keys: readonly string[], fate: Fate) =>
     keys.filter((key) => acknowledged.has(key)).map((key) => [key, fate] as const);
@@ -61,7 +69,7 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
         class: 'unchecked',
       }),
       ...classed(overdue, { class: evidence.wasOverloaded ? 'unchecked' : 'lost' }),
-      ...classed(isProtected ? lists.lostRetries : [], { class: 'lost' }),
+      ...classed(lostRetries, { class: 'lost' }),
     ]),
     messages: {
       ...(counts as Record<keyof MessageCounts, number>),
@@ -75,7 +83,13 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
       ...of('contents', lists.altered, 'messages have a different body, tag, keys or properties'),
       ...programViolations(fates, limits),
       ...deferredViolations(fates),
-      ...(isProtected ? truncationViolations(fates) : []),
+      ...of(
+        'one-value-per-place',
+        displaced,
+        'messages were skipped, because the consumer had read other messages at their offsets',
+      ),
+      ...of('retry-delivered', lostRetries, 'messages that were sent back for a retry are lost'),
+      ...(periods.length === 0 ? truncationViolations(fates) : []),
     ],
   };
 }
@@ -128,14 +142,8 @@ function deferredViolations({
 }
 
 /** The consequences of a truncated log, which settings that allow a loss also allow. */
-function truncationViolations({ lists: { displaced, lostRetries, recalled }, misordered }: Fates): Violation[] {
+function truncationViolations({ lists: { recalled }, misordered }: Fates): Violation[] {
   return [
-    ...of(
-      'one-value-per-place',
-      displaced,
-      'messages were skipped, because the consumer had read other messages at their offsets',
-    ),
-    ...of('retry-delivered', lostRetries, 'messages that were sent back for a retry are lost'),
     ...of('recalled-never', recalled, 'messages reached their topic although they were recalled'),
     ...of('consumed-in-order', misordered, 'messages reached an orderly consumer after later ones of their queue'),
   ];

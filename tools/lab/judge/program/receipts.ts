@@ -4,6 +4,7 @@ import { type Place, queueName, type Subscription, type TappedDelivery } from '.
 import { type Delivered, deliveredStates, lastProgressMs } from './delivered.ts';
 import type { Observed } from './evidence.ts';
 import type { Message } from './storage.ts';
+import { clientRecoveryMs } from '../deadlines.ts';
 
 /**
  * - `beforeStart`: it is older than the point where the group began.
@@ -26,9 +27,6 @@ export interface Receipt extends Pick<Delivered, 'dueMs'> {
   /** It first arrived after a message that was sent to its queue when it had already been acknowledged. */
   readonly isOutOfOrder: boolean;
 }
-
-/** A group that has received or committed a message within this time is slow, not stalled. */
-const activeMs = 30_000;
 
 export function receiptsOf(messages: readonly Message[], observed: Observed): Receipt[] {
   const judged = new Set(messages.map(({ key }) => key));
@@ -81,7 +79,7 @@ function undeliveredStates(
   const byQueue = Map.groupBy(deliveries, ({ queueId }) => queueId);
   const beganMs = ({ queueId }: Place) =>
     Math.max(sinceMs, Math.min(byQueue.get(queueId)?.[0]!.atMs ?? Infinity, period.faultMs));
-  const isActive = lastProgressMs(deliveries, traffic) > period.readMs - activeMs;
+  const isActive = lastProgressMs(deliveries, traffic) > period.readMs - clientRecoveryMs;
   const isPassed = (place: Place) =>
     isPop
       ? byQueue.get(place.queueId)?.some((one) => one.queueOffset === place.queueOffset && one.reconsumeTimes === 0)

@@ -60,8 +60,11 @@ export function pendingClients<Step extends AnsweredStep>(options: PendingOption
       const [key, queues] = [`${run}-${started++}`, await sender.queuesOf(topic)];
       const to = queues[queueIndex ?? random.int(queues.length)]!;
       const sent = await sender.send({ ...order, to, keys: [key] });
-      const { kind: outcome, address } = sent.outcome;
-      return { ...sent, step: { what: 'sent', key, queueId: to.queueId, outcome, address, atMs: Date.now() } as const };
+      const { kind: outcome, address, offsetMsgId } = sent.outcome;
+      return {
+        ...sent,
+        step: { what: 'sent', key, queueId: to.queueId, outcome, address, offsetMsgId, atMs: Date.now() } as const,
+      };
     },
     /** Returns the running traffic. @param sendOne called at the traffic's rate */
     begin: (

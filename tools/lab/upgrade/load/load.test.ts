@@ -3,8 +3,7 @@ import { test } from 'node:test';
 import type { SendAttempt, OutcomeKind } from '../../judge/history/ledger.ts';
 import { NotYet } from '../../../base/errors.ts';
 import { downtimes } from './load.ts';
-import type { SiteMember } from '../site.ts';
-import { nextMaster } from './upgrade-load.ts';
+import { type SiteMember, nextMaster } from '../site.ts';
 
 const row = (brokerName: string, answeredMs: number, outcome: OutcomeKind = 'SEND_OK') =>
   ({ brokerName, answeredMs, outcome }) as SendAttempt;

@@ -8,13 +8,7 @@ import {
   keysOf,
 } from '../../judge/history/ledger.ts';
 import { deliveredMessagesKept } from '../../judge/invariants/delivered.ts';
-import {
-  unboundedLossWindow,
-  acknowledgedOf,
-  checkHistory,
-  type CheckResult as LedgerCheck,
-  sendsText,
-} from '../../judge/invariants/checker.ts';
+import { unboundedLossWindow, acknowledgedOf, checkHistory, sendsText } from '../../judge/invariants/checker.ts';
 import { storedWithoutResponse } from '../../judge/invariants/messages.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { drainBroker } from '../../traffic/drain.ts';
@@ -24,11 +18,11 @@ import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { withOrigins } from '../../judge/origins.ts';
 import { keyRows } from '../../judge/presence.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
-import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
+import { isRunning, roleModeOf, type Site, type SiteMember, nextMaster } from '../site.ts';
 import type { UpgradePlan } from '../plan-file.ts';
 import { DelayedLoad, whyNoDelayedMessages } from './delayed-load.ts';
 import { delayedConsumers, delayedTopic } from './load-topic.ts';
-import type { ProductionCheck, ProductionLoad } from './production-load.ts';
+import type { ProductionLoad } from './production-load.ts';
 import type { InSyncLogs } from './second-loss.ts';
 import { slaveLogs } from './slave-logs.ts';
 import { noLoss } from '../../assertions/messages/message-evidence.ts';
@@ -36,6 +30,7 @@ import { isLoss } from '../../judge/checks.ts';
 import type { GroupEvidence } from '../../judge/history/reading.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
 import { keysInEveryLog, keysStoredBy } from '../stores/stored-keys.ts';
+import type { MessageCheck } from './message-check.ts';
 
 export interface UpgradeLoadOptions {
   readonly site: Site;
@@ -50,31 +45,6 @@ export interface UpgradeLoadOptions {
   /** It sends from `awaitFlow` to `off`, and so not during a trial failover. The caller disposes of it. */
   readonly production?: ProductionLoad;
   readonly deadline: Deadline;
-}
-
-export interface MessageCheck extends LedgerCheck {
-  /** Readable messages that the consumer did not get. */
-  readonly skipped: number;
-  /** The number of redeliveries of a message from the same offset. */
-  readonly repeated: number;
-  readonly figures: MessageCounts;
-  /** The number of acknowledged delayed messages, or why none were sent. */
-  readonly delayed?: number | string;
-  /** The number of retries that brokers accepted. Absent without delayed messages. */
-  readonly retries?: number;
-  /** Its violations are among those of this check. */
-  readonly production?: ProductionCheck;
-  readonly text: string;
-}
-
-export function lostCount(check: MessageCheck | null): number {
-  return (check?.lost.length ?? 0) + (check?.production?.lost ?? 0);
-}
-
-export interface MessageCounts extends LoadCounts {
-  readonly unknownStored: number;
-  /** The number of messages that the masters return. */
-  readonly readable: number;
 }
 
 /** Runs traffic over every group of a site and checks its messages. */
@@ -402,20 +372,6 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const { attempts, deliveries, tally } = this.#ledger;
     return `${sendsText(attempts, tally, log)}; ${log.length} readable, ${deliveries.length} delivered, duplicates: ${repeated}, lost: ${lost}`;
   }
-}
-
-/** Waits until a group has a master. On a busy machine, roles can also change between two steps. */
-export async function nextMaster(
-  site: Pick<Site, 'servingMaster'>,
-  group: string,
-  deadline: Deadline,
-): Promise<SiteMember> {
-  return await until(
-    `${group} has a master`,
-    () => site.servingMaster(group),
-    () => true,
-    deadline,
-  );
 }
 
 /** After this long without progress, no more messages are expected. */

@@ -6,10 +6,9 @@ import { keysInCommitLog } from '../../../lab/traffic/commit-log.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
 import { topic } from '../../../lab/upgrade/load/load-topic.ts';
 import type { Load } from '../../../lab/upgrade/load/load.ts';
-import { isRunning, processOf, roleModeOf, type Site, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { isRunning, processOf, roleModeOf, type Site, type SiteMember, nextMaster } from '../../../lab/upgrade/site.ts';
 import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
-import { nextMaster } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { Disconnection } from './disconnection-trial.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */

@@ -15,7 +15,7 @@ import { type Masters, type ScriptStep, scriptOf } from '../../../lab/upgrade/sc
 import { isRunning, processOf, type Site } from '../../../lab/upgrade/site.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import { UpgradeAudit } from '../../../lab/upgrade/upgrade-audit.ts';
-import { lostCount, type MessageCheck, UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
+import { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import {
   type Disconnection,
   type DisconnectionCase,
@@ -37,6 +37,7 @@ import { prepareUserSite, type UserSite } from '../site/user-site.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { type FailoverTrial, runFailoverTrial, synchronousGroups } from '../guarantees/failover-trial.ts';
 import { createScratch, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
+import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 
 export interface RehearsalOptions {
   readonly servers: readonly DeployedServer[];

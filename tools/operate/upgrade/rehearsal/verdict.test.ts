@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { RehearsalResult } from './rehearsal.ts';
 import { rehearsalVerdictOf } from './verdict.ts';
+import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 
 function step(number: number, verb = 'stop', member = 'b0'): ScriptStep {
   const members = [{ name: member }];

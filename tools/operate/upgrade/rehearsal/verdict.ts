@@ -1,7 +1,6 @@
 import { t, translatedCount } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
-import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
 import { choiceNotes } from '../../../lab/traffic/workload/choose-parts.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
 import { outagesOf } from '../runbook/outages.ts';
@@ -9,6 +8,7 @@ import { durationRangeText } from '../runbook/manual-duration.ts';
 import { failoverLines, weakenedGroups, disconnectionText } from '../guarantees/failover-text.ts';
 import type { RehearsalOutcome } from './conclusion.ts';
 import type { RehearsalResult, RollbackResult } from './rehearsal.ts';
+import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 
 export interface RehearsalVerdict {
   /** The first line is the overall result; figures and reasons follow. */

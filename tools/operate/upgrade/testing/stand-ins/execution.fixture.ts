@@ -6,12 +6,13 @@ import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { createLoadTopic, topic } from '../../../../lab/upgrade/load/load-topic.ts';
-import { type MessageCheck, UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
+import { UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { type Machines, createMachines, startAll } from './machines.fixture.ts';
 import { type Misprint, RunbookExecutor } from './operator.fixture.ts';
 import type { StandInFactory } from './stand-in.fixture.ts';
 import { type StepsFile, stepsFileSchema, stepsFileName } from '../../runbook/steps-file.ts';
+import type { MessageCheck } from '../../../../lab/upgrade/load/message-check.ts';
 
 const profile = readProfile('compressed');
 const deadline = { deadlineMs: profile.deadlines.online };
