@@ -38,6 +38,8 @@ shows:
       acknowledged: &later { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: 'Begin to change to slave|$' }
     failure: &wrongQueues
       - { kind: violation, check: [no-acknowledged-loss, one-value-per-place, order-within-queue, contents, exactly-once] }
+      # An entry that points into other data can yield a record without a topic or key.
+      - { kind: violation, check: [nothing-invented], fields: { key: '' } }
   - scenarios: [killed-after-truncation]
     steps: [no acknowledged message is lost]
     loses: *secondMaster
