@@ -89,14 +89,14 @@ const dialledBy = (broker: ConfFile) => splitAddresses(broker.text('controllerAd
 function allControllerSets(deployment: Deployment): ControllerSet[] {
   const { controllerGroups, controllerModeBrokers } = deployment;
   if (controllerGroups.length > 0)
-    return controllerGroups.map((files) => ({
-      ...controllerSet(deployment, files),
-      addresses: files.flatMap(memberAddresses).map(normalizedAddress),
-    }));
-  return connectedComponents(controllerModeBrokers, dialledBy).map((brokers) => ({
-    ...controllerSet(deployment.with(brokers), []),
-    addresses: brokers.flatMap(dialledBy),
-  }));
+    return controllerGroups.map((files) =>
+      Object.assign(controllerSet(deployment, files), {
+        addresses: files.flatMap(memberAddresses).map(normalizedAddress),
+      }),
+    );
+  return connectedComponents(controllerModeBrokers, dialledBy).map((brokers) =>
+    Object.assign(controllerSet(deployment.with(brokers), []), { addresses: brokers.flatMap(dialledBy) }),
+  );
 }
 
 /** The controller groups that may serve a broker group. An unlisted address, such as that of a Service, can lead to any. */

@@ -91,7 +91,7 @@ test('the text report prints the result, then each failure with its reason and r
   assert.match(text, /^3 of 5 scenarios failed, the most serious one because /);
   assert.match(
     text,
-    /\n\nFAILED {2}a step that fails \(CTL-CMP-02, .*\n {2}Expected that the step “a step fails” succeeds, but it failed: 2 < 3 & "lost"\.\n {2}run it again: npm run .*--seed 7 tools\/suite\/report\/fixture\/verdicts.feature:17\n/,
+    /\n\nFAILED {2}a step that fails \(CTL-CMP-02, .*\n {2}Expected that the step “a step fails” succeeds, but it failed: 2 < 3 & "lost"\.\n {2}Not checked after this failure: the step “it is reported”\.\n {2}run it again: npm run .*--seed 7 tools\/suite\/report\/fixture\/verdicts.feature:17\n/,
   );
   assert.match(text, /NOT SUPPORTED\n {2}1 scenario: The target has no such thing\./);
   assert.match(text, /\n6 scenarios: 1 passed, 3 failed, 1 inconclusive, 1 not supported; Switchlab.*, 1\.5 s$/);
@@ -103,7 +103,7 @@ test('JUnit keeps outline rows apart and escapes what XML cannot hold', () => {
   assert.equal(xml.match(/<testcase /g)!.length, 6);
   assert.match(
     xml,
-    /<failure type="fail" message="failed: .*2 &lt; 3 &amp; &quot;lost&quot;\.">Error: 2 &lt; 3 &amp; &quot;lost&quot;/,
+    /<failure type="fail" message="failed: .*2 &lt; 3 &amp; &quot;lost&quot;\. Not checked after this failure: [^"]*">Error: 2 &lt; 3 &amp; &quot;lost&quot;/,
   );
   assert.match(xml, /tests="6" failures="3" errors="1" skipped="1"/);
 });
@@ -160,7 +160,10 @@ test('GitHub Actions gets a job summary, and an annotation for each scenario tha
     printed.push(line),
   );
   assert.match(readFileSync(summary, 'utf8'), /^### 3 of 5 scenarios failed/);
-  assert.match(readFileSync(summary, 'utf8'), /\| failed \| a step that fails \| .*2 \\< 3 \\& "lost"\. \| `npm run /);
+  assert.match(
+    readFileSync(summary, 'utf8'),
+    /\| failed \| a step that fails \| .*2 \\< 3 \\& "lost"\. Not checked after this failure: [^|]*\| `npm run /,
+  );
   assert.match(
     printed[0]!,
     /^::error file=tools\/suite\/report\/fixture\/verdicts\.feature,line=17,title=failed%3A CTL-CMP-02/,
