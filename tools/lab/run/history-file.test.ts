@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { temporaryFolder } from '../machine/folders.ts';
 import { correctRun } from '../judge/invariants/correct-run.fixture.ts';
-import type { Reading } from '../judge/judge.ts';
+import { type Reading, judgeHistory } from '../judge/judge.ts';
 import { HistoryWriter, readHistory, historyFile } from './history-file.ts';
 import { HistoryRecorder } from './history-recorder.ts';
 
@@ -57,5 +57,32 @@ test('a message that arrives without its tag is not intact', async () => {
   assert.deepEqual(
     violations.map(({ check }) => check),
     ['contents'],
+  );
+});
+
+test('a comparison of replicas is judged again from what each of them served', async () => {
+  await using folder = await temporaryFolder();
+  const entries = log
+    .filter(({ queueId }) => queueId === 0)
+    .map((row) => Object.assign({ storedMs: 0 }, row))
+    .sort((a, b) => a.queueOffset - b.queueOffset);
+  const queues = [{ name: 'T/0', minOffset: 0, maxOffset: entries.length, messages: entries }];
+  const damaged = [{ ...queues[0]!, messages: entries.toSpliced(3, 1) }];
+  const slave = {
+    name: 'slave',
+    log: { masterEnd: 9, replicaEnd: 9, unequal: [] },
+    laterEnd: 9,
+    queues: [damaged, queues],
+  } as const;
+  new HistoryRecorder(folder.path).record({
+    type: 'replicas',
+    after: '',
+    expiredBelow: 0,
+    master: { name: 'master', queues },
+    slaves: [slave],
+  });
+  assert.deepEqual(
+    judgeHistory(readHistory(folder.path)).findings.map(({ violation }) => violation.text),
+    ['slave is in sync, but does not serve offset 3 of T/0'],
   );
 });

@@ -15,6 +15,10 @@ import { topic } from '../../trial/trial.ts';
 import { lostTopicsNote, measureOnTimeout } from './failover-check.ts';
 import { injectFault } from './faults.ts';
 import { recoverGroup } from './heal-everything.ts';
+import { assertLogsConverge } from '../../assertions/replication/replica-logs.ts';
+import { judgeHistory } from '../../judge/judge.ts';
+import { readHistory } from '../../run/history-file.ts';
+import { UnreplicatedWrites } from './unreplicated-writes.ts';
 
 const queueEntryBytes = 20;
 
@@ -52,6 +56,11 @@ test('a damaged queue of the producers that measure outages is found without an 
     violations?.map(({ check, id, fields }) => [check, id, fields]),
     [['replica-queues', 'gap', { after: 'damage', process: slave.name, topics: topic }]],
   );
+  const { findings } = judgeHistory(readHistory(trial.options.evidenceFolder));
+  assert.deepEqual(
+    findings.map(({ violation }) => violation.id),
+    ['gap'],
+  );
 });
 
 test('a slave that serves no messages is a mistake of the scenario, not a failure of the server', async (t) => {
@@ -76,4 +85,12 @@ test('after a timeout, the outage is measured and a lost topic is reported inste
     (thrown) => failureDetails(thrown).violations?.[0]?.check === 'replica-topics',
   );
   assert.equal(observed.get(lostTopicsNote), 1);
+});
+
+test('a wait for writes after a comparison has stopped the producers is a mistake of the scenario', async (t) => {
+  const { trial } = await startPair(t, {});
+  await awaitGroupOnline(trial);
+  await trial.with(OutageMeter).startTraffic();
+  await assertLogsConverge(trial);
+  await assert.rejects(trial.with(UnreplicatedWrites).grow(1024), ScenarioError);
 });
