@@ -29,4 +29,4 @@ audit:
   leavesDamage: true
 note: >-
   The range of releases was derived from the source. Switchlab's own server loses these messages too. The election matters only with three
-  or more replicas and without allAckInSyncStateSet, and has no scenario.
+  or more replicas and without allAckInSyncStateSet. It cost one message in an ending of slaves-catch-up-without-controller on 5.5.1.

@@ -32,6 +32,6 @@ shows:
 sometimes: true
 note: >-
   The range of releases was derived from the source.
-  Without a slow disk, both-replicas-lose-power once lost the last three messages that the slave had acknowledged, on 5.3.3. That fits this
+  Without a slow disk, both-replicas-lose-power once lost the last three messages that the slave had acknowledged on 5.3.3, and two on 5.5.1. That fits this
   cause, but is not proven.
   A fix would make a slave with SYNC_FLUSH flush each transfer before it reports the offset, which adds a flush to every send.
