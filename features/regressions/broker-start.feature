@@ -74,7 +74,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-26
   Rule: Recovery drops a message whose properties were not written
 
-    @id:half-written-message
+    @id:half-written-message @gate
     Scenario: no message is lost when a slave is killed before it has copied a message's properties and is elected later
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic

@@ -37,6 +37,8 @@ export interface WorkloadReading extends BaseReading {
   readonly truncated?: ReadonlySet<string>;
   /** The pull consumers must have received every served message. */
   readonly needsDelivery?: boolean;
+  /** When `deliveries` begins. Earlier messages went to the consumers of a store before its upgrade. */
+  readonly consumedSinceMs?: number;
   /** A plan discards the stores once they are consumed, so a message that a consumer has processed need not be served. */
   readonly isDrained?: boolean;
   /** What preceded the reading, by which known issues name their triggers. */
@@ -49,7 +51,7 @@ const isHeld = ({ dueMs, decision }: WorkloadSend) => dueMs !== undefined || dec
 const isRolledBack = ({ decision }: WorkloadSend) => decision === 'ROLLBACK_MESSAGE';
 
 export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: Earlier): Judgement {
-  const { sends, deliveries, served, untilMs, expiredBelow = 0, truncated, isDrained } = reading;
+  const { sends, deliveries, served, untilMs, expiredBelow = 0, truncated, isDrained, consumedSinceMs = 0 } = reading;
   const [stored, consumed] = [keysOf(served), keysOf(deliveries)];
   const [isPassed, isOvertaken] = [passedIn(served), overtakenIn(reading)];
   // A transaction check or a POP redelivery takes longer than most faults, so a reading between faults leaves out younger ones.
@@ -70,7 +72,10 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
     if ((earlier.places.get(key) ?? Infinity) < expiredBelow || (consumed.has(key) && (isDrained || stored.has(key))))
       return plain('found');
     if (stored.has(key) && send.kind === 'pop') return { ...held('pop'), isIntact: true };
-    if (stored.has(key)) return owed.has(key) ? { key, kind: 'delivery', state: 'missing' } : plain('found');
+    if (stored.has(key))
+      return owed.has(key) && send.sentMs >= consumedSinceMs
+        ? { key, kind: 'delivery', state: 'missing' }
+        : plain('found');
     if (send.kind === 'transactional') return held('transaction');
     return isHeld(send) ? held('timer', isOvertaken(send)) : plain(isPassed(send) ? 'gone' : 'missing');
   };

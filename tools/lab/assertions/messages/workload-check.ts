@@ -27,6 +27,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   hasUnchecked = false;
   readonly #trial: Trial;
   #workload: Workload | null = null;
+  #startedMs = 0;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -54,6 +55,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     const brokers = [await this.#trial.master(), ...(await this.#trial.slaves())];
     const release = brokers.some(({ target }) => target.release === 'old') ? 'old' : 'new';
     const parts = partsFor(release, without);
+    this.#startedMs = Date.now();
     const workload = await Workload.start({
       client: clientOptions(cluster, cluster.addresses('namesrv'), release),
       brokers: [...neighbours(this.#trial), ...brokers].map((server) => cluster.addressOf(server)),
@@ -159,6 +161,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         readMs,
         untilMs,
         needsDelivery: untilMs === Infinity,
+        consumedSinceMs: this.#startedMs,
         fields,
         deliveries: workload.deliveries,
         served: queues.concat(...others).flatMap(({ messages }) => messages),
