@@ -4,14 +4,14 @@ import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
-import { injectFault, mendServers } from './faults/faults.ts';
+import { injectFault } from './faults/faults.ts';
 
 /** Restarts each slave, elects one of them, and restarts the former master. Each action waits until the group is in sync. */
 export async function restartOneByOne(trial: Trial): Promise<void> {
   const [master, slaves] = [await trial.master(), await trial.slaves()];
   const restart = async (server: PlannedServer) => {
     await injectFault(trial, server, 'terminated', false);
-    await mendServers(trial, [server]);
+    await trial.cluster.mend(server);
     await awaitGroupOnline(trial);
   };
   trial.with(OutageMeter).beginSeries();

@@ -288,6 +288,8 @@ export class Audit {
 
   async #heal(): Promise<void> {
     const { cluster, faults, hasTraffic } = this.#trial;
+    await cluster.mendTogether(faults.open.filter(({ role }) => role !== 'broker'));
+    // Brokers return one by one, because their order decides an election.
     for (const server of faults.open) await cluster.mend(server);
     for (const link of cluster.network.allLinks) if (link.fault !== 'none') await link.heal();
     await awaitGroupOnline(this.#trial);

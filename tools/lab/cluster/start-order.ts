@@ -1,11 +1,17 @@
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
+import { isOn } from '../../base/input/settings-file.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Observer } from './observer.ts';
 import type { PlannedProcess } from './plan.ts';
 
-/** Controllers and NameServers first; then the first broker of each group, which becomes its master; then the others. */
+/**
+ * Controllers and NameServers first; then the first broker of each group, which becomes its master; then the others.
+ * The members of a DLedger group start together, because none can lead alone. Other replicas cannot: the first to
+ * register wins the election, and a fixed-role slave that registers before its master finds it only a period later.
+ */
 export function startWaves(processes: readonly PlannedProcess[]): PlannedProcess[][] {
-  const wave = ({ servers }: PlannedProcess) => 1 + (servers[0]!.member?.index ?? -1);
+  const wave = ({ servers, config }: PlannedProcess) =>
+    isOn(config.enableDLegerCommitLog) ? 1 : 1 + (servers[0]!.member?.index ?? -1);
   const waves = Object.groupBy(processes, (process) => Math.min(wave(process), 2));
   return [waves[0] ?? [], waves[1] ?? [], waves[2] ?? []];
 }

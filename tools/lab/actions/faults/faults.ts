@@ -59,15 +59,6 @@ export function oncePerProcess<T extends { readonly server: PlannedServer }>(all
   return [...Map.groupBy(all, ({ server }) => server.process).values()].map(([first]) => first!);
 }
 
-/** Clears the faults of these servers, one after the other within a process, and waits until they are ready. */
-export async function mendServers({ cluster }: Trial, servers: readonly PlannedServer[]): Promise<void> {
-  await Promise.all(
-    [...Map.groupBy(servers, ({ process }) => process).values()].map(async (own) => {
-      for (const server of own) await cluster.mend(server);
-    }),
-  );
-}
-
 export async function injectFaultFor(
   trial: Trial,
   words: readonly string[],
@@ -77,7 +68,7 @@ export async function injectFaultFor(
   const servers = await injectFaultIntoAll(trial, words, fault);
   // This sleep is the fault's duration, not a wait for its effect.
   await delay(durationMs);
-  await mendServers(trial, servers);
+  await trial.cluster.mendTogether(servers);
 }
 
 export function isAlive({ cluster }: Trial, { name }: PlannedServer): boolean {

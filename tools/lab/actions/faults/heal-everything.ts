@@ -1,6 +1,5 @@
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { mendServers } from './faults.ts';
 import { LostServers } from './lost-servers.ts';
 import { Partition } from './partition.ts';
 
@@ -15,7 +14,7 @@ export async function healEverything(trial: Trial): Promise<void> {
 export async function recoverGroup(trial: Trial): Promise<void> {
   await trial.with(Partition).heal();
   await trial.with(LostServers).end(trial.faults.open);
-  await mendServers(trial, trial.faults.open);
+  await trial.cluster.mendTogether(trial.faults.open);
   // A step that was skipped halfway may have left a fault, for which the servers must not be blamed.
   for (const link of trial.cluster.network.allLinks) if (link.fault !== 'none') await link.heal();
   await awaitGroupOnline(trial);

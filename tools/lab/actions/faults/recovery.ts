@@ -14,7 +14,7 @@ import { reserveBrokerPort } from '../../machine/ports.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { followingControllers, serversOf } from '../../trial/who.ts';
 import { addEmptyLogFile, addUnwrittenQueueFile, raiseTopicVersion } from './damaged-store.ts';
-import { injectFault, isAlive, mendServers, oncePerProcess } from './faults.ts';
+import { injectFault, isAlive, oncePerProcess } from './faults.ts';
 import { LostServers } from './lost-servers.ts';
 import { UnreplicatedWrites } from './unreplicated-writes.ts';
 import { removeOwnedAsync } from '../../machine/ownership.ts';
@@ -91,7 +91,7 @@ async function mendAll(
 ): Promise<void> {
   const sinceMs = Date.now();
   for (const server of servers) await change?.(trial, server, sinceMs);
-  await mendServers(trial, servers);
+  await trial.cluster.mendTogether(servers);
   for (const server of servers) await outcome?.(trial, server, sinceMs);
 }
 
