@@ -544,7 +544,8 @@ steps:
   the plan is played, and taken back:
     - the plan is run
     - the plan is rolled back
-  the plan is played, loss and all: the plan is run, with messages that only the old master has
+  the plan is played, loss and all: the plan is run
+  the plan is run, with messages that only the old master has: the plan is run
   the plan is run and rolled back:
     - the plan is run
     - the plan is rolled back
@@ -578,8 +579,10 @@ steps:
   the slave is in the SyncStateSet again: the slave is in the SyncStateSet
   the slave is made master, and the old one again when it follows: an operator elects the slave, and then the old master again
   the slave leaves the set: the slave leaves the SyncStateSet
-  the stock client of the run, if it has one, finds none: the client of --client-target, if given, finds no route
-  the stock client of the run, if it has one, is at work: the client of --client-target, if given, is at work
+  the client of --client-target, if given, finds no route: the client under test, if any, finds no route
+  the client of --client-target, if given, is at work: the client under test, if any, is at work
+  the stock client of the run, if it has one, finds none: the client under test, if any, finds no route
+  the stock client of the run, if it has one, is at work: the client under test, if any, is at work
   the third replica is paused until it is 64 KiB behind:
     - every replica has the topic of the producers
     - the third replica is paused

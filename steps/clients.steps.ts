@@ -25,13 +25,13 @@ When(
   },
 );
 
-Given('the client of --client-target, if given, is at work', async function (this: SwitchlabWorld) {
+Given('the client under test, if any, is at work', async function (this: SwitchlabWorld) {
   if (this.stockClient === null) return;
   if (isProgram(this)) await this.trial.with(ProgramWorkload).begin(this.stockClient);
   else await this.trial.with(StockWorkload).runHalf(this.stockClient);
 });
 
-Then('the client of --client-target, if given, finds no route', async function (this: SwitchlabWorld) {
+Then('the client under test, if any, finds no route', async function (this: SwitchlabWorld) {
   if (this.stockClient === null) return;
   const work = isProgram(this) ? this.trial.with(ProgramWorkload) : this.trial.with(StockWorkload);
   await work.assertNoRoute(this.stockClient);

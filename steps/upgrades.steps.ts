@@ -1,11 +1,14 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { upgradeServers } from '../tools/lab/actions/upgrades.ts';
 import type { SiteShape } from '../tools/lab/upgrade/cluster-site.ts';
+import { type UpgradeAction, type UpgradeOutcome, upgradeOutcomes } from '../tools/lab/upgrade/plan-phrases.ts';
+import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/upgrade/spelled-plan.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const afterCluster = after('a cluster of …, with traffic, before the upgrade plan "…"');
+const afterAction = after('the operator …');
 const afterPlan = after('the plan is run');
 
 Given(
@@ -24,13 +27,18 @@ When('the plan is run up to step {int}', afterCluster, async function (this: Swi
   await this.upgrade.run(upTo);
 });
 
-When(
-  'the plan is run, with messages that only the old master has',
-  afterCluster,
-  async function (this: SwitchlabWorld) {
-    await this.upgrade.runToTheLoss();
-  },
-);
+When('the operator {upgradeAction}', afterCluster, async function (this: SwitchlabWorld, action: UpgradeAction) {
+  await performAction(this.upgrade, action, this.laterSentences);
+});
+
+for (const outcome of Object.keys(upgradeOutcomes) as UpgradeOutcome[])
+  Then(outcome, afterAction, function (this: SwitchlabWorld) {
+    assertOutcome(this.upgrade, outcome);
+  });
+
+When('the other groups are upgraded in the same way', afterAction, async function (this: SwitchlabWorld) {
+  await upgradeOtherGroups(this.upgrade);
+});
 
 When('the plan is rolled back', afterPlan, async function (this: SwitchlabWorld) {
   await this.upgrade.rollBack();
@@ -62,7 +70,7 @@ Then('every acknowledged message is stored and was delivered', afterPlan, async 
 
 Then(
   'exactly the messages that the slave lacked are lost',
-  after('the plan is run, with messages that only the old master has'),
+  after('a plan is run with its harmful steps'),
   async function (this: SwitchlabWorld) {
     await this.upgrade.assertOnlyAtRiskLost();
   },

@@ -1,6 +1,7 @@
 Feature: Compatibility of old and new releases
   The deployment page says for each pair of NameServer and broker whether the group comes online and whether a slave
   replaces a lost master. Brokers wait for every in-sync replica, so that no acknowledged message may be lost.
+  The lab's own producers and consumers always run. A run can add a client under test, such as Apache's Java client.
 
   Background:
     Given brokers that wait for every in-sync replica
@@ -15,32 +16,19 @@ Feature: Compatibility of old and new releases
       And the network to the <peer> is cut for a moment
       And producers and consumers work
       And the group is online
-      And the client of --client-target, if given, is at work
+      And the client under test, if any, is at work
       When the master is killed
       Then no other replica becomes master
       And the old master comes back as master
       And no acknowledged message is lost
       And that client goes on and loses no message
 
-      @CTL-CMP-01
       Examples:
-        | nameservers       | peer       | id          |
-        | an old NameServer | NameServer | old-namesrv |
-
-      @CTL-CMP-02
-      Examples:
-        | nameservers                                   | peer       | id                                |
-        | an old NameServer and a standalone controller | NameServer | old-namesrv-standalone-controller |
-
-      @CTL-CMP-03
-      Examples:
-        | nameservers                                  | peer       | id                              |
-        | a new NameServer with an embedded controller | NameServer | new-namesrv-embedded-controller |
-
-      @CTL-CMP-04
-      Examples:
-        | nameservers                           | peer       | id                             |
-        | a new NameServer without a controller | NameServer | new-namesrv-without-controller |
+        | nameservers                                   | peer       | id                                | tags        |
+        | an old NameServer                             | NameServer | old-namesrv                       | @CTL-CMP-01 |
+        | an old NameServer and a standalone controller | NameServer | old-namesrv-standalone-controller | @CTL-CMP-02 |
+        | a new NameServer with an embedded controller  | NameServer | new-namesrv-embedded-controller   | @CTL-CMP-03 |
+        | a new NameServer without a controller         | NameServer | new-namesrv-without-controller    | @CTL-CMP-04 |
 
   Rule: New brokers in controller mode need a controller
 
@@ -49,19 +37,14 @@ Feature: Compatibility of old and new releases
       Given a group of 2 controller-mode brokers with <nameservers>
       Then the group stays offline
       And producers find no route
-      And the client of --client-target, if given, finds no route
+      And the client under test, if any, finds no route
       When the network to the <peer> is cut for a moment
       Then the group stays offline
 
-      @CTL-CMP-05
       Examples:
-        | nameservers       | peer       | id          |
-        | an old NameServer | NameServer | old-namesrv |
-
-      @CTL-CMP-08
-      Examples:
-        | nameservers                           | peer       | id                             |
-        | a new NameServer without a controller | NameServer | new-namesrv-without-controller |
+        | nameservers                           | peer       | id                             | tags        |
+        | an old NameServer                     | NameServer | old-namesrv                    | @CTL-CMP-05 |
+        | a new NameServer without a controller | NameServer | new-namesrv-without-controller | @CTL-CMP-08 |
 
   Rule: New brokers in controller mode fail over when there is a controller
 
@@ -73,21 +56,16 @@ Feature: Compatibility of old and new releases
       And the network to the <peer> is cut for a moment
       And producers and consumers work
       And the group is online
-      And the client of --client-target, if given, is at work
+      And the client under test, if any, is at work
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
       And that client finds the new master and loses no message
 
-      @CTL-CMP-06
       Examples:
-        | nameservers                                   | peer       | id                                |
-        | an old NameServer and a standalone controller | controller | old-namesrv-standalone-controller |
-
-      @CTL-CMP-07
-      Examples:
-        | nameservers                                  | peer       | id                              |
-        | a new NameServer with an embedded controller | controller | new-namesrv-embedded-controller |
+        | nameservers                                   | peer       | id                                | tags        |
+        | an old NameServer and a standalone controller | controller | old-namesrv-standalone-controller | @CTL-CMP-06 |
+        | a new NameServer with an embedded controller  | controller | new-namesrv-embedded-controller   | @CTL-CMP-07 |
 
   Rule: New classic master/slave brokers work with every NameServer, without failover
 
@@ -99,29 +77,16 @@ Feature: Compatibility of old and new releases
       And the network to the <peer> is cut for a moment
       And producers and consumers work
       And the group is online
-      And the client of --client-target, if given, is at work
+      And the client under test, if any, is at work
       When the master is killed
       Then no other replica becomes master
       And the old master comes back as master
       And no acknowledged message is lost
       And that client goes on and loses no message
 
-      @CTL-CMP-09
       Examples:
-        | nameservers       | peer       | id          |
-        | an old NameServer | NameServer | old-namesrv |
-
-      @CTL-CMP-10
-      Examples:
-        | nameservers                                   | peer       | id                                |
-        | an old NameServer and a standalone controller | NameServer | old-namesrv-standalone-controller |
-
-      @CTL-CMP-11
-      Examples:
-        | nameservers                                  | peer       | id                              |
-        | a new NameServer with an embedded controller | NameServer | new-namesrv-embedded-controller |
-
-      @CTL-CMP-12
-      Examples:
-        | nameservers                           | peer       | id                             |
-        | a new NameServer without a controller | NameServer | new-namesrv-without-controller |
+        | nameservers                                   | peer       | id                                | tags        |
+        | an old NameServer                             | NameServer | old-namesrv                       | @CTL-CMP-09 |
+        | an old NameServer and a standalone controller | NameServer | old-namesrv-standalone-controller | @CTL-CMP-10 |
+        | a new NameServer with an embedded controller  | NameServer | new-namesrv-embedded-controller   | @CTL-CMP-11 |
+        | a new NameServer without a controller         | NameServer | new-namesrv-without-controller    | @CTL-CMP-12 |

@@ -31,9 +31,19 @@ Feature: Upgrade from DLedger to controller mode
     @id:dledger-emptied
     Scenario: emptying a DLedger group while another group takes the traffic loses no message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
-      When the plan is run
-      Then every step of the plan succeeds
-      And every acknowledged message is stored and was delivered
+      When the operator forbids writes to the group
+      And the operator waits until every message of the group is consumed
+      And the operator stops all replicas
+      And the operator empties each store except for topics.json and subscriptionGroup.json
+      And the operator installs the new release
+      And the operator enables controller mode
+      And the operator allows writes again
+      And the operator starts the old master
+      Then the upgraded master is elected
+      When the operator starts the slaves
+      Then the upgraded slaves join the SyncStateSet
+      When the other groups are upgraded in the same way
+      Then every acknowledged message is stored and was delivered
 
   @CTL-UPG-07
   Rule: A new group replaces a drained DLedger group
@@ -57,5 +67,8 @@ Feature: Upgrade from DLedger to controller mode
     @id:dledger-in-place-forced @gate
     Scenario: a broker in controller mode does not start on a DLedger store that is opened in place
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-in-place" with its harmful steps
-      When the plan is run
-      Then every step of the plan succeeds
+      When the operator stops all replicas
+      And the operator installs the new release
+      And the operator enables controller mode
+      And the operator starts all replicas
+      Then every upgraded replica refuses to start

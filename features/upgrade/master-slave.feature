@@ -10,16 +10,37 @@ Feature: Upgrade from classic master/slave to controller mode
     @id:upgrade-two-groups @quick
     Scenario: upgrading two master/slave groups one after the other keeps every message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 2 replicas, with traffic, before the upgrade plan "master-slave-aligned"
-      When the plan is run
-      Then every step of the plan succeeds
-      And every group can fail over
+      When the operator forbids writes to the group
+      And the operator waits until the commit logs are equal
+      And the operator stops the slaves
+      And the operator stops the master
+      And the operator installs the new release
+      And the operator enables controller mode
+      And the operator starts the old master
+      Then the upgraded master is elected
+      When the operator allows writes again
+      Then the upgraded master accepts writes
+      When the operator starts the slaves
+      Then the upgraded slaves join the SyncStateSet
+      When the other groups are upgraded in the same way
+      Then every group can fail over
       And every acknowledged message is stored and was delivered
 
     @id:upgrade-copies-log
     Scenario: an upgrade that copies the stopped master's log to the slave keeps every message
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-by-copy"
-      When the plan is run
-      Then every step of the plan succeeds
+      When the operator stops the slaves
+      And the operator waits until the master has messages that its slaves lack
+      And the operator stops the master
+      And the operator replaces each slave's store with a copy of the master's
+      Then the stores have equal commit logs
+      When the operator installs the new release
+      And the operator enables controller mode
+      And the operator starts the old master
+      Then the upgraded master is elected
+      And the upgraded master accepts writes
+      When the operator starts the slaves
+      Then the upgraded slaves join the SyncStateSet
       And every group can fail over
       And every acknowledged message is stored and was delivered
 
@@ -40,8 +61,16 @@ Feature: Upgrade from classic master/slave to controller mode
     @id:upgrade-master-first
     Scenario: no message is lost when the old master starts first after an upgrade
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-master-first"
-      When the plan is run
-      Then every step of the plan succeeds
+      When the operator stops the slaves
+      And the operator waits until the master has messages that its slaves lack
+      And the operator stops the master
+      And the operator installs the new release
+      And the operator enables controller mode
+      And the operator starts the old master
+      Then the upgraded master is elected
+      And the upgraded master accepts writes
+      When the operator starts the slaves
+      Then the upgraded slaves join the SyncStateSet
       And every group can fail over
       And every acknowledged message is stored and was delivered
 
@@ -54,6 +83,13 @@ Feature: Upgrade from classic master/slave to controller mode
     @id:upgrade-slave-first-forced
     Scenario: messages that a slave lacks are lost when it starts first after an upgrade
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-slave-first" with its harmful steps
-      When the plan is run, with messages that only the old master has
-      Then every step of the plan succeeds
+      When the operator stops the slaves
+      And the operator waits until the master has messages that its slaves lack
+      And the operator stops the master
+      And the operator installs the new release
+      And the operator enables controller mode
+      And the operator starts the slaves
+      Then an upgraded slave is elected
+      When the operator starts the old master
+      Then the upgraded master joins the SyncStateSet
       And exactly the messages that the slave lacked are lost

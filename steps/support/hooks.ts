@@ -5,7 +5,7 @@ import { failureDetails } from '../../tools/base/errors.ts';
 import { needsFailpoints } from '../../tools/lab/faults/failpoint-faults.ts';
 import { hasDiskFault } from '../../tools/lab/faults/faults.ts';
 import { failureMediaType } from '../../tools/suite/report/types.ts';
-import { scenarioId } from '../../tools/suite/report/scenarios/scenario-ids.ts';
+import { scenarioId, scenarioTags } from '../../tools/suite/report/scenarios/scenario-ids.ts';
 
 // Every wait has its own deadline from the profile. This timeout only catches a step whose deadline fails to fire.
 setDefaultTimeout(60 * 60 * 1000);
@@ -22,11 +22,13 @@ Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
   this.scenarioId = scenarioId(gherkinDocument, pickle);
   this.beginEvidence({ uri: pickle.uri, line: pickle.location?.line ?? 0, name: pickle.name });
   this.failpoints = pickle.steps.some(({ text }) => needsFailpoints(text) || hasDiskFault(text));
-  await this.assertSupported(pickle.tags.map(({ name }) => name));
+  await this.assertSupported(scenarioTags(gherkinDocument, pickle));
 });
 
 BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
   this.beginStep(pickleStep.text, pickleStep.type === PickleStepType.ACTION && isGenerated(pickle));
+  const position = pickle.steps.findIndex(({ id }) => id === pickleStep.id);
+  this.laterSentences = pickle.steps.slice(position + 1).map(({ text }) => text);
   await this.beginAudit();
 });
 

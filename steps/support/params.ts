@@ -17,6 +17,7 @@ import { formerValues } from '../../tools/lab/settings/former-steps.ts';
 import { areaExamples, areaPattern } from '../../tools/lab/trial/areas.ts';
 import { pluralVerb } from '../../tools/lab/trial/plural.ts';
 import { countedWords, listedWords, serversByPosition, whoWords } from '../../tools/lab/trial/who.ts';
+import { upgradeActions } from '../../tools/lab/upgrade/plan-phrases.ts';
 import type { SiteShape } from '../../tools/lab/upgrade/cluster-site.ts';
 import { stockClientNames } from '../../tools/lab/stock-clients/stock-client.ts';
 import { groups } from './groups.ts';
@@ -176,6 +177,7 @@ defineParameterType({
   regexp: / on Apache \S+(?=,)|/,
   transformer: (text?: string) => (text ? text.replace(' on Apache ', 'apache:') : null),
 });
+defineWords('upgradeAction', asWritten(Object.keys(upgradeActions)));
 defineWords('harm', { ' with its harmful steps': true, '': false });
 
 /** The shape of a cluster, such as `2 NameServers, 1 controller, 2 groups of 2 replicas`. */

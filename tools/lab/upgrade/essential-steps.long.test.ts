@@ -73,7 +73,7 @@ test('fixed-roles-to-users loses an added account unless it copies the accounts 
 test('a loss in an upgrade names the broker that acknowledged each message', async () => {
   await using folder = await temporaryFolder();
   await using trial = await startTrial('master-slave-slave-first', 1, folder.path, true);
-  await trial.runToTheLoss();
+  await trial.run();
   const failure = await trial.assertNoLoss().then(() => assert.fail('Nothing was lost.'), failureDetails);
   const { origins, count } = failure.violations!.find(({ check }) => check === 'no-acknowledged-loss')!;
   assert.deepEqual(

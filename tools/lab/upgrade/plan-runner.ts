@@ -50,6 +50,8 @@ export interface PlanStepResult {
   /** For a store conversion: what was verified afterwards. */
   readonly verified?: string;
   readonly failure?: FailureDetails;
+  /** The postcondition at which the step failed. */
+  readonly unmet?: Condition;
 }
 
 export interface PlanResult {
@@ -124,6 +126,10 @@ export class PlanRunner {
     return this.#result(this.#done.length === this.script.length ? 'completed' : 'stopped');
   }
 
+  get stepsLeft(): readonly ScriptStep[] {
+    return this.script.slice(this.#done.length);
+  }
+
   /** Why the steps that have run cannot be rolled back, or null if they can. */
   get noReturn(): string | null {
     return this.#done.find(({ noReturn }) => noReturn !== null)?.noReturn ?? null;
@@ -144,6 +150,7 @@ export class PlanRunner {
     const fromMs = Date.now();
     const seen: string[] = [];
     let verified: string | undefined;
+    let awaited: Condition | undefined;
     const end = (
       outcome: PlanStepResult['outcome'],
       reason: string | null,
@@ -158,6 +165,7 @@ export class PlanRunner {
         seen,
         ...(verified !== undefined && { verified }),
         ...(failure && { failure }),
+        ...(failure && awaited && { unmet: awaited }),
       };
       this.#results.push(result);
       return result;
@@ -172,6 +180,7 @@ export class PlanRunner {
     try {
       if (action.verb === 'convert') verified = await this.#convert(step, seen);
       await this.#perform(step, action, step.after, seen);
+      for (awaited of step.after) await this.#await(step, awaited, seen);
     } catch (thrown) {
       if (thrown instanceof Inconclusive) throw thrown;
       const reason = errorText(thrown);
@@ -208,6 +217,7 @@ export class PlanRunner {
       const deadline = { deadlineMs: this.#options.deadlines.online };
       for (const condition of rollback.before) await this.#waitFor(step, condition, deadline);
       await this.#perform(step, rollback.action, rollback.after, []);
+      for (const condition of rollback.after) await this.#await(step, condition, []);
     } catch (thrown) {
       this.#emit({ kind: 'rollback failed', number, ms: ms(), reason: errorText(thrown) });
       throw thrown;
@@ -242,12 +252,14 @@ export class PlanRunner {
       const text = await runAction(action, member, context);
       if (text !== '') report(text);
     }
-    const inTime = (condition: Condition) => ({
-      deadlineMs: deadlines.online + (condition === 'offsets copied' ? offsetsCopyPeriodMs(step.members) : 0),
-    });
     if (action.verb === 'check') report(await this.#waitFor(step, action.of, this.#atOnce));
-    if (action.verb === 'wait') report(await this.#waitFor(step, action.of, inTime(action.of)));
-    for (const condition of after) report(await this.#waitFor(step, condition, inTime(condition)));
+    if (action.verb === 'wait') await this.#await(step, action.of, seen);
+  }
+
+  async #await(step: ScriptStep, condition: Condition, seen: string[]): Promise<void> {
+    const extraMs = condition === 'offsets copied' ? offsetsCopyPeriodMs(step.members) : 0;
+    const deadlineMs = this.#options.deadlines.online + extraMs;
+    this.#report(step, seen, await this.#waitFor(step, condition, { deadlineMs }));
   }
 
   /** The deadline for a condition that must already hold. A poll that times out does not count against it. */

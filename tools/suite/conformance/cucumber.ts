@@ -2,6 +2,7 @@
 // have already been imported.
 import '@cucumber/messages';
 import '@cucumber/gherkin';
+import '@cucumber/tag-expressions';
 import 'execa';
 
 export { DataTable } from '@cucumber/cucumber';

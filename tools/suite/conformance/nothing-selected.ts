@@ -1,4 +1,4 @@
-import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, globSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError, UnfitRelease } from '../../base/errors.ts';
 import { encodingOf } from '../../base/input/decoded.ts';
@@ -15,7 +15,7 @@ interface Selection {
   readonly features: readonly string[];
   /** The tag expression as the user typed it, or null. */
   readonly typed: string | null;
-  /** The tag expression as it is passed to Cucumber. */
+  /** The tag expression as it is evaluated. */
   readonly tags: string | null;
   readonly leftOut: readonly ExcludedScenarios[];
 }
@@ -78,20 +78,11 @@ function withoutTag(features: readonly string[], typed: string): SetupError {
   const words = typed.split(/[\s()]+/).filter((word) => !['', 'and', 'or', 'not'].includes(word));
   const bare = words.find((word) => !word.startsWith('@'));
   if (bare !== undefined) return new SetupError(`--tags ${typed}: tags begin with @. Write --tags "@${bare}".`);
-  const known = tagsInFeatures();
+  const known = [...new Set(builtInScenarios().flatMap(({ tags }) => tags))];
   const unknown = words.find((word) => !known.includes(word));
   if (unknown !== undefined)
     return new SetupError(`--tags ${typed}: no scenario has ${unknown}.${didYouMean(unknown, known)}`);
   return new SetupError(`--tags ${typed}: no scenario in ${features.join(' ')} has these tags.`);
-}
-
-function tagsInFeatures(): string[] {
-  const texts = globSync('features/**/*.feature', { cwd: projectRoot }).map((file) =>
-    readFileSync(path.join(projectRoot, file), 'utf8'),
-  );
-  return [
-    ...new Set(texts.flatMap((text) => text.match(/^\s*@.*$/gm) ?? []).flatMap((line) => line.trim().split(/\s+/))),
-  ];
 }
 
 function withoutLines(feature: string): string {

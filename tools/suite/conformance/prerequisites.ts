@@ -1,10 +1,11 @@
-import type { Envelope } from '@cucumber/messages';
+import type { Envelope, GherkinDocument } from '@cucumber/messages';
 import { missingTools } from '../../lab/machine/tools-present.ts';
 import { Unsupported } from '../../base/errors.ts';
 import { assertSupported } from '../../lab/targets/support.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { counted } from '../../base/text/units.ts';
 import { toolsNeededBy } from '../../lab/stock-clients/stock-client.ts';
+import { scenarioTags } from '../report/scenarios/scenario-ids.ts';
 
 /** What a scenario needs from the machine or the release, as far as its feature file shows. */
 export interface ScenarioPrerequisites {
@@ -15,15 +16,13 @@ export interface ScenarioPrerequisites {
 
 /** Collects each scenario's prerequisites from the Cucumber messages of a dry run. */
 export class PrerequisiteCollector {
+  readonly #documents = new Map<string | undefined, GherkinDocument>();
   readonly #tags = new Map<string, readonly string[]>();
   readonly scenarios: ScenarioPrerequisites[] = [];
 
-  add({ pickle, testCase }: Envelope): void {
-    if (pickle)
-      this.#tags.set(
-        pickle.id,
-        pickle.tags.map(({ name }) => name),
-      );
+  add({ gherkinDocument, pickle, testCase }: Envelope): void {
+    if (gherkinDocument) this.#documents.set(gherkinDocument.uri, gherkinDocument);
+    if (pickle) this.#tags.set(pickle.id, scenarioTags(this.#documents.get(pickle.uri), pickle));
     if (!testCase) return;
     const filledIn = testCase.testSteps
       .flatMap(({ stepMatchArgumentsLists = [] }) => stepMatchArgumentsLists)

@@ -193,7 +193,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     if (!surroundings.hasRules) await untilAborted(prepareRules(targets.all, request), stop);
     if (fixes !== undefined) screen.say(`Applied fixes: ${fixes.join(', ')}.`);
     if (patches.length > 0) screen.say(`Patched in the source: ${patches.join(', ')}.`);
-    const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios), tags });
+    const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios) });
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));
     const lacking = await unmetPrerequisitesText(asked, targets);
     if (lacking !== null) screen.say(lacking);
@@ -236,7 +236,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     using progress = new RunProgress(some, { screen, places, pace, verbose: verbose || isRerun });
     if (!isRerun) screen.say(progress.plan());
     const order = {
-      selected: { paths: pathsOf(some), tags },
+      selected: { paths: pathsOf(some) },
       // Start no more threads than scenarios: each takes a second or two to load the steps.
       parallel: Math.min(places, some.length),
       settings,

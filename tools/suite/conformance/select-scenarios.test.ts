@@ -46,3 +46,14 @@ test('a feature that Cucumber would skip or misread is rejected, also in a folde
     for (const place of [name, '.']) await assert.rejects(select(place), message);
   }
 });
+
+test('the column "tags" gives each row of a table its own tags', async () => {
+  await using folder = await temporaryFolder();
+  const file = path.join(folder.path, 'rows.feature');
+  const rows = ['n | tags', '1 | @a', '2 | @a @b', '3 | TagA'].map((row) => `| ${row} |`);
+  writeFileSync(file, ['Feature: x', '@all', 'Scenario Outline: <n>', 'Examples:', ...rows].join('\n'));
+  const names = async (tags: string) => (await selectScenarios([file], tags)).map(({ name }) => name);
+  assert.deepEqual(await names('@a'), ['1', '2']);
+  assert.deepEqual(await names('@all and not @b'), ['1', '3']);
+  assert.deepEqual((await selectScenarios([`${file}:8`], null))[0]!.tags, ['@all']);
+});

@@ -1,4 +1,6 @@
 import path from 'node:path';
+import { parse } from '@cucumber/tag-expressions';
+import { errorText } from '../../../reference-impl/base/errors.ts';
 import { loadConfiguration, loadSources } from './cucumber.ts';
 import { encodingOf } from '../../base/input/decoded.ts';
 import { readInput } from '../../base/input/input-file.ts';
@@ -16,18 +18,21 @@ export const lineNumbers = /(?::\d+)+$/;
 type Planned<Scenario> = Scenario & { readonly seconds: number };
 
 /**
- * The scenarios that Cucumber would run for these paths and tags. Throws `SetupError` for invalid Gherkin or an invalid
+ * The scenarios that these paths and tags select. Throws `SetupError` for invalid Gherkin or an invalid
  * tag expression.
  */
 export async function selectScenarios(features: readonly string[], tags: string | null): Promise<DefinedScenario[]> {
+  const expression = tagExpression(tags ?? '');
   const environment = { cwd: projectRoot };
-  const provided = { paths: await withoutCoveredLines(features), ...(tags === null ? {} : { tags }) };
+  const provided = { paths: await withoutCoveredLines(features) };
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, environment);
-  const { plan, errors } = await loadSources(runConfiguration.sources, environment).catch(refuse);
+  const { plan, errors } = await loadSources(runConfiguration.sources, environment);
   const [error] = errors;
   if (error) throw new SetupError(whyUnreadable(error.uri) ?? `${error.uri}:${error.location.line}: ${error.message}`);
   const defined = new Map([...new Set(plan.map(({ uri }) => uri))].map((uri) => [uri, scenariosOfFile(uri)]));
-  return plan.map(({ uri, location }) => defined.get(uri)!.find(({ line }) => line === location.line)!);
+  return plan
+    .map(({ uri, location }) => defined.get(uri)!.find(({ line }) => line === location.line)!)
+    .filter((scenario) => expression.evaluate([...scenario.tags]));
 }
 
 /** Given a line of a file, Cucumber drops that file's other scenarios, even if the whole file or its folder is named too. */
@@ -47,12 +52,13 @@ function whyUnreadable(uri: string): string | null {
   return encodingOf(content) === 'utf-8' ? null : `${uri} is in UTF-16: save it as UTF-8.`;
 }
 
-/** Cucumber wraps a tag parser error as the `cause` of its own. Rethrows it as a `SetupError`. */
-function refuse(thrown: unknown): never {
-  const cause = thrown instanceof Error ? thrown.cause : null;
-  if (cause instanceof Error && cause.message.startsWith('Tag expression'))
-    throw new SetupError(cause.message, { cause: thrown });
-  throw thrown;
+/** Cucumber's own filter would miss the tags of rows. */
+function tagExpression(text: string): ReturnType<typeof parse> {
+  try {
+    return parse(text);
+  } catch (thrown) {
+    throw new SetupError(errorText(thrown), { cause: thrown });
+  }
 }
 
 /**

@@ -5,18 +5,17 @@ import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
 import { DataTable, type ISupportCodeLibrary, loadConfiguration, loadSupport } from './cucumber.ts';
 import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 
-/** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`, and a tag expression. */
+/** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`. */
 export interface ScenarioSelection {
   readonly paths: readonly string[];
-  readonly tags: string;
 }
 
 export const cucumberEnvironment = { cwd: projectRoot };
 
 const ownSteps = `steps/**/*${moduleExtension}`;
 
-export async function runConfigurationOf({ paths, tags }: ScenarioSelection, parallel = 0, steps = ownSteps) {
-  const provided = { paths: [...paths], tags, parallel, import: [steps] };
+export async function runConfigurationOf({ paths }: ScenarioSelection, parallel = 0, steps = ownSteps) {
+  const provided = { paths: [...paths], parallel, import: [steps] };
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, cucumberEnvironment);
   return runConfiguration;
 }
@@ -46,7 +45,7 @@ export function loadSteps(steps = ownSteps): Promise<ISupportCodeLibrary> {
 }
 
 async function load(steps: string): Promise<ISupportCodeLibrary> {
-  return loadSupport(await runConfigurationOf({ paths: ['features'], tags: '' }, 0, steps), cucumberEnvironment);
+  return loadSupport(await runConfigurationOf({ paths: ['features'] }, 0, steps), cucumberEnvironment);
 }
 
 /** The possible values of each step parameter, by its name, such as `who` or `fault`. */

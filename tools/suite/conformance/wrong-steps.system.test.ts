@@ -9,7 +9,7 @@ const library = await loadSteps(steps);
 
 test('an undefined step is reported with its closest match, and an ambiguous step with both definitions', async () => {
   const feature = 'tools/suite/conformance/fixture/wrong.feature';
-  const wrong = await findUnmatchedSteps({ paths: [feature], tags: '' }, library);
+  const wrong = await findUnmatchedSteps({ paths: [feature] }, library);
   assert.deepEqual(wrong.map(renderUnmatchedStep), [
     `${feature}:8: several steps match "a step fits twice":\n  a step fits twice  (${steps}:4)\n  a step fits {word}  (${steps}:5)`,
     `${feature}:9: there is no step "a stap that is there". The closest match:\n  a step that is there  (${steps}:3)`,
@@ -20,7 +20,7 @@ test('an undefined step is reported with its closest match, and an ambiguous ste
 test('a line with a mistyped keyword and a scenario without steps are reported with their places', async () => {
   const feature = 'tools/suite/conformance/fixture/dropped.feature';
   const found = async (place: string) =>
-    (await findUnmatchedSteps({ paths: [place], tags: '' }, library)).map(renderUnmatchedStep);
+    (await findUnmatchedSteps({ paths: [place] }, library)).map(renderUnmatchedStep);
   const all = await found(feature);
   assert.deepEqual(
     all.map((text) => Number(text.split(':')[1])),

@@ -10,7 +10,7 @@ import {
   setAsideMediaType,
 } from './types.ts';
 import { failedSteps, failureFieldsOf, worstVerdict, auditStep, failedWith } from './decide.ts';
-import { scenarioId } from './scenarios/scenario-ids.ts';
+import { scenarioId, scenarioTags } from './scenarios/scenario-ids.ts';
 import { verdictOfFailure, wasOverloaded } from './verdict-of-error.ts';
 import { describeScenarioError, isScenarioError } from './invalid-scenario.ts';
 import type { FailureDetails } from '../../base/failure.ts';
@@ -177,6 +177,7 @@ export class MessageStream {
     const place = this.#places.get(pickle.astNodeIds[0]!) ?? { feature: pickle.uri, rule: '' };
     const document = this.#documents.get(pickle.uri);
     const id = document && scenarioId(document, pickle);
+    const tags = scenarioTags(document, pickle);
     return {
       ...(id === undefined ? {} : { id }),
       uri: pickle.uri,
@@ -184,8 +185,8 @@ export class MessageStream {
       feature: place.feature,
       rule: place.rule,
       name: pickle.name,
-      requirements: pickle.tags.map(({ name }) => name.slice(1)).filter((tag) => tag.startsWith('CTL-')),
-      tags: pickle.tags.map(({ name }) => name),
+      requirements: tags.map((tag) => tag.slice(1)).filter((tag) => tag.startsWith('CTL-')),
+      tags,
       verdict: 'inconclusive',
       startedMs: 0,
       durationMs: 0,

@@ -5,6 +5,7 @@ import { type FeatureChild, IdGenerator, type RuleChild, type Tag } from '@cucum
 import { parseYaml } from '../../../base/input/yaml-file.ts';
 import { requirementsTable } from '../tables.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
+import { rowTags } from './scenario-ids.ts';
 import { tableLines } from '../../../base/text/table.ts';
 
 export interface Requirement {
@@ -96,14 +97,18 @@ function scenariosIn(
     if (scenario === undefined) return [];
     const own = [...inherited, ...scenario.tags];
     const { name, location, examples } = scenario;
-    const plain = { tags: [], tableBody: [{ location }] };
-    return (examples.length === 0 ? [plain] : examples).flatMap(({ tags, tableBody: [first] }) => {
-      // A table without rows runs nothing.
-      if (first === undefined) return [];
-      const all = [...own, ...tags].map((tag) => tag.name.slice(1));
-      const { line } = tags.length > 0 ? first.location : location;
+    const tagged = (line: number, more: readonly string[]): TaggedScenario => {
+      const all = [...own.map((tag) => tag.name), ...more].map((tag) => tag.slice(1));
       return { uri, line, name, requirements: all.filter((tag) => requirementTag.test(tag)), tags: all };
-    });
+    };
+    if (examples.length === 0) return tagged(location.line, []);
+    // The rows of a table that have the same tags count once.
+    return examples.flatMap((table) =>
+      Array.from(Map.groupBy(table.tableBody, (row) => rowTags(table, row).join()).values(), ([first]) => {
+        const more = [...table.tags.map((tag) => tag.name), ...rowTags(table, first!)];
+        return tagged((more.length > 0 ? first!.location : location).line, more);
+      }),
+    );
   });
 }
 

@@ -3,7 +3,14 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { AstBuilder, compile, GherkinClassicTokenMatcher, Parser } from '@cucumber/gherkin';
-import { type GherkinDocument, IdGenerator, type Pickle, type Scenario } from '@cucumber/messages';
+import {
+  type Examples,
+  type GherkinDocument,
+  IdGenerator,
+  type Pickle,
+  type Scenario,
+  type TableRow,
+} from '@cucumber/messages';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { NamedScenario } from './scenario-names.ts';
 import { refersTo } from '../../../model/known-issues/signature.ts';
@@ -18,14 +25,35 @@ export interface DefinedScenario extends NamedScenario {
 
 /** Returns undefined for a scenario without the tag. Without an `id` column, a row is identified by its number. */
 export function scenarioId(
-  { feature }: GherkinDocument,
+  document: GherkinDocument,
   { astNodeIds: [scenarioNode, rowNode] }: Pick<Pickle, 'astNodeIds'>,
 ): string | undefined {
-  const scenario = (feature?.children ?? [])
-    .flatMap(({ rule, scenario }) => (rule === undefined ? [scenario] : rule.children.map((child) => child.scenario)))
-    .find((one) => one?.id === scenarioNode);
+  const scenario = scenarioAt(document, scenarioNode);
   const name = scenario?.tags.find((tag) => tag.name.startsWith(idTagPrefix))?.name.slice(idTagPrefix.length);
   return name === undefined || rowNode === undefined ? name : `${name}/${rowId(scenario!, rowNode)}`;
+}
+
+/** The tags of a scenario, including those of its row. */
+export function scenarioTags(
+  document: GherkinDocument | undefined,
+  { astNodeIds: [scenarioNode, rowNode], tags }: Pick<Pickle, 'astNodeIds'> & { tags: readonly { name: string }[] },
+): string[] {
+  const ofRow = (scenarioAt(document, scenarioNode)?.examples ?? []).flatMap((table) =>
+    table.tableBody.flatMap((row) => (row.id === rowNode ? rowTags(table, row) : [])),
+  );
+  return [...tags.map(({ name }) => name), ...ofRow];
+}
+
+/** Gherkin can tag only a whole table, so a row has its own tags in the column `tags`. */
+export function rowTags({ tableHeader }: Examples, { cells }: TableRow): string[] {
+  const column = tableHeader?.cells.findIndex(({ value }) => value === 'tags') ?? -1;
+  return cells[column]?.value.split(/\s+/).filter((word) => word.startsWith('@')) ?? [];
+}
+
+function scenarioAt(document: GherkinDocument | undefined, node: string | undefined): Scenario | undefined {
+  return (document?.feature?.children ?? [])
+    .flatMap(({ rule, scenario }) => (rule === undefined ? [scenario] : rule.children.map((child) => child.scenario)))
+    .find((one) => one?.id === node);
 }
 
 function rowId({ examples }: Scenario, rowNode: string): string {
@@ -50,7 +78,7 @@ export function scenariosOfFile(uri: string): DefinedScenario[] {
     uri,
     line: pickle.location!.line,
     name: pickle.name,
-    tags: pickle.tags.map(({ name }) => name),
+    tags: scenarioTags(document, pickle),
     steps: pickle.steps,
   }));
 }
