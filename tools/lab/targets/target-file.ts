@@ -83,12 +83,13 @@ const lacks = settings.transform((written, context) => {
   return Object.fromEntries(tagged);
 });
 
+/** A row of a table can have tags too. */
 function tagsOfFeatures(): string[] {
   const folder = path.join(projectRoot, 'features');
   const lines = globSync('**/*.feature', { cwd: folder }).flatMap((file) =>
     readFileSync(path.join(folder, file), 'utf8').split('\n'),
   );
-  return lines.flatMap((line) => (line.trimStart().startsWith('@') ? line.trim().split(/\s+/) : []));
+  return lines.flatMap((line) => (/^\s*[@|]/.test(line) ? (line.match(/@[^\s|]+/g) ?? []) : []));
 }
 
 const accountFile = z.object({ accessKey: text, secretKey: text });
