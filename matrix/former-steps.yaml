@@ -544,8 +544,7 @@ steps:
   the plan is played, and taken back:
     - the plan is run
     - the plan is rolled back
-  the plan is played, loss and all: the plan is run
-  the plan is run, with messages that only the old master has: the plan is run
+  the plan is played, loss and all: the plan is run, with messages that only the old master has
   the plan is run and rolled back:
     - the plan is run
     - the plan is rolled back

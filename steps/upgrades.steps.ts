@@ -27,6 +27,14 @@ When('the plan is run up to step {int}', afterCluster, async function (this: Swi
   await this.upgrade.run(upTo);
 });
 
+When(
+  'the plan is run, with messages that only the old master has',
+  afterCluster,
+  async function (this: SwitchlabWorld) {
+    await this.upgrade.run();
+  },
+);
+
 When('the operator {upgradeAction}', afterCluster, async function (this: SwitchlabWorld, action: UpgradeAction) {
   await performAction(this.upgrade, action, this.laterSentences);
 });

@@ -31,7 +31,7 @@ shows:
       - { kind: assertion }
     sometimes: true
   - scenarios: [upgrade-master-first]
-    steps: [the upgraded slaves join the SyncStateSet, every step of the plan succeeds]
+    steps: [the upgraded slaves join the SyncStateSet]
     failure:
       - { kind: timeout }
       - { kind: assertion }
