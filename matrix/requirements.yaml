@@ -1,6 +1,7 @@
 # The statements of the Apache RocketMQ 5.3 documentation about controller mode, paraphrased: one statement per id, grouped by family.
 # Features use the ids as tags, and `npm run requirements` lists which have a scenario. `none` gives the reason why an id has no
 # scenario. Sources: docs/{cn,en}/controller/*.md, and "site" for the deployment page of the project's website.
+# guide.yaml orders the statements of that page, and statement-checks.yaml names the steps that decide each statement.
 
 - family: CTL-DEP
   about: where controllers run
@@ -11,7 +12,7 @@
     - { id: CTL-DEP-04, page: deploy, text: three controllers tolerate the loss of one; without a majority there is no election }
     - { id: CTL-DEP-05, page: deploy, text: failover works with a single controller }
     - { id: CTL-DEP-06, page: deploy, text: 'while the single controller is down, traffic continues and there is no failover' }
-    - { id: CTL-DEP-07, page: deploy, text: NameServers left without a majority of their controllers still serve routes }
+    - { id: CTL-DEP-07, page: deploy, text: 'NameServers left without a majority of their controllers still serve routes, but there is no failover' }
     - { id: CTL-DEP-08, page: deploy, text: 'a NameServer has no state to lose, with or without an embedded controller' }
     - { id: CTL-DEP-09, page: site, text: 'standalone controllers do not serve routes, so NameServers are needed too' }
     - { id: CTL-DEP-10, page: deploy, text: a controller recovers its state from its own log }
@@ -25,8 +26,8 @@
     - { id: CTL-CFG-04, page: deploy, text: each controller needs a unique controllerDLegerSelfId that appears in the peer list }
     - { id: CTL-CFG-05, page: deploy, text: roles and epochs are stored only under controllerStorePath }
     - { id: CTL-CFG-06, page: deploy, text: enableElectUncleanMaster is false by default }
-    - { id: CTL-CFG-07, page: deploy, text: by default only members of the SyncStateSet can become master }
-    - { id: CTL-CFG-08, page: deploy, text: 'an unclean election can elect a slave that lacks messages, and those messages are lost' }
+    - { id: CTL-CFG-07, page: deploy, text: without enableElectUncleanMaster only members of the SyncStateSet can become master }
+    - { id: CTL-CFG-08, page: deploy, text: 'with enableElectUncleanMaster a slave that lacks messages can be elected, and those messages are lost' }
     - { id: CTL-CFG-09, page: deploy, text: 'notifyBrokerRoleChanged, true by default, makes controllers notify brokers of role changes' }
     - { id: CTL-CFG-10, page: deploy (cn), text: controllers look for silent brokers every scanNotActiveBrokerInterval }
     - { id: CTL-CFG-11, page: deploy (cn), text: controllerType selects the Raft implementation and is DLedger by default }
@@ -59,7 +60,7 @@
 - family: CTL-BRK
   about: settings of brokers
   requirements:
-    - { id: CTL-BRK-01, page: deploy, text: without enableControllerMode a broker does not use controllers }
+    - { id: CTL-BRK-01, page: deploy, text: 'a broker uses controllers only with enableControllerMode, which is false by default' }
     - { id: CTL-BRK-02, page: deploy, text: controller mode needs enableControllerMode and a controllerAddr }
     - { id: CTL-BRK-03, page: deploy, text: semicolons separate the addresses in controllerAddr }
     - { id: CTL-BRK-04, page: deploy (cn), text: heartbeats go to every controller in controllerAddr }
@@ -72,12 +73,15 @@
     - { id: CTL-BRK-11, page: deploy, text: a slave that is behind for haMaxTimeSlaveNotCatchup (15000 ms) leaves the SyncStateSet }
     - { id: CTL-BRK-12, page: deploy, text: the epoch file is at storePathEpochFile and in the store folder by default }
     - { id: CTL-BRK-13, page: deploy, text: allAckInSyncStateSet is false by default }
-    - { id: CTL-BRK-14, page: deploy, text: with allAckInSyncStateSet every member of the SyncStateSet has each acknowledged message }
-    - { id: CTL-BRK-15, page: deploy, text: 'with syncFromLastFile an empty slave begins at the newest commit log file, otherwise at the oldest' }
+    - id: CTL-BRK-14
+      page: deploy
+      text: with allAckInSyncStateSet every member of the SyncStateSet has each acknowledged message, so that none is lost
+      forbidsLoss: true
+    - { id: CTL-BRK-15, page: deploy, text: 'with syncFromLastFile an empty slave begins at the newest commit log file, and by default at the oldest' }
     - { id: CTL-BRK-16, page: deploy, text: an asyncLearner is never in the SyncStateSet and never master }
     - { id: CTL-BRK-17, page: deploy, text: a learner gets every message although no send waits for it }
     - { id: CTL-BRK-18, page: deploy, text: 'inSyncReplicas is 1 by default, and is ignored with allAckInSyncStateSet' }
-    - { id: CTL-BRK-19, page: deploy, text: a group refuses messages when its SyncStateSet is smaller than minInSyncReplicas }
+    - { id: CTL-BRK-19, page: deploy, text: a group refuses messages when its SyncStateSet is smaller than minInSyncReplicas (1 by default) }
     - { id: CTL-BRK-20, page: best_practice, text: with SYNC_FLUSH a broker flushes each message before it acknowledges it }
     - { id: CTL-BRK-21, page: deploy, text: 'in controller mode a broker needs no brokerId and no brokerRole, because controllers assign them' }
 
@@ -93,7 +97,10 @@
     - { id: CTL-PAR-07, page: deploy, text: 'controller mode: haMaxGapNotInSync has no effect' }
     - { id: CTL-PAR-08, page: deploy, text: 'controller mode: sends succeed while the SyncStateSet has at least minInSyncReplicas members' }
     - { id: CTL-PAR-09, page: deploy, text: 'a slave leaves the SyncStateSet because of how long it has lagged, not by how many bytes' }
-    - { id: CTL-PAR-10, page: deploy, text: allAckInSyncStateSet prevents data loss only if unclean elections are disabled }
+    - id: CTL-PAR-10
+      page: deploy
+      text: allAckInSyncStateSet prevents data loss only if unclean elections are disabled
+      forbidsLoss: true
     - { id: CTL-PAR-11, page: deploy (cn), text: 'sends stall after the silent loss of a slave, for haMaxTimeSlaveNotCatchup plus about half a check interval' }
     - { id: CTL-PAR-12, page: deploy (cn), text: 'a smaller haMaxTimeSlaveNotCatchup makes stalls shorter, and the SyncStateSet less stable' }
     - { id: CTL-PAR-13, page: deploy (cn), text: a distant replica does not slow down sends if it is a learner }
@@ -114,9 +121,14 @@
     - { id: CTL-CMP-10, page: deploy, text: 'classic master/slave broker with old NameServer and standalone controllers: works, without failover' }
     - { id: CTL-CMP-11, page: deploy, text: 'classic master/slave broker with new NameServer and embedded controller: works, without failover' }
     - { id: CTL-CMP-12, page: deploy, text: 'classic master/slave broker with new NameServer and no controller: works, without failover' }
-    - { id: CTL-CMP-13, page: deploy, text: clients of any release continue after a failover }
+    - { id: CTL-CMP-13, page: deploy, text: 'clients need no change, and continue after a failover' }
     - { id: CTL-CMP-14, page: deploy, text: routes look the same from NameServers with and without the mode }
-    - { id: CTL-CMP-15, page: deploy, text: with controller mode disabled a new broker behaves as before }
+    - id: CTL-CMP-15
+      page: deploy
+      text: with controller mode disabled a new broker behaves as before
+      counterexample:
+        scenario: fixed-master-loses-slave/sync-master-1
+        when: Unlike in 4.x, a SYNC_MASTER acknowledges messages without its slave, unless inSyncReplicas is raised to 2.
     - { id: CTL-CMP-16, page: deploy, text: 'with controller mode enabled a broker waits for a controller, and needs no restart when it starts' }
     - id: CTL-CMP-17
       page: persistent_unique_broker_id
@@ -132,10 +144,10 @@
 - family: CTL-UPG
   about: upgrades
   requirements:
-    - { id: CTL-UPG-01, page: deploy, text: NameServers are replaced one by one }
+    - { id: CTL-UPG-01, page: deploy, text: NameServers can be upgraded one by one under traffic }
     - { id: CTL-UPG-02, page: deploy, text: standalone controllers give clusters with old NameServers failover }
     - { id: CTL-UPG-03, page: deploy, text: stopped replicas with equal logs can be restarted in controller mode with their data }
-    - { id: CTL-UPG-04, page: deploy, text: 'with unequal logs the old master must start first, or messages are lost' }
+    - { id: CTL-UPG-04, page: deploy, text: 'with unequal logs the upgrade works if the old master starts first; otherwise messages are lost' }
     - { id: CTL-UPG-05, page: deploy, text: controller mode cannot use the data of DLedger brokers }
     - { id: CTL-UPG-06, page: deploy (cn), text: drained DLedger brokers start empty with topics and groups kept }
     - { id: CTL-UPG-07, page: deploy (en), text: new brokers are added alongside drained DLedger brokers }
@@ -215,7 +227,7 @@
   requirements:
     - { id: CTL-PND-01, page: 'site, transactions', text: 'a message of a transaction is delivered when it is committed, and only then' }
     - { id: CTL-PND-02, page: 'site, delayed messages', text: 'a timer message is delivered at its time, unless it was recalled' }
-    - { id: CTL-PND-03, page: 'site, consumption retry', text: 'a POP message is redelivered only if it is not acknowledged in time' }
+    - { id: CTL-PND-03, page: 'site, consumption retry', text: 'a POP message is redelivered if and only if it is not acknowledged in time' }
     - { id: CTL-PND-04, page: Example_Transaction, text: 'a producer is asked about its transaction after transactionTimeOut, not before' }
 
 - family: CTL-ACC

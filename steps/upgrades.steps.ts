@@ -3,6 +3,7 @@ import { upgradeServers } from '../tools/lab/actions/upgrades.ts';
 import type { SiteShape } from '../tools/lab/upgrade/cluster-site.ts';
 import { type UpgradeAction, type UpgradeOutcome, upgradeOutcomes } from '../tools/lab/upgrade/plan-phrases.ts';
 import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/upgrade/spelled-plan.ts';
+import { assertLogIsUnread } from '../tools/lab/upgrade/unread-log.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
@@ -91,3 +92,11 @@ Given('servers that initially run {string}', beforeCluster, async function (this
 When('{who} is upgraded', after('servers that initially run "…"'), async function (this: SwitchlabWorld, who: string) {
   await upgradeServers(this.trial, who);
 });
+
+Then(
+  'the old master, once started, exits or has an empty commit log',
+  afterAction,
+  async function (this: SwitchlabWorld) {
+    await assertLogIsUnread(this.upgrade, { deadlineMs: this.profile.deadlines.online });
+  },
+);

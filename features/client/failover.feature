@@ -24,8 +24,12 @@ Feature: Client failover
       @java
       Examples:
         | client     | fault     | nameservers                                   | id                |
-        | java:4.9.7 | is killed | an old NameServer and a standalone controller | java-4.9.7-killed |
         | java:5.3.3 | is killed | a new NameServer with an embedded controller  | java-5.3.3-killed |
+
+      @java @guide
+      Examples:
+        | client     | fault     | nameservers                                   | id                |
+        | java:4.9.7 | is killed | an old NameServer and a standalone controller | java-4.9.7-killed |
 
       @slow
       Examples:

@@ -15,7 +15,7 @@ Feature: Clients and NameServers work the same in controller mode
   @CTL-CMP-14
   Rule: NameServers return the same routes in every mode
 
-    @id:old-and-new-namesrv-routes
+    @id:old-and-new-namesrv-routes @guide
     Scenario: an old and a new NameServer return the same routes
       Given a group of 2 controller-mode brokers with an old and a new NameServer and a standalone controller
       When producers and consumers work

@@ -3,7 +3,7 @@ Feature: Controller mode disabled and enabled
   @CTL-CMP-15
   Rule: With controller mode disabled a broker ignores controllers
 
-    @id:classic-ignores-controller
+    @id:classic-ignores-controller @CTL-BRK-01 @guide
     Scenario: classic master/slave brokers never contact the controller
       Given a group of 2 classic master/slave brokers with a new NameServer with an embedded controller
       When producers and consumers work
@@ -14,11 +14,11 @@ Feature: Controller mode disabled and enabled
   @CTL-CMP-16
   Rule: With controller mode enabled a broker needs a running controller
 
-    @id:controller-starts-last
+    @id:controller-starts-last @guide
     Scenario: brokers that started before the controller come online when it starts
       Given the first controller starts later
       And a group of 2 controller-mode brokers with an old NameServer and a standalone controller
-      And the group stays offline
+      Then the group stays offline
       When the controller starts
       Then the group is online
       And producers and consumers work

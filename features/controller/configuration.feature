@@ -7,12 +7,12 @@ Feature: Controller configuration
       When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
       Then every controller has <key>=<value>
 
-      @CTL-CFG-06
+      @CTL-CFG-06 @guide
       Examples:
         | key                      | value | id                       |
         | enableElectUncleanMaster | false | enableElectUncleanMaster |
 
-      @CTL-CFG-09
+      @CTL-CFG-09 @guide
       Examples:
         | key                     | value | id                      |
         | notifyBrokerRoleChanged | true  | notifyBrokerRoleChanged |
@@ -25,7 +25,7 @@ Feature: Controller configuration
   @CTL-CFG-02
   Rule: A controller with a different controllerDLegerGroup never joins
 
-    @id:controller-other-group
+    @id:controller-other-group @guide
     Scenario: a controller with a different controllerDLegerGroup does not join the others
       Given the third controller with controllerDLegerGroup=strangers
       When a group of 2 controller-mode brokers starts with a new NameServer and three standalone controllers
@@ -37,7 +37,7 @@ Feature: Controller configuration
   @CTL-CFG-03
   Rule: Each controller reports the peers in its own configuration, which reveals a misconfigured one
 
-    @id:controller-lacks-peer
+    @id:controller-lacks-peer @guide
     Scenario: a controller with a peer missing from its file reports fewer peers than the others
       Given a group under three controllers, with traffic
       When a following controller restarts with a peer missing in its file
@@ -48,14 +48,14 @@ Feature: Controller configuration
   @CTL-CFG-04
   Rule: A controller starts only if its controllerDLegerSelfId names a peer that is not already running
 
-    @id:controller-unknown-self-id
+    @id:controller-unknown-self-id @guide
     Scenario: a controller with an unknown controllerDLegerSelfId refuses to start
       Given the third controller with controllerDLegerSelfId=n9
       And the third controller starts later
       When a group of 2 controller-mode brokers starts with a new NameServer and three standalone controllers
       Then the third controller refuses to start with its settings
 
-    @id:controller-duplicate-self-id
+    @id:controller-duplicate-self-id @guide
     Scenario: a controller with the controllerDLegerSelfId of a running one refuses to start
       Given the third controller with controllerDLegerSelfId=n0
       And the third controller starts later
@@ -65,7 +65,7 @@ Feature: Controller configuration
   @CTL-CFG-09 @CTL-DSN-21
   Rule: Brokers find the new master themselves when controllers do not notify them
 
-    @id:notifications-off
+    @id:notifications-off @CTL-BRK-08 @guide
     Scenario: brokers find the new master with notifyBrokerRoleChanged=false
       Given controllers with notifyBrokerRoleChanged=false
       And brokers that wait for every in-sync replica
@@ -86,7 +86,7 @@ Feature: Controller configuration
   @CTL-CFG-09 @CTL-BRK-08
   Rule: Without notifications, brokers learn of an election only every syncBrokerMetadataPeriod
 
-    @id:notifications-off-slow-polling
+    @id:notifications-off-slow-polling @guide
     Scenario: an elected slave does not take over before its next poll with notifyBrokerRoleChanged=false
       Given controllers with notifyBrokerRoleChanged=false
       And brokers that wait for every in-sync replica
@@ -102,7 +102,7 @@ Feature: Controller configuration
   @CTL-CFG-09
   Rule: Controllers notify brokers of a new master
 
-    @id:notifications-sent
+    @id:notifications-sent @guide
     Scenario: brokers that poll once a minute are notified of the new master
       Given brokers that wait for every in-sync replica
       And brokers with the settings

@@ -17,7 +17,7 @@ Feature: Controller deployment
   @CTL-DEP-02
   Rule: NameServers with and without an embedded controller work together
 
-    @id:embedded-controllers-and-plain-namesrv
+    @id:embedded-controllers-and-plain-namesrv @CTL-DEP-01 @guide
     Scenario: three NameServers with embedded controllers and one without return the same routes
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers and one without
       When producers and consumers work
@@ -58,7 +58,7 @@ Feature: Controller deployment
         | lost                   | id                   |
         | a following controller | following-controller |
 
-      @CTL-REG-09
+      @CTL-REG-09 @CTL-BRK-03 @CTL-BRK-10 @guide
       Examples:
         | lost                   | id                 |
         | the leading controller | leading-controller |
@@ -67,8 +67,8 @@ Feature: Controller deployment
     Scenario: a master killed while two of three controllers are down is replaced when they are back
       Given a group under three controllers, with traffic
       And 2 controllers are killed
-      And the master is killed
-      And no other replica becomes master
+      When the master is killed
+      Then no other replica becomes master
       When the killed controllers restart
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
@@ -85,7 +85,7 @@ Feature: Controller deployment
   @CTL-DEP-05 @CTL-RIP-02 @CTL-OPS-04
   Rule: One controller and two replicas are enough for a failover
 
-    @id:single-controller-failover
+    @id:single-controller-failover @CTL-DEP-03 @CTL-BRK-14 @guide
     Scenario: a killed master is replaced under a single controller
       Given a group under one controller, with traffic
       When the master is killed
@@ -96,7 +96,7 @@ Feature: Controller deployment
   @CTL-DEP-06 @CTL-RIP-01
   Rule: Without its only controller a group keeps working, but does not fail over
 
-    @id:traffic-without-controller
+    @id:traffic-without-controller @guide
     Scenario: producers and consumers keep working while the only controller is down
       Given a group under one controller, with traffic
       When every controller is killed
@@ -104,12 +104,12 @@ Feature: Controller deployment
       Then producers and consumers work
       And no acknowledged message is lost
 
-    @id:failover-after-controller-returns @quick @gate
+    @id:failover-after-controller-returns @quick @gate @guide
     Scenario: a master killed while the only controller is down is replaced when it is back
       Given a group under one controller, with traffic
       And every controller is killed
-      And the master is killed
-      And no other replica becomes master
+      When the master is killed
+      Then no other replica becomes master
       When the killed controllers restart
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost

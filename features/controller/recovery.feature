@@ -23,6 +23,7 @@ Feature: Recovery of controller metadata
         | controllers    | id         |
         | one controller | controller |
 
+      @guide
       Examples:
         | controllers       | id                |
         | three controllers | three-controllers |
@@ -64,7 +65,7 @@ Feature: Recovery of controller metadata
   @CTL-CFG-05
   Rule: Controllers forget a group if all of them lose their data
 
-    @id:only-controller-loses-data
+    @id:only-controller-loses-data @guide
     Scenario: traffic continues when the only controller restarts without its data and forgets the group
       Given a group under one controller, with traffic
       When every controller is killed

@@ -114,7 +114,7 @@ Feature: Loss of a master
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
-    @id:disconnected-master-acknowledges-nothing @CTL-REG-06 @quick @gate
+    @id:disconnected-master-acknowledges-nothing @CTL-REG-06 @quick @gate @CTL-BRK-14
     Scenario: a disconnected master acknowledges nothing to clients that still reach it
       Given brokers with the settings
         | slaveTimeout | 500 |

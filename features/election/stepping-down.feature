@@ -35,7 +35,7 @@ Feature: A master that is replaced while it runs
   @CTL-PAR-10
   Rule: A replaced master does not acknowledge the sends that it was processing
 
-    @id:replaced-while-storing @gate
+    @id:replaced-while-storing @gate @CTL-BRK-14 @guide
     Scenario: no message is lost when a master is replaced between admitting a message and storing it
       Given brokers with the settings
         | allAckInSyncStateSet | true |

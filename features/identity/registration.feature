@@ -77,7 +77,7 @@ Feature: Broker id registration
   @CTL-BRK-21
   Rule: Controllers assign ids and roles, whatever the brokers' files say
 
-    @id:id-and-role-from-controller
+    @id:id-and-role-from-controller @guide
     Scenario: the first broker becomes master with id 1 although its file has brokerId=7 and brokerRole=SLAVE
       Given brokers that wait for every in-sync replica
       And the first replica with brokerId=7

@@ -17,7 +17,7 @@ Feature: Acknowledgement of sends
       And sends are acknowledged
       And no acknowledged message is lost
 
-    @id:min-in-sync-ignores-learner
+    @id:min-in-sync-ignores-learner @guide
     Scenario: a learner does not count for minInSyncReplicas=2
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
@@ -60,7 +60,7 @@ Feature: Acknowledgement of sends
   @CTL-BRK-14
   Rule: With allAckInSyncStateSet a send waits for every in-sync replica
 
-    @id:all-ack-waits-for-slave @gate
+    @id:all-ack-waits-for-slave @gate @guide
     Scenario: sends wait for a paused slave until it leaves the SyncStateSet
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -112,7 +112,7 @@ Feature: Acknowledgement of sends
   @CTL-BRK-18
   Rule: inSyncReplicas is ignored when allAckInSyncStateSet is true
 
-    @id:all-ack-ignores-in-sync-replicas
+    @id:all-ack-ignores-in-sync-replicas @guide
     Scenario: inSyncReplicas=3 has no effect on two replicas with allAckInSyncStateSet
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -140,8 +140,12 @@ Feature: Acknowledgement of sends
 
       Examples:
         | auto  | id    |
-        | false | false |
         | true  | true  |
+
+      @guide
+      Examples:
+        | auto  | id    |
+        | false | false |
 
     @id:in-sync-replicas-majority @gate
     Scenario: sends do not wait for a paused slave when two of three replicas are enough

@@ -93,7 +93,7 @@ Feature: Master epochs and logs after a failover
   @CTL-BRK-12
   Rule: The epoch list survives a restart
 
-    @id:epoch-file
+    @id:epoch-file @guide
     Scenario: brokers keep their epochs in the file at storePathEpochFile through a restart
       Given brokers that wait for every in-sync replica
       And brokers with the settings

@@ -3,7 +3,7 @@ Feature: How brokers find the controllers
   @CTL-BRK-02
   Rule: A broker in controller mode needs a controllerAddr
 
-    @id:empty-controller-address
+    @id:empty-controller-address @guide
     Scenario: brokers with an empty controllerAddr stay offline
       Given the first replica with controllerAddr=
       And the second replica with controllerAddr=

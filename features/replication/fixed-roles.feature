@@ -51,8 +51,12 @@ Feature: Classic master/slave replication
 
       Examples:
         | role         | count | outcome             | id            |
-        | SYNC_MASTER  | 1     | SEND_OK             | sync-master-1 |
         | ASYNC_MASTER | 2     | SEND_OK             | async-master  |
+
+      @CTL-CMP-15 @guide
+      Examples:
+        | role         | count | outcome             | id            |
+        | SYNC_MASTER  | 1     | SEND_OK             | sync-master-1 |
 
       @gate
       Examples:

@@ -36,7 +36,7 @@ Feature: Learners (asyncLearner)
       And the learner stays outside the SyncStateSet
       And no acknowledged message is lost
 
-    @id:learner-registers-first @gate
+    @id:learner-registers-first @gate @guide
     Scenario: a learner that registers first in a new group does not become master
       Given the second replica with asyncLearner=true
       And the first replica starts later
@@ -61,7 +61,7 @@ Feature: Learners (asyncLearner)
   @CTL-BRK-17 @CTL-PAR-13
   Rule: A learner replicates every message, and no send waits for it
 
-    @id:learner-has-same-log
+    @id:learner-has-same-log @guide
     Scenario: a learner has the same log as the master
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
@@ -69,7 +69,7 @@ Feature: Learners (asyncLearner)
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
-    @id:sends-ignore-learner
+    @id:sends-ignore-learner @guide
     Scenario: sends do not wait for a paused learner
       Given the third replica with asyncLearner=true
       And 3 replicas under an embedded controller, with traffic

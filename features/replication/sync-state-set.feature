@@ -13,7 +13,7 @@ Feature: Members of the SyncStateSet
   @CTL-BRK-11 @CTL-BRK-09 @CTL-DSN-18 @CTL-DSN-19
   Rule: A slave that does not catch up within haMaxTimeSlaveNotCatchup is removed at the next check
 
-    @id:paused-slave-leaves-set
+    @id:paused-slave-leaves-set @guide
     Scenario: a paused slave leaves the SyncStateSet in time
       Given brokers with the settings
         | haHousekeepingInterval | 20000 |
@@ -22,6 +22,17 @@ Feature: Members of the SyncStateSet
       Then the slave leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before
       And sends are acknowledged
       And no acknowledged message is lost
+
+    @id:backlogged-slave-leaves-set @guide
+    Scenario: the periodic check removes a paused slave with a backlog, although its connection stays open
+      Given brokers with the settings
+        | haHousekeepingInterval | 600000 |
+      And 2 replicas under an embedded controller, with traffic
+      When a slave is paused
+      And producers that send large messages as fast as they can
+      And the master writes 20480 KiB
+      And the large messages stop
+      Then the slave leaves the SyncStateSet
 
   @CTL-DSN-18
   Rule: A slave with the whole log stays in sync, however long nothing is sent

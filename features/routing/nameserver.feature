@@ -6,7 +6,7 @@ Feature: NameServers with and without controllers
   @CTL-CFG-01
   Rule: A NameServer runs a controller only with enableControllerInNamesrv=true
 
-    @id:namesrv-default
+    @id:namesrv-default @guide
     Scenario: a NameServer has enableControllerInNamesrv=false by default
       When a group of 2 classic master/slave brokers starts with a new NameServer without a controller
       Then every NameServer has enableControllerInNamesrv=false
@@ -19,7 +19,7 @@ Feature: NameServers with and without controllers
   @CTL-DEP-07
   Rule: NameServers return routes without a majority of their embedded controllers
 
-    @id:routes-from-last-namesrv
+    @id:routes-from-last-namesrv @guide
     Scenario: the third NameServer returns routes while two of three with embedded controllers are down
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
       And producers and consumers work
@@ -29,13 +29,13 @@ Feature: NameServers with and without controllers
       And every NameServer returns the same routes
       And no acknowledged message is lost
 
-    @id:failover-after-namesrvs-return
+    @id:failover-after-namesrvs-return @CTL-DEP-04 @guide
     Scenario: a master killed while two of three NameServers are down is replaced when they are back
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
       And producers and consumers work
       And 2 controllers are killed
-      And the master is killed
-      And no other replica becomes master
+      When the master is killed
+      Then no other replica becomes master
       When the killed controllers restart
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
@@ -43,7 +43,7 @@ Feature: NameServers with and without controllers
   @CTL-DEP-08
   Rule: A NameServer stores no routes: brokers register again
 
-    @id:namesrvs-lose-data
+    @id:namesrvs-lose-data @guide
     Scenario: NameServers with and without an embedded controller return the same routes after a restart without data
       Given a group of 2 controller-mode brokers with a new NameServer with an embedded controller and one without
       And producers and consumers work
@@ -55,7 +55,7 @@ Feature: NameServers with and without controllers
   @CTL-DEP-09
   Rule: Standalone controllers do not replace the NameServer
 
-    @id:controller-as-namesrv
+    @id:controller-as-namesrv @guide
     Scenario: a client that uses a controller as its NameServer finds no route
       Given a group of 2 controller-mode brokers with an old NameServer and a standalone controller
       When producers and consumers work

@@ -28,7 +28,7 @@ Feature: Upgrade from DLedger to controller mode
   @CTL-UPG-06
   Rule: A drained DLedger group starts empty and keeps its topics and consumer groups
 
-    @id:dledger-emptied
+    @id:dledger-emptied @guide
     Scenario: emptying a DLedger group while another group takes the traffic loses no message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
       When the operator forbids writes to the group
@@ -72,3 +72,11 @@ Feature: Upgrade from DLedger to controller mode
       And the operator enables controller mode
       And the operator starts all replicas
       Then every upgraded replica refuses to start
+
+    @id:dledger-log-unread @guide
+    Scenario: a broker in controller mode has none of the messages of its DLedger store
+      Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-in-place" with its harmful steps
+      When the operator stops all replicas
+      And the operator installs the new release
+      And the operator enables controller mode
+      Then the old master, once started, exits or has an empty commit log

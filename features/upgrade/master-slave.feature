@@ -26,7 +26,7 @@ Feature: Upgrade from classic master/slave to controller mode
       Then every group can fail over
       And every acknowledged message is stored and was delivered
 
-    @id:upgrade-copies-log
+    @id:upgrade-copies-log @guide
     Scenario: an upgrade that copies the stopped master's log to the slave keeps every message
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-by-copy"
       When the operator stops the slaves
@@ -47,7 +47,7 @@ Feature: Upgrade from classic master/slave to controller mode
   @CTL-UPG-02
   Rule: Old NameServers are enough when standalone controllers are added
 
-    @id:upgrade-standalone-controller
+    @id:upgrade-standalone-controller @CTL-UPG-03 @guide
     Scenario: a group with old NameServers gets failover from a standalone controller
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-beside-old-nameservers"
       When the plan is run
@@ -58,7 +58,7 @@ Feature: Upgrade from classic master/slave to controller mode
   @CTL-UPG-04
   Rule: With unequal logs the old master must start first, or messages that only it has are lost
 
-    @id:upgrade-master-first
+    @id:upgrade-master-first @guide
     Scenario: no message is lost when the old master starts first after an upgrade
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-master-first"
       When the operator stops the slaves
@@ -80,7 +80,7 @@ Feature: Upgrade from classic master/slave to controller mode
       When the plan is run
       Then the rehearsal stops before the step that would lose data
 
-    @id:upgrade-slave-first-forced
+    @id:upgrade-slave-first-forced @guide
     Scenario: messages that a slave lacks are lost when it starts first after an upgrade
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-slave-first" with its harmful steps
       When the operator stops the slaves

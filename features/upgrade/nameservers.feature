@@ -3,7 +3,7 @@ Feature: Upgrade of NameServers
   @CTL-UPG-01
   Rule: NameServers are replaced one after the other, without an interruption for clients
 
-    @id:upgrade-namesrvs
+    @id:upgrade-namesrvs @guide
     Scenario: two NameServers are replaced under load without message loss
       Given a cluster of 2 NameServers, 2 groups of 2 replicas, with traffic, before the upgrade plan "nameservers-one-by-one"
       When the plan is run

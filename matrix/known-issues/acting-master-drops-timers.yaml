@@ -1,5 +1,6 @@
 title: A slave that acts as master drops the timer messages that become due while no other master is reachable.
 harm: lost
+breaks: [CTL-PND-02]
 role: broker
 hits:
   modes: [fixed-roles]

@@ -1,5 +1,6 @@
 title: After a power loss within a minute of beginning a log file, a broker's queues can lack messages, although it counts as in sync.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller, fixed-roles, dledger, single]

@@ -1,5 +1,6 @@
 title: After a power loss, a consume queue that had just begun a file can omit one later message, although the replica counts as in sync.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]

@@ -1,5 +1,6 @@
 title: A replica that joined after all messages of a queue had expired starts that queue at offset 0 as master, and the other replicas drop the new messages.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]

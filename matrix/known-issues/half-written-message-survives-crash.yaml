@@ -1,5 +1,6 @@
 title: After a crash, or a clean restart of a busy slave, a message can lack its tag and properties, so that its consumers never get it.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller, fixed-roles, single]
@@ -18,7 +19,6 @@ cause: >-
   body's checksum, and keeps the message although its properties are zeros. A message that is zeroed from its topic on is rejected.
 upstream: 7437
 analysis:
-  breaks: CTL-BRK-14
   history:
     - A slave is stopped or killed after it has copied the body of a message, but not its properties.
     - Recovery finds the checksum of the body correct, and keeps the message. Replication continues after it.

@@ -1,5 +1,6 @@
 title: If a new master dies before it has replicated anything and is elected again, its successor's acknowledged messages are lost.
 harm: lost
+breaks: [CTL-DSN-05, CTL-DSN-04, CTL-DSN-07, CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]
@@ -18,7 +19,6 @@ cause: >-
   truncates too little, and is considered in sync although its log contains different messages.
 upstream: 9942
 analysis:
-  breaks: CTL-DSN-05
   history:
     - A becomes master in epoch 2 at offset 100, and replicates no message.
     - B is elected for epoch 3, also at offset 100. Its epoch list rejects that entry, so it writes in epoch 2.

@@ -1,5 +1,6 @@
 title: After a broker is killed, messages older than its last commit log files cannot be found by key.
 harm: untidy
+breaks: [CTL-OPS-10]
 role: broker
 hits:
   modes: [controller, fixed-roles, single]

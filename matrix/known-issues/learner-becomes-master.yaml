@@ -1,5 +1,6 @@
-title: A learner can become master, and the messages that it has not replicated yet are lost.
+title: A learner can become master if it registers first or the election is unclean, and the messages that it has not replicated yet are lost.
 harm: lost
+breaks: [CTL-BRK-16]
 role: controller
 hits:
   modes: [controller]
@@ -24,7 +25,6 @@ cause: >-
   picks any live replica. The first broker to register in a group also becomes master, even if it is a learner.
 upstream: 10013
 analysis:
-  breaks: CTL-BRK-16
   history:
     - A is master. B is a learner, so no send waits for it.
     - A fails, and an unclean election picks B.

@@ -1,6 +1,7 @@
 title: A master that loses its last slave keeps acknowledging messages, which are lost if that slave becomes master.
 harm: lost
 trigger: a master is cut off from the network
+breaks: [CTL-BRK-14, CTL-PAR-10, CTL-DSN-12, CTL-REG-06]
 role: broker
 hits:
   modes: [controller]
@@ -22,7 +23,6 @@ cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the
   controllers' response. With a set of one, it needs no acknowledgement from a slave, but the controllers may still elect that slave.
 analysis:
-  breaks: CTL-BRK-14
   history:
     - A is master, and the SyncStateSet is {A, B}. A is cut off from B and from the controllers, but producers still reach it.
     - A's connection to B closes. A asks the controllers for the set {A}, and applies it locally **before they have agreed**.

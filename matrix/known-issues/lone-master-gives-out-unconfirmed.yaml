@@ -1,5 +1,6 @@
 title: If a slave is elected just as it joins the SyncStateSet, a queue offset can hold a different message than the one that consumers received before.
 harm: damaged
+breaks: [CTL-DSN-12]
 role: broker
 hits:
   modes: [controller]

@@ -1,5 +1,6 @@
 title: While a slave hangs, POP consumers can receive messages again that they have acknowledged or made invisible.
 harm: doubled
+breaks: [CTL-PND-03]
 role: broker
 hits:
   modes: [controller]

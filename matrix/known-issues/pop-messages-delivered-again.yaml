@@ -1,5 +1,6 @@
 title: After a failover, POP consumers receive the messages of the last 10 seconds again, even acknowledged ones.
 harm: doubled
+breaks: [CTL-PND-03]
 role: broker
 hits:
   modes: [controller, dledger]

@@ -1,5 +1,6 @@
 title: A POP message that is taken while replication stalls is never redelivered if the master then fails.
 harm: lost
+breaks: [CTL-PND-03]
 role: broker
 hits:
   modes: [controller]

@@ -1,5 +1,6 @@
 title: An unacknowledged POP message is never redelivered if it becomes due while the master's store refuses writes, as just after a restart.
 harm: lost
+breaks: [CTL-PND-03]
 role: broker
 hits:
   modes: [controller]

@@ -1,5 +1,6 @@
 title: A replica that has lost its commit log copies it again, but leaves the older messages out of its queues.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]

@@ -1,5 +1,6 @@
 title: While an operator elects another master, the old one can acknowledge a message that the new one lacks, or damage its own log.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]
@@ -18,7 +19,6 @@ cause: >-
   concludes that no slave has to confirm it. If the message is appended after the broker has begun to copy from the new master, the logs
   diverge. The broker logs "master pushed offset not equal" and rejoins the SyncStateSet. Once elected, it loses everything after that point.
 analysis:
-  breaks: CTL-BRK-14
   history:
     - A is master, and admits a message.
     - An operator elects B, and A sets its role to `SLAVE`.

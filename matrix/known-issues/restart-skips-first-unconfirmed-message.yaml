@@ -1,5 +1,6 @@
 title: After a clean restart, a master omits its first unconfirmed message from its queue, which loses that message or a later one.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]
@@ -18,7 +19,6 @@ cause: >-
   the messages that start after the end of the last dispatched one, and so skips the message that starts exactly there. If a later message
   belongs to the same queue, that queue then refuses the skipped one.
 analysis:
-  breaks: CTL-BRK-14
   history:
     - A is master, and its slave B hangs or has stopped first. A stores messages that B does not confirm, and so keeps them out of its queues.
     - A is stopped cleanly, and starts again. Recovery adds all of them to their queues, except the first.

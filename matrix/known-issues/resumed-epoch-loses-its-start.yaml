@@ -1,5 +1,6 @@
 title: After a master has restarted within its epoch, a slave can be unable to replicate again.
 harm: stopped
+breaks: [CTL-DSN-04]
 role: broker
 hits:
   modes: [controller]
@@ -16,7 +17,6 @@ cause: >-
   appends it again, starting at the current end of its log. Even if their logs are equal, a slave that has no earlier epoch in
   common with the master logs "Failed to find a consistent point" and stays out of the SyncStateSet.
 analysis:
-  breaks: CTL-DSN-04
   history:
     - A is master in epoch 1, which began at offset 0. Its log ends at 100.
     - A restarts before the controllers replace it, and records epoch 1 again, now beginning at 100.

@@ -1,5 +1,6 @@
 title: A replica that lacks acknowledged messages can lead although another in-sync replica has them. That one then deletes its copy.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]

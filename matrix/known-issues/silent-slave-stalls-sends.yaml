@@ -1,5 +1,6 @@
 title: When a slave hangs, sends can stall for 20 seconds, however short haMaxTimeSlaveNotCatchup is.
 harm: late
+breaks: [CTL-BRK-11, CTL-PAR-11, CTL-PAR-12, CTL-DSN-18]
 role: broker
 hits:
   modes: [controller]

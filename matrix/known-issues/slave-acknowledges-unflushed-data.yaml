@@ -1,5 +1,6 @@
 title: With SYNC_FLUSH, a slave acknowledges messages before they are on its disk, so it can lack them after a power loss.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller, fixed-roles]

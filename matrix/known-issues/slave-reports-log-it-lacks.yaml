@@ -1,5 +1,6 @@
 title: A slave of an idle group can count as in sync while its commit log is empty or incomplete, and lose the rest when it is elected.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]

@@ -1,5 +1,6 @@
 title: Slaves delete all topics and consumer groups and create them again every few seconds, which costs disk writes and memory.
 harm: late
+breaks: [CTL-REG-28]
 role: broker
 hits:
   modes: [controller, fixed-roles, dledger]

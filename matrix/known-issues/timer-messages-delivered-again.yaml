@@ -1,5 +1,6 @@
 title: After a failover, the timer messages of the last seconds are delivered again, and recalled ones can also be delivered.
 harm: doubled
+breaks: [CTL-PND-02]
 role: broker
 hits:
   modes: [controller, dledger]

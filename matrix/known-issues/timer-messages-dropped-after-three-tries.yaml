@@ -1,6 +1,7 @@
 title: A timer message is lost if it becomes due while the master's store refuses writes for a second, as on a full disk or just after a restart.
 harm: lost
 trigger: a master's disk is full
+breaks: [CTL-PND-02]
 role: broker
 hits:
   modes: [controller]

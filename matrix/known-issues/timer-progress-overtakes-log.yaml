@@ -1,5 +1,6 @@
 title: Timer and delayed messages that become due while replication stalls are lost if the master then fails.
 harm: lost
+breaks: [CTL-PND-02]
 role: broker
 hits:
   modes: [controller]

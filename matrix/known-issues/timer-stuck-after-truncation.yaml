@@ -1,5 +1,6 @@
 title: A former master that has truncated a timer message can stop delivering timer messages when it is elected again.
 harm: stopped
+breaks: [CTL-PND-02]
 role: broker
 hits:
   modes: [controller]

@@ -1,5 +1,6 @@
 title: Messages that a former master has truncated reappear after a crash, and can displace acknowledged ones.
 harm: lost
+breaks: [CTL-DSN-05, CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]
@@ -18,7 +19,6 @@ cause: >-
   messages are not truncated a second time.
 upstream: 10666
 analysis:
-  breaks: CTL-DSN-05
   history:
     - A is master, and stores messages that B never receives. A fails, and B is elected and acknowledges others at the same offsets.
     - A returns, truncates its log, and records B's epoch. The truncated bytes stay in the file.

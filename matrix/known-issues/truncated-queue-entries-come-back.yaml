@@ -1,5 +1,6 @@
 title: Consume queue entries of truncated messages reappear after a restart, and hide acknowledged messages of the next master.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10, CTL-REG-18]
 role: broker
 hits:
   modes: [controller]

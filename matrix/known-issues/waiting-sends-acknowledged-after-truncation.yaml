@@ -1,5 +1,6 @@
 title: A master that is replaced and soon elected again can acknowledge messages that were truncated meanwhile.
 harm: lost
+breaks: [CTL-BRK-14, CTL-PAR-10]
 role: broker
 hits:
   modes: [controller]
@@ -18,7 +19,6 @@ cause: >-
   A send waits until the slaves have reached its offset, and keeps waiting when its broker becomes a slave. If the broker is master again
   within slaveTimeout, slaves reach that offset with different messages, and the send is treated as replicated.
 analysis:
-  breaks: CTL-BRK-14
   history:
     - A is master. It has stored a message that ends at offset 100, and the send waits for B, which is at 90.
     - An operator elects B. A becomes a slave and truncates its log to 90, but the send keeps waiting.

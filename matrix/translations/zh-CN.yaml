@@ -223,8 +223,8 @@
   "如果升级后的副本组先启动 Slave，原 Master 即使 CommitLog 中的消息不同，也会被视为已同步。"
 "Start the former master first.":
   "请先启动原 Master。"
-"A learner can become master, and the messages that it has not replicated yet are lost.":
-  "Learner 可能成为 Master，它尚未复制的消息会丢失。"
+"A learner can become master if it registers first or the election is unclean, and the messages that it has not replicated yet are lost.":
+  "Learner 最先注册或发生 Unclean 选举时可能成为 Master，它尚未复制的消息会丢失。"
 "Keep enableElectUncleanMaster=false on every controller. Start a learner only when its group has a master.":
   "在每个 Controller 上保持 enableElectUncleanMaster=false。只在副本组有 Master 时启动 Learner。"
 "Slaves do not copy the offsets of light message queues, so their consumers lose their progress in a failover.":

@@ -117,7 +117,10 @@ export const program = createProgram('conformance')
     'apply the fixes of known issues to an Apache release or distribution; "patches" for only the source patches (default: all that apply)',
   )
   .option('--access-control', 'enable access control on the brokers, and give every client credentials')
-  .option('--tags <expression>', 'only scenarios with these tags, such as @quick or "@CTL-CMP-07 or @regression"')
+  .option(
+    '--tags <expression>',
+    'only scenarios with these tags, such as @guide, @quick or "@CTL-CMP-07 or @regression"',
+  )
   .option('--seed <number>', 'random seed for the messages and the timing of faults', positiveInteger, 1)
   .option(
     '--parallel <workers>',

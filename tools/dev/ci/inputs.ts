@@ -4,7 +4,7 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 const kinds = {
-  pages: /^(?:docs\/.*\.(?:md|png)|[^/]*\.md)$/,
+  pages: /^(?:docs\/.*\.(?:md|png)|(?:features\/)?[^/]*\.md)$/,
   measurements: /^matrix\/(?:results\/)?[^/]*\.ndjson$/,
   tests: /^(?:reference-impl|tools)\/.*\.test\.ts$/,
 };

@@ -8,7 +8,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 // Checks that every file, section and script named in the documentation exists, since moves and renames break them
 // silently.
 
-const pages = globSync(['*.md', 'docs/**/*.md'], { cwd: projectRoot });
+const pages = globSync(['*.md', 'docs/**/*.md', 'features/*.md'], { cwd: projectRoot });
 const sources = globSync(
   ['{reference-impl,tools,steps}/**/*.{ts,mjs,java,go}', 'features/**/*.feature', '*.config.ts'],
   { cwd: projectRoot },

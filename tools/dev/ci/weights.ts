@@ -12,6 +12,8 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   '**/*.apache.test.ts': weights.core,
   // This file runs several clusters at a time.
   'tools/lab/upgrade/round-trip.long.test.ts': weights.machine,
+  // This file runs two clusters at a time.
+  'tools/suite/planted/statements.long.test.ts': 2 * weights.cluster,
   // Simulations use virtual time, so they never wait.
   '**/simulation/**': weights.core,
   // These files run a Kubernetes control plane beside the cluster.

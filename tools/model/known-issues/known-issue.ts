@@ -105,6 +105,11 @@ const issueFile = z.strictObject({
    * shows it. Otherwise the advice says: avoid this release if `condition`, because of `effect`.
    */
   usage: z.strictObject({ id: z.enum(usages), condition: text, effect: text }).optional(),
+  /**
+   * The statements that the issue contradicts besides its `requirement`, the most direct first. A failure that the issue explains counts
+   * against these, whatever the tags of its scenario.
+   */
+  breaks: z.array(requirement).min(1).optional(),
   role: z.enum(['namesrv', 'controller', 'broker', 'proxy']),
   /** The conditions under which a cluster is affected. All must hold. */
   hits: z.strictObject({
@@ -150,8 +155,6 @@ const issueFile = z.strictObject({
   /** What the page of an issue with a fix says besides, in Markdown. */
   analysis: z
     .strictObject({
-      /** The statement of RocketMQ's documentation that the issue violates, if there is one. */
-      breaks: requirement.optional(),
       /** The events that lead to the harm, in order. */
       history: z.array(text).min(2),
       /** More about reproducing the issue, such as a way that does not need Switchlab. */

@@ -1,6 +1,6 @@
 // matrix/results/<release>.ndjson: the results of scenarios on one Apache release, one JSON value per line. A line with
 // `run` describes a run, and the lines up to the next one are its results. A run that is published again repeats that line.
-// record-lines.ts describes retractions and corrections.
+// record-lines.ts describes retractions and corrections. reference.ndjson has the same for Switchlab's own server.
 //
 // The results page, the track record, the evidence of each known issue and the comparison in reports are derived from
 // these files.
@@ -45,6 +45,11 @@ const resultLine = z.strictObject({
   verdict,
   /** The verdict of the steps, without the final audit. */
   steps: verdict.optional(),
+  /**
+   * Unless `steps` is `pass`: how many steps passed before the first that did not, and the numbers of those that failed without an
+   * explanation. Preconditions are not counted. Old results lack it.
+   */
+  progress: z.strictObject({ passed: z.int(), failed: z.array(z.int()) }).optional(),
   ending: z.string().optional(),
   /** The known issues that explain failures. */
   issues: z.array(z.string()).optional(),
@@ -113,13 +118,21 @@ export function recordedRuns(folder = resultsFolder): readonly RecordedRun[] {
 /** Includes the runs with fixes, which say nothing about a stock release. */
 export function allRecordedRuns(folder = resultsFolder): readonly RecordedRun[] {
   if (!cache.has(folder)) {
-    const releases = newestFirst(globSync('*.ndjson', { cwd: folder }).map((file) => path.parse(file).name));
+    const releases = newestFirst(globSync('[0-9]*.ndjson', { cwd: folder }).map((file) => path.parse(file).name));
     cache.set(
       folder,
       releases.flatMap((release) => runsOf(release, folder)),
     );
   }
   return cache.get(folder)!;
+}
+
+/** Stands for the release in the records of Switchlab's own server. */
+export const referenceRelease = 'reference';
+
+/** The runs of Switchlab's own server. They are kept apart, because they say nothing about Apache's. */
+export function referenceRuns(folder = resultsFolder): readonly RecordedRun[] {
+  return runsOf(referenceRelease, folder);
 }
 
 /** Adds a run. If it was recorded before it was resumed, the results that it no longer has are retracted. */
@@ -164,7 +177,7 @@ function runsOf(release: string, folder: string): RecordedRun[] {
 
 /** False if only servers of other releases ran, such as a DLedger group of the old release. */
 export function isResultOf(release: string, { releases }: RecordedResult): boolean {
-  return releases?.includes(release) ?? true;
+  return release === referenceRelease || (releases?.includes(release) ?? true);
 }
 
 /** Whether a known issue showed in a result, in a step or in the final audit. */

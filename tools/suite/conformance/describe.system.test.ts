@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import { builtInScenarios, type DefinedScenario, scenariosOfFile } from '../report/scenarios/scenario-ids.ts';
 import { described, type DescribedScenario } from './describe.ts';
-import { planEndings } from './ending-plan.ts';
+import { eligibleForEndings, planEndings } from './ending-plan.ts';
 import { loadSteps, traitsOf } from './step-library.ts';
 import { listSteps } from './step-list.ts';
 
@@ -89,4 +89,18 @@ test('the hash of a scenario covers its tables and the files that it names, and 
   assert.deepEqual(changed({ value: false }), [true, false]);
   assert.deepEqual(changed({ replicas: 3 }), [true, false]);
   assert.deepEqual(changed({ port: 2 }), [false, true]);
+});
+
+test('the tag @guide changes no hash and no ending of a whole run, and selecting it leaves the endings out', () => {
+  const untagged = describeAll(
+    all.map((one) => Object.assign({}, one, { tags: one.tags.filter((tag) => tag !== '@guide') })),
+  );
+  assert.deepEqual(
+    untagged.map(({ hash }) => hash),
+    all.map(({ hash }) => hash),
+  );
+  assert.deepEqual(endingsById(eligibleForEndings(all, null)), endingsById(untagged));
+  const guide = all.filter(({ tags }) => tags.includes('@guide'));
+  assert.notEqual(endingsById(guide).size, 0);
+  assert.equal(endingsById(eligibleForEndings(guide, '@guide')).size, 0);
 });

@@ -12,6 +12,7 @@ import {
 import { SetupError } from '../../base/errors.ts';
 import { gateTag } from '../report/gate-faults.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
+import { guideTag } from '../report/statements/sections.ts';
 import type { DescribedScenario } from './describe.ts';
 
 const endingTagPrefix = '@ending:';
@@ -45,6 +46,14 @@ export function planEndings(
     return [locationKey(scenario), { ending, awaitsOffsetFlush }] as const;
   });
   return Object.fromEntries(assigned);
+}
+
+/** Endings check no statement and are slow, so `--tags @guide` gets only those that tags name. */
+export function eligibleForEndings(
+  selected: readonly DescribedScenario[],
+  tags: string | null,
+): readonly DescribedScenario[] {
+  return tags?.trim() === guideTag ? selected.filter((one) => pinnedEnding(one) !== undefined) : selected;
 }
 
 /** Gives every scenario the ending that `--ending` names. */

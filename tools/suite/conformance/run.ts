@@ -37,7 +37,7 @@ import { assertValidRequest, type ConformanceRequest, tagsOf, targetListsOf } fr
 import { earlierSelection } from './resume/selection.ts';
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
-import { chosenEndings, planEndings } from './ending-plan.ts';
+import { chosenEndings, eligibleForEndings, planEndings } from './ending-plan.ts';
 import { buildIssuesOf } from './expected-failures.ts';
 import { patchedIssues, seriesOf } from '../../lab/targets/build-issues.ts';
 import { expectedPace } from './expected-pace.ts';
@@ -110,7 +110,9 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const hashes = new Map(selection.map((scenario) => [locationKey(scenario), scenario.hash]));
   const faults = new Map(selection.map((scenario) => [locationKey(scenario), plannedFaultsOf(scenario.traits)]));
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
-  const endings = request.ending ? chosenEndings(selection, request.ending) : planEndings(selection, seed, intervals);
+  const endings = request.ending
+    ? chosenEndings(selection, request.ending)
+    : planEndings(eligibleForEndings(selection, request.tags), seed, intervals);
   // A resumed shard keeps its scenarios, even if the selection would now be split differently.
   const scenarios =
     shard !== null && had !== null

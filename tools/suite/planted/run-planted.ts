@@ -6,6 +6,7 @@ import { rocketmqChecksVariable } from '../../lab/targets/capabilities.ts';
 import { programsVariable, referenceCache } from '../../lab/targets/reference-programs.ts';
 import { absoluteTargets, parseTargets } from '../../lab/targets/targets.ts';
 import { runInChild } from '../conformance/child-run.ts';
+import { plantedRunPrefix } from '../report/origin.ts';
 import { reasonOf } from '../report/verdict.ts';
 import { applyDefect, type PlantedDefect, type PlantedServer } from './planted-defect.ts';
 
@@ -93,7 +94,7 @@ async function runFeatures(
   { seed, skipsEndings, stop }: RunOptions,
 ) {
   const all = [...asked, ...args, '--seed', String(seed), ...(skipsEndings ? ['--no-endings'] : [])];
-  const { exitCode, report } = await runInChild(`planted-${name}`, all, stop, env);
+  const { exitCode, report } = await runInChild(plantedRunPrefix + name, all, stop, env);
   return { exitCode, scenarios: report.scenarios };
 }
 

@@ -77,19 +77,20 @@ function causePage(issue: KnownIssue): string {
 const shell = (lines: readonly string[]) => ['```sh', ...lines, '```'].join('\n');
 
 function factsOf(issue: KnownIssue): string[][] {
-  const { affected, hits, analysis, source } = issue;
+  const { affected, hits, breaks, source } = issue;
   const settings = Object.entries(hits.settings).map(([key, value]) => `\`${key}=${value}\``);
   const condition = settings.length === 0 ? '' : `, with ${settings.join(' and ')}`;
   const promise = readRequirements()
     .flatMap(({ requirements }) => requirements)
-    .find(({ id }) => id === analysis?.breaks);
+    .find(({ id }) => id === breaks?.[0]);
+  const url = promise && pageUrl(promise.page);
   return [
     ['Affects', `${rangeText(affected)}${condition}; ${evidenceText(evidenceOf(issue))}`],
     [
       'Breaks',
       promise === undefined
         ? 'no explicit statement in the documentation of controller mode'
-        : `[the documented promise](${pageUrl(promise.page)}) that ${promise.text}`,
+        : `${url ? `[the documented promise](${url})` : 'the documented promise'} that ${promise.text}`,
     ],
     ['Code', source.map((place) => place.replace(/^(?:[a-z]+\.)+(\S+)/, '`$1`')).join('; ')],
     ['Upstream', upstreamStatus(issue)],

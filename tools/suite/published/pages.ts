@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { isStock } from '../../model/known-issues/builds.ts';
 import { recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from '../../model/known-issues/page.ts';
+import { referenceRuns } from '../../model/known-issues/recorded-results.ts';
 import { recordedSearches } from '../../model/known-issues/searches.ts';
 import { trackRecordFile, trackRecordPage } from '../../model/known-issues/track-record-page.ts';
 import { proceduresFile, proceduresPage } from '../../model/procedures/page.ts';
@@ -13,12 +13,16 @@ import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
 import { findingsTable } from './findings-table.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
-import { publishedBuilds, type ScenarioHashes } from './standing.ts';
+import { publishedBuilds, type CurrentHashes } from './standing.ts';
+import { featuresPage, featuresPageFile } from './features-page.ts';
+import { runsPage, runsPageFile } from './runs-page.ts';
+import { statementColumns } from './statement-columns.ts';
 import { statementsPage, statementsPageFile } from './statements-page.ts';
 
 /** The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by file. */
-export function generatedPages(hashes: ScenarioHashes): Map<string, string> {
-  const published = publishedBuilds(hashes);
+export function generatedPages(hashes: CurrentHashes): Map<string, string> {
+  const published = publishedBuilds(hashes.apache);
+  const columns = statementColumns([...publishedBuilds(hashes.reference, referenceRuns()), ...published]);
   return new Map([
     [pageFile, knownIssuesPage()],
     [suspectedIssuesFile, suspectedIssuesPage()],
@@ -28,7 +32,9 @@ export function generatedPages(hashes: ScenarioHashes): Map<string, string> {
     [resultsPageFile, resultsPage(published, recordedSearches())],
     [failoversPageFile, failoversPage()],
     ...causePages(),
-    [statementsPageFile, statementsPage(published.filter(({ runs }) => isStock(runs[0]!)))],
+    [statementsPageFile, statementsPage(columns)],
+    [runsPageFile, runsPage(columns)],
+    [featuresPageFile, featuresPage()],
     readmeWith('README.md', findingsTable(recordedFailovers())),
     readmeWith('README.zh-CN.md', findingsTable(recordedFailovers(), 'zh')),
   ]);
@@ -45,6 +51,6 @@ export function withTable(text: string, table: string): string {
   return text.replace(block, () => `${table}\n`);
 }
 
-export function writePages(hashes: ScenarioHashes): void {
+export function writePages(hashes: CurrentHashes): void {
   for (const [file, text] of generatedPages(hashes)) writeFileSync(file, text);
 }

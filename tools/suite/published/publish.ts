@@ -14,7 +14,7 @@ import { processUsing } from '../../lab/machine/held-folder.ts';
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
 import { type Build, buildName, isSameBuild, patchedBuild } from '../../model/known-issues/builds.ts';
 import { recordFailovers } from '../../model/known-issues/failovers.ts';
-import { recordRun } from '../../model/known-issues/recorded-results.ts';
+import { recordRun, referenceRelease } from '../../model/known-issues/recorded-results.ts';
 import { recordSearches, totalsOf } from '../../model/known-issues/searches.ts';
 import { measuredClusters } from '../campaign/failovers/journal.ts';
 import { CampaignJournal } from '../campaign/journal.ts';
@@ -82,11 +82,11 @@ function publishRun(place: string): void {
   const run = publishableRun(report, skippedEndings);
   recordRun(run);
   console.error(`Recorded ${counted(run.results.length, 'result')}.`);
-  printLacking(run);
+  if (run.release !== referenceRelease) printLacking(run);
 }
 
 function printLacking(build: Build): void {
-  const published = publishedBuilds(hashes).find(({ runs }) => isSameBuild(runs[0]!, build));
+  const published = publishedBuilds(hashes.apache).find(({ runs }) => isSameBuild(runs[0]!, build));
   const lacking = lackingScenarios(build.release, published?.standings ?? new Map());
   console.error(`Scenarios without a current result on ${buildName(build)}: ${lacking.length}.`);
   for (const id of lacking) console.log(id);

@@ -11,15 +11,15 @@ import {
   layouts,
   measuredFailures,
 } from '../../model/known-issues/failovers.ts';
-import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
-import type { RunOrigin } from '../report/origin.ts';
+import { type RecordedRun, referenceRelease } from '../../model/known-issues/recorded-results.ts';
+import { plantedRunPrefix, type RunOrigin } from '../report/origin.ts';
 import type { RunReport } from '../report/types.ts';
 import { failedChecksOf, hasUnexplainedMissing } from './failed-checks.ts';
 import { compactRun } from './record.ts';
-import { publishedProfile } from './standing.ts';
+import { publishedProfile, referenceProfile } from './standing.ts';
 
 export function publishableRun(report: RunReport, skippedEndings: boolean): RecordedRun {
-  const { release } = testedBuild(report);
+  const { release } = report.target === referenceRelease ? testedReference(report) : testedBuild(report);
   if (skippedEndings) throw refusal(report, 'it ran with --no-endings');
   if (report.ending !== undefined) throw refusal(report, 'it ran with --ending');
   const foreign = report.scenarios.find(({ id, uri }) => id === undefined || !uri.startsWith('features/'));
@@ -27,6 +27,16 @@ export function publishableRun(report: RunReport, skippedEndings: boolean): Reco
   // The folder of a distribution means nothing to readers.
   const target = report.target.replace(/^dist:[^,]+/, `dist:rocketmq-${release}`);
   return compactRun({ ...report, target, scenarios: endedScenarios(report) }, { release, purpose: 'suite' });
+}
+
+function testedReference(report: RunReport): Pick<RecordedRun, 'release'> {
+  const { run, guest, roles = {}, labDefect, profile } = report;
+  if (guest !== null || Object.keys(roles).length > 0)
+    throw refusal(report, 'it mixes the reference with other targets');
+  if (labDefect !== undefined || run.startsWith(plantedRunPrefix))
+    throw refusal(report, 'its server had a defect on purpose');
+  if (profile !== referenceProfile) throw refusal(report, `it must use the profile ${referenceProfile}`);
+  return { release: referenceRelease };
 }
 
 /** The fields of `failures.json` that are published. */

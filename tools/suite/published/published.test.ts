@@ -16,6 +16,8 @@ import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { changeOf, compared, publishedBaseline } from './compare.ts';
 import { publishableRun } from './publishable.ts';
 import { publishedReleases } from './standing.ts';
+import { runsPage } from './runs-page.ts';
+import { statementColumns } from './statement-columns.ts';
 import { statementsPage } from './statements-page.ts';
 import { summaryTable } from './summary.ts';
 
@@ -146,15 +148,13 @@ test('a run with fixes is no baseline', () => {
   assert.ok(!allRecordedRuns().every(isStock) && recordedRuns().every(isStock));
 });
 
-test('the page lists data loss first with a command, and never counts a scenario without a result as passed', () => {
-  const page = statementsPage(publishedReleases([runOn('5.5.0', { ...always, steps: 'deviates', loss: 'yes' })]));
-  const [, first] = page.split('\n## ');
-  assert.match(
-    first!,
-    /^Acknowledged messages were lost\n[^]*CTL-REG-21.*\*\*lost messages\*\*.*consumer-offsets-not-copied/,
+test('the page lists data loss with a command, and never counts a scenario without a result as passed', () => {
+  const page = statementsPage(
+    statementColumns(publishedReleases([runOn('5.5.0', { ...always, steps: 'deviates', loss: 'yes' })]), []),
   );
-  assert.match(first!, /`npm run conformance -- offsets-survive-failover --target apache:5\.5\.0 --seed 1`/);
-  assert.doesNotMatch(page, /## Statements that held/);
+  assert.match(page, /\(CTL-REG-21\)\n\n- On 5\.5\.0: .*consumer-offsets-not-copied/);
+  assert.match(page, /`npm run conformance -- offsets-survive-failover --target 5\.5\.0 --seed 1 --ending none`/);
+  assert.doesNotMatch(page, /\| holds/);
 });
 
 test('recorded results name existing scenarios and known issues', () => {
@@ -206,8 +206,7 @@ test('no published result is a new failure against its own release, or passes wi
 
 test('a loss in the final audit is listed apart, and that of other servers is no result of the release', () => {
   const inAudit = { ...always, inAudit: always.issues, steps: 'pass', loss: 'yes', losses: [{ kind: 'message' }] };
-  const page = statementsPage(publishedReleases([runOn('5.5.0', inAudit)]));
-  assert.doesNotMatch(page, /## Acknowledged messages were lost/);
+  const page = runsPage(statementColumns(publishedReleases([runOn('5.5.0', inAudit)]), []));
   assert.match(page, /## The final audit\n[^#]*\*\*lost messages\*\*.*consumer-offsets-not-copied/);
   const ofOthers = publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]);
   assert.match(summaryTable(ofOthers)[2]!, /^\| 5\.5\.0 \| \d+ (\| 0 ){8}\|$/);

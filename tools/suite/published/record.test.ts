@@ -59,6 +59,7 @@ test('a record tells the known issues of the steps from those of the audit, and 
     releases: ['5.5.1'],
     verdict: 'deviates',
     steps: 'deviates',
+    progress: { passed: 0, failed: [] },
     ending: 'killed',
     issues: ['a', 'b'],
     inAudit: ['b'],

@@ -1,10 +1,11 @@
 // Converts a report to the compact form of `matrix/results`.
 import { auditNotes } from '../../lab/audit/notes.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
-import { verdictOfSteps } from '../report/decide.ts';
+import { numberedSteps, verdictOfSteps } from '../report/decide.ts';
 import { findingsOf } from '../report/findings.ts';
 import { endingOf, lossOf } from '../report/loss.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
+import { stateOfStep } from '../report/statements/of-run.ts';
 import { shortened } from '../report/text/readable-json.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { isFlaky, reasonOf } from '../report/verdict.ts';
@@ -28,6 +29,7 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
     ...(releases === undefined ? {} : { releases: [...releases] }),
     verdict,
     steps: verdictOfSteps(result),
+    ...(verdictOfSteps(result) === 'pass' ? {} : { progress: progressOf(result) }),
     ...(ending === undefined ? {} : { ending }),
     ...(knownIssues.length === 0 ? {} : { issues: [...knownIssues] }),
     ...(inAudit.length === 0 ? {} : { inAudit }),
@@ -40,6 +42,15 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
     ...(verdict === 'fail' ? { findings: findingsOf(result) } : {}),
     ...(isExplained ? {} : { reason: shortened(reasonOf(result), reasonLengthMax) }),
     ...(commit === undefined ? {} : { commit }),
+  };
+}
+
+function progressOf(result: ScenarioResult): RecordedResult['progress'] {
+  const states = numberedSteps(result.steps).map((step) => stateOfStep(result, step));
+  const end = states.findIndex((state) => state !== 'passed');
+  return {
+    passed: end < 0 ? states.length : end,
+    failed: states.flatMap((state, i) => (state === 'failed' ? i + 1 : [])),
   };
 }
 

@@ -55,7 +55,7 @@ export function resultsPage(published: readonly PublishedBuild[], searches: read
 *Generated from \`matrix/results\` and \`matrix/searches.ndjson\`.*
 
 This page shows why [scenarios](../conformance.md) failed on Apache's releases. The scenarios inject faults on purpose, and one cause can fail
-many of them, so the counts are neither failure rates nor numbers of bugs. [Results by statement](statements.md) has the details and the runs, and
+many of them, so the counts are neither failure rates nor numbers of bugs. The [statements](statements.md) and [runs](runs.md) have the details, and
 [measured failovers](failovers.md) compares the builds under ordinary failures.
 
 ${summaryTable(published).join('\n')}

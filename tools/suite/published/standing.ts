@@ -14,7 +14,7 @@ import { refersTo } from '../../model/known-issues/signature.ts';
 /** The worst result that a scenario had on a release. A later pass cancels neither a failure nor missing messages. */
 export interface Standing extends RecordedResult {
   /** Its results in all runs. */
-  readonly results: readonly RecordedResult[];
+  readonly results: readonly (RecordedResult & { readonly run: RecordedRun })[];
   /** Another run may give another result. */
   readonly dependsOnTiming: boolean;
   readonly run: RecordedRun;
@@ -32,10 +32,14 @@ export interface PublishedBuild extends PublishedRelease {
   readonly earlier: readonly RecordedResult[];
 }
 
-/** The hash that each of today's scenarios has with `publishedProfile`, by its id. */
+/** The hash that each of today's scenarios has with one profile, by its id. */
 export type ScenarioHashes = ReadonlyMap<string, string>;
 
 export const publishedProfile = 'tuned';
+export const referenceProfile = 'compressed';
+
+/** The hashes for the published runs of Apache's server, and of Switchlab's own. */
+export type CurrentHashes = Readonly<Record<'apache' | 'reference', ScenarioHashes>>;
 
 type Outcome = Pick<RecordedResult, 'verdict' | 'loss' | 'losses' | 'missing'>;
 

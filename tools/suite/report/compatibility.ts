@@ -66,6 +66,10 @@ export function outcomeWords(outcome: string): string {
   return outcomes[outcome] ?? outcome;
 }
 
+export function documentedWords({ online, switches }: DocumentedCell): string {
+  return outcomeWords(inWords(online, online, switches));
+}
+
 export function testedRows(
   { brokers, cells }: CompatibilityTable,
   report: RunReport,

@@ -29,6 +29,17 @@ export function withoutPlace(finding: string): string {
   return finding.split(' @ ')[0]!;
 }
 
+/** The number of the step in which a finding occurred. Undefined for the final audit, and for a loss. */
+export function stepOfFinding(finding: string): number | undefined {
+  const [, step] = / @ step (\d+)/.exec(finding) ?? [];
+  return step === undefined ? undefined : Number(step);
+}
+
+export function isLossFinding(finding: string): boolean {
+  const [, check, id] = withoutPlace(finding).split(' ');
+  return isLoss({ check, id });
+}
+
 function keysAt(details: FailureDetails, place: string): string[] {
   // Most waits have no id, and the audit has many of them. Numbers are left out, because they name the replica.
   const wait =

@@ -11,3 +11,6 @@ export function originOf(report: RunReport): RunOrigin {
   const optional = { distributionOf, fixes, patches, series, hardware, commit: scenarios[0]?.commit };
   return { target, profile, seed, ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value)) };
 }
+
+/** Begins the name of a run on a server with a planted defect. */
+export const plantedRunPrefix = 'planted-';

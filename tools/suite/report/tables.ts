@@ -15,9 +15,24 @@ export const requirementsTable = z.array(
   z.strictObject({
     family: text,
     about: text,
-    requirements: z.array(z.strictObject({ id: requirement, page: text, text, none: text.optional() })),
+    requirements: z.array(
+      z.strictObject({
+        id: requirement,
+        page: text,
+        text,
+        none: text.optional(),
+        forbidsLoss: z.literal(true).optional(),
+        counterexample: z.strictObject({ scenario: text, when: text }).optional(),
+      }),
+    ),
   }),
 );
+
+/** The schema of `matrix/guide.yaml`. */
+export const guideTable = z.array(z.strictObject({ title: text, original: text, statements: z.array(requirement) }));
+
+/** The schema of `matrix/statement-checks.yaml`. */
+export const checksTable = z.record(requirement, z.array(z.union([text, z.array(text).min(2)])).min(1));
 
 /** The schema of `matrix/durations.yaml`: seconds by profile and scenario id. */
 export const durationsTable = optional(z.record(z.string(), optional(z.record(z.string(), number), {})), {});

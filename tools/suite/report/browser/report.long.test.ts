@@ -132,12 +132,13 @@ test('the timeline shows roles, epochs, SyncStateSets, link faults, processes an
   assert.match(await scenario.locator('.ev').innerText(), /9\.00 s broker-a-0: SIGKILL/);
 });
 
-test('each requirement shows its result and links to its scenarios', { skip }, async () => {
+test('each statement shows its verdict and links to its scenarios', { skip }, async () => {
   await using opened = await open();
-  const family = opened.page.locator('details.fam', { hasText: 'CTL-CMP' });
+  const family = opened.page.locator('details.fam', { hasText: /^Compatibility/ });
   await family.locator('summary').click();
   const row = family.locator('tr', { hasText: 'CTL-CMP-02' });
-  assert.match(await row.innerText(), /✕ failed/);
+  // Its scenario failed in an action, which is no check of the statement.
+  assert.match(await row.innerText(), /– not tested/);
   await row.locator('a').click();
   assert.equal(await opened.page.locator('details[data-v=fail][open]').count(), 1);
 });
@@ -194,7 +195,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await using opened = await open({ colorScheme });
     const { page } = opened;
     await page.locator('#open').click();
-    await page.locator('details.fam > summary', { hasText: 'CTL-CMP' }).click();
+    await page.locator('details.fam > summary', { hasText: /^Compatibility/ }).click();
     // The page's Content Security Policy blocks injected scripts, so axe is loaded through the DevTools protocol.
     const client = await page.context().newCDPSession(page);
     await client.send('Runtime.evaluate', { expression: axe.source });

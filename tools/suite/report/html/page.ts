@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readEvidence } from '../evidence.ts';
 import { reportTitle } from '../text/report-name.ts';
-import { readRequirements } from '../scenarios/requirements.ts';
+import { coversGuide } from '../statements/of-run.ts';
 import { type RunReport, type ScenarioResult, verdicts } from '../types.ts';
 import { runSummary } from '../verdict.ts';
 import type { ExcerptBudget } from './failure.ts';
@@ -10,7 +10,7 @@ import { renderFailureTable } from './failure-table.ts';
 import { renderMatrix } from './matrix.ts';
 import { renderNarratives } from './narratives.ts';
 import { renderRecoveries } from './recovery.ts';
-import { renderRequirements } from './requirement-list.ts';
+import { renderStatements } from './statements.ts';
 import { renderScenario } from './scenario.ts';
 import { reportScript } from './script.ts';
 import { reportStyle } from './style.ts';
@@ -34,14 +34,15 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
   const recoveries = renderRecoveries(report.scenarios);
   const title = `${report.table?.summary[0] ?? runSummary(report)} ${reportTitle(report)}, Switchlab`;
   const matrix = renderMatrix(report, others);
-  const requirements = renderRequirements(readRequirements(), report.scenarios);
+  const statements = renderStatements(report);
+  const [opening, closing] = coversGuide(report) ? [statements, ''] : ['', statements];
   const attention = renderAttention(report);
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
-<nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}${requirements === '' ? '' : '<a href="#requirements">Requirements</a>'}<a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
-<main id="verdict">${renderVerdict(report)}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${renderNarratives(report, runFolder)}${attention}
-${matrix}${recoveries}${requirements === '' ? '' : `<section aria-labelledby="requirements"><h2 id="requirements">Requirements that were tested</h2>${requirements}</section>`}
+<nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}${statements === '' ? '' : '<a href="#requirements">Statements</a>'}<a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
+<main id="verdict">${renderVerdict(report)}${opening}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${renderNarratives(report, runFolder)}${attention}
+${matrix}${recoveries}${closing}
 <section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${renderFind(report)}${timelineKey}${renderScenarios(report, runFolder)}</section></main>
 <script>${reportScript}</script></body></html>
 `;

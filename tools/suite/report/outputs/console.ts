@@ -1,6 +1,8 @@
 import { readEvidence } from '../evidence.ts';
 import { isNarrated, narrativeOf } from '../text/narrative.ts';
 import { replayCommand } from '../replay.ts';
+import { guideSummary } from '../statements/summary.ts';
+import { tableLines } from '../../../base/text/table.ts';
 import { featureFileText } from '../text/feature-file.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
@@ -20,7 +22,25 @@ const wrapped = (text: string): string => wrapForTerminal(text, process.stdout);
 /** @param table replaces the compatibility table, unless null */
 export function renderRun(report: RunReport, others: readonly RunReport[], table: string | null = null): string {
   const figures = table ?? renderCompatibilityTable([report, ...others]);
-  return [renderSummary(report), ...(figures === '' ? [] : [figures]), renderFigures(report)].join('\n\n');
+  return [
+    renderSummary(report),
+    ...(figures === '' ? [] : [figures]),
+    ...renderGuide(report),
+    renderFigures(report),
+  ].join('\n\n');
+}
+
+function renderGuide(report: RunReport): string[] {
+  const summary = guideSummary(report);
+  if (summary === null) return [];
+  const exceptions = summary.exceptions.map(({ statement, verdict, reason, contradictions: [first] }) =>
+    [
+      wrapped(`${verdict.toUpperCase()}  ${statement.text} (${statement.id})`),
+      wrapped(`  ${reason}`),
+      ...(first === undefined ? [] : [`  reproduce it: ${first.outcome.command}`]),
+    ].join('\n'),
+  );
+  return [wrapped(summary.headline), tableLines([summary.heading, ...summary.rows]).join('\n'), ...exceptions];
 }
 
 /** What happened in each scenario of a small run. Empty for a larger one. */

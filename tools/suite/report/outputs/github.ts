@@ -1,3 +1,4 @@
+import { guideSummary } from '../statements/summary.ts';
 import { markdownCodeCell, markdownCode, markdownText } from '../text/markdown.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
@@ -23,6 +24,7 @@ export function renderStepSummary(report: RunReport): string {
     ...changesOf(report),
     `${part}${markdownText(runRemarks(report))}`.trimEnd(),
     '',
+    ...guideOf(report),
     ...tableOf(report, bad),
     ...(expected.length === 0
       ? []
@@ -30,6 +32,16 @@ export function renderStepSummary(report: RunReport): string {
     `${markdownText(reportTitle(report))}, profile ${markdownText(profile)}, seed ${seed}: ${countVerdicts(scenarios)}. Run it again: ${markdownCode(replayRunCommand(report))}`,
     '',
   ].join('\n');
+}
+
+function guideOf(report: RunReport): string[] {
+  const summary = guideSummary(report);
+  if (summary === null) return [];
+  const exceptions = summary.exceptions.map(({ statement, verdict, reason, contradictions: [first] }) => {
+    const command = first === undefined ? '' : ` ${markdownCode(first.outcome.command)}`;
+    return `- **${verdict}**: ${markdownText(`${statement.text}. ${reason}`)}${command}`;
+  });
+  return [summary.headline, '', ...markdownTable(summary.heading, summary.rows), '', ...exceptions, ''];
 }
 
 function changesOf(report: RunReport): string[] {

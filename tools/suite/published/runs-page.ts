@@ -1,0 +1,70 @@
+import path from 'node:path';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { issueLink } from '../../model/known-issues/page.ts';
+import { isResultOf } from '../../model/known-issues/recorded-results.ts';
+import { markdownText } from '../report/text/markdown.ts';
+import { hasFailed, rankOf, type Standing } from './standing.ts';
+import { type Column, recordedCommand } from './statement-columns.ts';
+
+export const runsPageFile = path.join(projectRoot, 'docs/reference/runs.md');
+
+export function runsPage(columns: readonly Column[]): string {
+  const table = (heading: readonly string[], rowsOf: (column: Column) => string[][]) =>
+    markdownTable(
+      ['Build', ...heading],
+      columns.flatMap((one) => rowsOf(one).map((row) => [one.name].concat(row))),
+    ).join('\n');
+  return `# Published runs
+
+*Generated from \`matrix/results\`.*
+
+These runs are behind the [verdicts of the statements](statements.md). A scenario is listed with its worst current result.
+
+## Unexplained and inconclusive scenarios
+
+${table(['Scenario', 'Result', 'Reason'], openRows)}
+
+## The final audit
+
+${table(['Result', 'Scenarios', 'One of them'], auditRows)}
+
+## Runs
+
+${table(['Date', 'Target', 'Scenarios', 'Minutes', 'Profile', 'Seed', 'Commit of Switchlab', 'Hardware'], runRows)}
+`;
+}
+
+function worstFirst({ build: { release, standings } }: Column): Standing[] {
+  return [...standings.values()].filter((one) => isResultOf(release, one)).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function openRows(column: Column): string[][] {
+  return worstFirst(column)
+    .filter(({ verdict }) => verdict === 'fail' || verdict === 'inconclusive')
+    .map((one) => [`\`${one.scenario}\``, resultText(one), markdownText(one.reason ?? '')]);
+}
+
+function auditRows(column: Column): string[][] {
+  const isOfAudit = ({ steps, loss, losses = [] }: Standing) =>
+    steps === 'pass' || (loss === 'yes' && losses.every(({ step }) => step === undefined));
+  const failed = worstFirst(column).filter((one) => hasFailed(one) && isOfAudit(one));
+  return Array.from(Map.groupBy(failed, resultText), ([text, same]) => [
+    text,
+    String(same.length),
+    `\`${recordedCommand(same[0]!, same[0]!.run)}\``,
+  ]);
+}
+
+function resultText({ verdict, loss, issues = [] }: Standing): string {
+  const state = loss === 'yes' ? '**lost messages**' : verdict === 'inconclusive' ? 'no result' : 'failed';
+  const causes = issues.length === 0 ? '' : ` (${issues.map((id) => issueLink(id)).join(', ')})`;
+  return `${state}${verdict === 'fail' ? ', unexplained' : ''}${causes}`;
+}
+
+function runRows({ build }: Column): string[][] {
+  return build.runs.map(({ started, target, profile, seed, hardware, minutes, results }) => {
+    const commits = [...new Set(results.flatMap(({ commit }) => commit ?? []))].join(', ');
+    return [started.slice(0, 10), target, results.length, minutes, profile, seed, commits, hardware].map(String);
+  });
+}

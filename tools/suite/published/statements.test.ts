@@ -1,0 +1,183 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
+import { scenarioWith } from '../conformance/scenario.fixture.ts';
+import { failedStepWith } from '../report/fixture/failed.ts';
+import { renderHtml } from '../report/html/page.ts';
+import { renderRun } from '../report/outputs/console.ts';
+import { renderStepSummary } from '../report/outputs/github.ts';
+import { builtInScenarios, scenariosWithId } from '../report/scenarios/scenario-ids.ts';
+import { statementsOfRun } from '../report/statements/of-run.ts';
+import { guideTag, isOfGuide, statementSections } from '../report/statements/sections.ts';
+import { reportSchema, type RunReport, type ScenarioResult, type StepResult } from '../report/types.ts';
+import { publishableRun } from './publishable.ts';
+import { compactRun } from './record.ts';
+import { publishedReleases } from './standing.ts';
+import { statementColumns } from './statement-columns.ts';
+import { statementsPage } from './statements-page.ts';
+
+const timeout = failedStepWith({ kind: 'timeout', message: 'too late' });
+const loss = failedStepWith([{ check: 'no-acknowledged-loss', count: 3 }]);
+const failover = 'single-controller-failover';
+
+/** The result of a built-in scenario that passes, or that ends at the last step with this phrase. */
+function resultOf(id: string, phrase?: string, failure = timeout): ScenarioResult {
+  const { steps, tags } = scenariosWithId(id)[0]!;
+  const end = phrase === undefined ? Infinity : steps.findLastIndex(({ text }) => text.includes(phrase));
+  assert.notEqual(end, -1);
+  const results = steps.map(({ type, text }, i): StepResult => {
+    const own = { kind: String(type), text, keyword: '', endedMs: 0, durationMs: 0, message: null };
+    return i === end
+      ? Object.assign({}, failure, own)
+      : Object.assign(own, { status: i < end ? ('PASSED' as const) : ('SKIPPED' as const) });
+  });
+  return { ...scenarioWith(id, ...results), requirements: tags.map((tag) => tag.slice(1)), commit: 'abc' };
+}
+
+function explained(id: string, phrase: string, issue: string): ScenarioResult {
+  const result = resultOf(id, phrase, { ...timeout, credit: { issues: [issue], isComplete: true } });
+  return { ...result, verdict: 'deviates', knownIssues: [issue], deviation: issue };
+}
+
+function reportOf(scenarios: readonly ScenarioResult[], fields: Partial<RunReport> = {}): RunReport {
+  return {
+    schema: reportSchema,
+    run: 'one',
+    target: 'reference',
+    guest: null,
+    profile: 'compressed',
+    seed: 1,
+    selection: { features: [], tags: guideTag },
+    shard: null,
+    startedMs: 0,
+    durationMs: 0,
+    versions: {},
+    scenarios,
+    ...fields,
+  };
+}
+
+const judgedIn = (report: RunReport) => statementsOfRun(report).flatMap(({ statements }) => statements);
+const columnsOf = (...runs: RecordedRun[]) => statementColumns(publishedReleases(runs), []);
+const guide = builtInScenarios()
+  .filter(({ tags }) => tags.includes(guideTag))
+  .map(({ id }) => resultOf(id!));
+
+/** The ids of the statements with a verdict, which must be the same in a run and in its published record. */
+function idsThat(wanted: string, ...scenarios: ScenarioResult[]): string[] {
+  const report = reportOf(scenarios);
+  const [ofRun, published] = [
+    judgedIn(report),
+    [...columnsOf(publishableRun(report, false))[0]!.verdicts.values()],
+  ].map((all) => all.filter(({ verdict }) => verdict === wanted).map(({ statement }) => statement.id));
+  assert.deepEqual(published, ofRun);
+  return ofRun!;
+}
+
+test('@guide decides every statement of the guide, and only the one with a counterexample is false on a correct server', () => {
+  const untested = new Set(idsThat('not tested', ...guide));
+  const statements = statementSections()
+    .filter(isOfGuide)
+    .flatMap((one) => one.statements);
+  assert.deepEqual(
+    statements.filter(({ id }) => untested.has(id)),
+    [],
+  );
+  assert.deepEqual(idsThat('does not hold', ...guide), ['CTL-CMP-15']);
+});
+
+test('every statement has checks or a reason, every phrase occurs in its scenarios, and known issues name statements', () => {
+  const statements = statementSections().flatMap((one) => one.statements);
+  for (const { id, checks, none } of statements) {
+    assert.equal(checks.length === 0, none !== undefined, `${id} in matrix/statement-checks.yaml`);
+    const steps = builtInScenarios().flatMap((one) => (one.tags.includes(`@${id}`) ? one.steps : []));
+    for (const phrase of checks.flat())
+      assert.ok(
+        steps.some(({ type, text }) => String(type) === 'Outcome' && text.includes(phrase)),
+        `${id}: ${phrase}`,
+      );
+  }
+  for (const named of knownIssues().flatMap(({ breaks = [] }) => breaks))
+    assert.ok(
+      statements.some(({ id }) => id === named),
+      named,
+    );
+});
+
+test('a failed step counts only against the statements that it checks, and no pass cancels it', () => {
+  const lost = resultOf(failover, 'is lost', loss);
+  assert.deepEqual(idsThat('does not hold', lost, resultOf(failover)), ['CTL-BRK-14']);
+  assert.ok(idsThat('holds', lost).includes('CTL-DEP-03'));
+});
+
+test('a failed setup, a flaky failure and an unrelated known issue decide nothing', () => {
+  const results: ScenarioResult[] = [
+    resultOf(failover, 'with traffic'),
+    { ...resultOf(failover, 'controllers elect'), verdict: 'inconclusive' },
+    explained(failover, 'controllers elect', 'election-overtakes-heartbeat'),
+  ];
+  for (const one of results) assert.deepEqual([...idsThat('holds', one), ...idsThat('does not hold', one)], []);
+});
+
+test('a known issue counts against the statements that it breaks, whatever the tags of the scenario', () => {
+  assert.deepEqual(idsThat('does not hold', explained(failover, 'controllers elect', 'learner-becomes-master')), [
+    'CTL-BRK-16',
+  ]);
+});
+
+test('a statement does not hold on its default alone, without its counterexample, or beside an unexplained loss', () => {
+  assert.deepEqual(idsThat('holds', resultOf('server-default/broker-asyncLearner')), []);
+  assert.ok(idsThat('not tested', resultOf('classic-ignores-controller')).includes('CTL-CMP-15'));
+  assert.ok(idsThat('not tested', ...guide, resultOf('embedded-controller', 'is lost', loss)).includes('CTL-BRK-14'));
+});
+
+test("a known issue of the build leaves its statement open, unless the issue's scenario rules it out", () => {
+  const verdictWith = (issue: string, id: string, ...more: ScenarioResult[]) =>
+    judgedIn(reportOf([...guide, ...more], { buildIssues: [issue] })).find(({ statement }) => statement.id === id)!
+      .verdict;
+  assert.equal(verdictWith('learner-becomes-master', 'CTL-BRK-16'), 'holds');
+  assert.equal(verdictWith('silent-slave-stalls-sends', 'CTL-BRK-11'), 'holds');
+  assert.equal(verdictWith('recopied-log-not-queued', 'CTL-BRK-14'), 'not tested');
+  assert.equal(
+    verdictWith('keys-forgotten-after-kill', 'CTL-OPS-10', resultOf('slave-with-many-files-elected')),
+    'not tested',
+  );
+});
+
+test('old records without progress blame the same step', () => {
+  for (const result of [resultOf(failover, 'is lost', loss), resultOf(failover, 'accepts writes')]) {
+    const run = publishableRun(reportOf([result]), false);
+    const old = { ...run, results: [{ ...run.results[0]!, progress: undefined }] };
+    assert.deepEqual(columnsOf(old)[0]!.verdicts, columnsOf(run)[0]!.verdicts);
+  }
+});
+
+test('a run of the guide has its summary in the terminal, on GitHub and at the top of its page, and a small run has none', () => {
+  const report = reportOf(guide);
+  const page = renderHtml(report, [], '.');
+  for (const text of [renderRun(report, []), renderStepSummary(report), page])
+    assert.match(
+      text,
+      /\d+ hold, 1 does not hold\.[^]*Controller deployment[^]*Upgrade notes[^]*Unlike in 4\.x[^]*sync-master-1/,
+    );
+  assert.match(page, /<\/header><section aria-labelledby="requirements">/);
+  assert.doesNotMatch(renderRun(reportOf([resultOf(failover)]), []), /deployment guide/);
+});
+
+test('the published page begins with the table and what does not hold, and its commands need no distribution', () => {
+  const report = reportOf([explained('learner-registers-first', 'stays offline', 'learner-becomes-master')], {
+    target: 'dist:rocketmq-5.5.1,apache:4.9.7',
+    patches: ['lone-master-acknowledges'],
+  });
+  const [, table, broken] = statementsPage(columnsOf(compactRun(report, { release: '5.5.1', purpose: 'suite' }))).split(
+    '\n## ',
+  );
+  assert.equal(table!.match(/^\| \w[^|]+(\|[^|]+not tested[^|]+){4}\|$/gm)?.length, 3);
+  assert.match(broken!, /CTL-BRK-16[^]*-- learner-registers-first --target 5\.5\.1,4\.9\.7 --fixes patches --seed 1/);
+});
+
+test('a run on a changed reference is not published', () => {
+  for (const fields of [{ run: 'planted-one' }, { labDefect: 'one' }, { guest: 'apache:5.3.3' }, { profile: 'tuned' }])
+    assert.throws(() => publishableRun(reportOf(guide, fields), false), /cannot be published/);
+});

@@ -1,0 +1,142 @@
+// Gives a statement its verdict. Runs and published results share these rules:
+//
+// - A failure that a known issue explains counts against the statements that the issue contradicts.
+// - Any other failure counts against the statements that have the failed step as a check.
+// - A statement holds only if each of its checks passed. A scenario that ended before a check says nothing about it.
+import { namesScenario } from '../../../lab/judge/credit/credit.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { refersTo } from '../../../model/known-issues/signature.ts';
+import { type Check, performs, type Section, type Statement, statementSections } from './sections.ts';
+
+export const statementVerdicts = ['holds', 'does not hold', 'not tested'] as const;
+export type StatementVerdict = (typeof statementVerdicts)[number];
+
+/** What one run of a scenario showed. */
+export interface Outcome {
+  /** Its id, or else its title. */
+  readonly scenario: string;
+  /** The ids of the statements among its tags. */
+  readonly statements: readonly string[];
+  /** Its `Then` steps. `failed` excludes failures that are inconclusive or explained, which are `undecided`. */
+  readonly steps: readonly { readonly text: string; readonly state: 'passed' | 'failed' | 'undecided' }[];
+  /** The known issues that showed, in a step or in the final audit. */
+  readonly issues: readonly KnownIssue[];
+  readonly hasUnexplainedLoss: boolean;
+  /** Why the scenario did not pass. */
+  readonly reason: string;
+  readonly command: string;
+}
+
+export interface Contradiction {
+  /** One sentence that says when the statement is false. */
+  readonly when: string;
+  readonly issue?: KnownIssue;
+  readonly outcome: Outcome;
+}
+
+export interface JudgedStatement {
+  readonly statement: Statement;
+  readonly verdict: StatementVerdict;
+  /** One for each cause, the most telling first. Empty unless the statement does not hold. */
+  readonly contradictions: readonly Contradiction[];
+  /** Why it does not hold, or was not tested. Empty if it holds. */
+  readonly reason: string;
+}
+
+/** @param suspected the known issues that the build is taken to have */
+export function judgeSections(
+  outcomes: readonly Outcome[],
+  suspected: readonly KnownIssue[],
+): Section<JudgedStatement>[] {
+  return statementSections().map(({ title, original, statements }) => ({
+    title,
+    original,
+    statements: statements.map((one) => judge(one, outcomes, suspected)),
+  }));
+}
+
+function judge(statement: Statement, outcomes: readonly Outcome[], suspected: readonly KnownIssue[]): JudgedStatement {
+  const contradictions = contradictionsOf(statement, outcomes);
+  const [first] = contradictions;
+  if (first !== undefined) return { statement, verdict: 'does not hold', contradictions, reason: first.when };
+  const doubt = missingCheck(statement, outcomes) ?? doubtDespiteChecks(statement, outcomes, suspected);
+  return { statement, verdict: doubt === null ? 'holds' : 'not tested', contradictions, reason: doubt ?? '' };
+}
+
+export function contradictionsOf(statement: Statement, outcomes: readonly Outcome[]): Contradiction[] {
+  const { id, checks, counterexample } = statement;
+  const failed = outcomes.filter((one) => checks.some((check) => statesOf(id, check, one).includes('failed')));
+  const example = outcomes.find(
+    ({ scenario, steps }) => scenario === counterexample?.scenario && steps[0]?.state === 'passed',
+  );
+  return [
+    ...byIssues(id, outcomes),
+    ...failed.map((outcome) => ({ when: outcome.reason, outcome })),
+    ...(example && counterexample ? [{ when: counterexample.when, outcome: example }] : []),
+  ];
+}
+
+/** The issue that showed most often comes first. Each names its own scenario if possible, since that reproduces it most reliably. */
+function byIssues(id: string, outcomes: readonly Outcome[]): Contradiction[] {
+  const shown = outcomes.flatMap((outcome) =>
+    outcome.issues.filter((issue) => contradicts(issue, id)).map((issue) => ({ when: issue.title, issue, outcome })),
+  );
+  const isOwn = ({ outcome }: Contradiction) => outcome.statements.includes(id);
+  const isProof = ({ issue, outcome }: Contradiction) => refersTo(issue?.proof?.scenario ?? '', outcome.scenario);
+  return [...Map.groupBy(shown, ({ issue }) => issue.id).values()]
+    .sort((a, b) => b.filter(isOwn).length - a.filter(isOwn).length || b.length - a.length)
+    .map((same) => same.filter(isOwn).find(isProof) ?? same.find(isOwn) ?? same.find(isProof) ?? same[0]!);
+}
+
+function contradicts({ breaks = [], requirement, notReproduced }: KnownIssue, id: string): boolean {
+  return notReproduced === undefined && (requirement === id || breaks.includes(id));
+}
+
+function statesOf(id: string, check: Check, { statements, steps }: Outcome) {
+  return statements.includes(id) ? steps.filter(({ text }) => performs(text, check)).map(({ state }) => state) : [];
+}
+
+function missingCheck({ id, checks, none }: Statement, outcomes: readonly Outcome[]): string | null {
+  if (checks.length === 0) return `No scenario checks it${none === undefined ? '' : `: ${none}`}.`;
+  // A scenario may repeat a step, such as before and after a fault. The check has passed only if every repetition has.
+  const hasPassed = (check: Check, outcome: Outcome) => {
+    const states = statesOf(id, check, outcome);
+    return states.length > 0 && states.every((state) => state === 'passed');
+  };
+  const missing = checks.find((check) => !outcomes.some((one) => hasPassed(check, one)));
+  if (missing === undefined) return null;
+  const own = outcomes.filter(({ statements }) => statements.includes(id));
+  const ended = own.find((one) => statesOf(id, missing, one).length > 0);
+  if (ended !== undefined) return `The scenario ${ended.scenario} did not decide it. ${ended.reason}`;
+  return own.length === 0
+    ? 'Its scenarios have no result.'
+    : `No scenario with its check "${missing[0]}" has a result.`;
+}
+
+function doubtDespiteChecks(
+  { id, counterexample, forbidsLoss }: Statement,
+  outcomes: readonly Outcome[],
+  suspected: readonly KnownIssue[],
+): string | null {
+  const losing = forbidsLoss && outcomes.find(({ hasUnexplainedLoss }) => hasUnexplainedLoss);
+  if (losing) return `Its checks passed, but ${losing.scenario} lost messages for an unknown reason.`;
+  const isUntried =
+    counterexample &&
+    !outcomes.some(({ scenario, steps }) => scenario === counterexample.scenario && steps[0]?.state === 'failed');
+  if (isUntried) return `Its checks passed, but its counterexample ${counterexample.scenario} has no result.`;
+  const open = suspected.find((issue) => contradicts(issue, id) && !isRuledOut(issue, outcomes));
+  return open ? `Its checks passed, but they do not rule out the known issue ${open.id}.` : null;
+}
+
+/** Whether a scenario passed that the issue would have failed under any timing. */
+function isRuledOut({ shows = [] }: KnownIssue, outcomes: readonly Outcome[]): boolean {
+  const passed = outcomes.filter(({ steps }) => steps.length > 0 && steps.every(({ state }) => state === 'passed'));
+  return shows.some(
+    (shown) => !shown.sometimes && passed.some(({ scenario }) => namesScenario(shown, { id: scenario })),
+  );
+}
+
+/** The number of statements with each of `statementVerdicts`. */
+export function countStatements(statements: readonly JudgedStatement[]): number[] {
+  return statementVerdicts.map((wanted) => statements.filter(({ verdict }) => verdict === wanted).length);
+}

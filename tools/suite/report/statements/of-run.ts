@@ -1,0 +1,61 @@
+// The verdicts of the statements in one run.
+import { auditNotes } from '../../../lab/audit/notes.ts';
+import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
+import { isExplained } from '../decide.ts';
+import { findingsOf, isLossFinding } from '../findings.ts';
+import { replayCommand } from '../replay.ts';
+import type { RunReport, ScenarioResult, StepResult } from '../types.ts';
+import { reasonOf } from '../verdict.ts';
+import { contradictionsOf, type JudgedStatement, judgeSections, type Outcome } from './judge.ts';
+import { isOfGuide, type Section, statementSections } from './sections.ts';
+
+export function statementsOfRun(report: RunReport): Section<JudgedStatement>[] {
+  return judgeSections(
+    report.scenarios.map((one) => outcomeOf(report, one)),
+    issuesWithIds(report.buildIssues ?? []),
+  );
+}
+
+/** Whether a run has a scenario for every statement of the guide, as the whole suite and `@guide` do. */
+export function coversGuide({ scenarios }: RunReport): boolean {
+  const tagged = new Set(scenarios.flatMap(({ requirements }) => requirements));
+  return statementSections()
+    .filter(isOfGuide)
+    .every(({ statements }) => statements.every(({ id }) => tagged.has(id)));
+}
+
+/** The ids of the statements that a scenario's result contradicts. */
+export function contradictedBy(report: RunReport, scenario: ScenarioResult): string[] {
+  const outcomes = [outcomeOf(report, scenario)];
+  return statementSections()
+    .flatMap(({ statements }) => statements)
+    .filter((statement) => contradictionsOf(statement, outcomes).length > 0)
+    .map(({ id }) => id);
+}
+
+/** A failure that did not repeat in a retry leaves its scenario inconclusive, and so decides nothing. */
+export function stateOfStep({ verdict }: ScenarioResult, step: StepResult): Outcome['steps'][number]['state'] {
+  if (step.status === 'PASSED') return 'passed';
+  const hasFailed = verdict === 'fail' && step.status === 'FAILED' && (step.verdict ?? 'fail') === 'fail';
+  return hasFailed && !isExplained(step) ? 'failed' : 'undecided';
+}
+
+export function issuesWithIds(ids: readonly unknown[]): KnownIssue[] {
+  return ids.length === 0 ? [] : knownIssues().filter(({ id }) => ids.includes(id));
+}
+
+function outcomeOf(report: RunReport, result: ScenarioResult): Outcome {
+  const { id, name, requirements, steps, observations, knownIssue } = result;
+  const noted = observations.filter(({ what }) => what === auditNotes.knownIssue).map(({ value }) => value);
+  return {
+    scenario: id ?? name,
+    statements: requirements,
+    steps: steps
+      .filter(({ kind }) => kind === 'Outcome')
+      .map((step) => ({ text: step.text, state: stateOfStep(result, step) })),
+    issues: issuesWithIds([...(result.knownIssues ?? (knownIssue ? [knownIssue] : [])), ...noted]),
+    hasUnexplainedLoss: findingsOf(result).some(isLossFinding),
+    reason: result.verdict === 'pass' ? '' : reasonOf(result),
+    command: replayCommand(report, result),
+  };
+}

@@ -1,0 +1,54 @@
+// The statements in reading order: the sections of the deployment guide, then the families of all other sources.
+import path from 'node:path';
+import { SetupError } from '../../../base/errors.ts';
+import { readYaml } from '../../../base/input/yaml-file.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { type Requirement, readRequirements } from '../scenarios/requirements.ts';
+import { checksTable, guideTable } from '../tables.ts';
+
+/** Selects the scenarios that decide every statement of the guide. */
+export const guideTag = '@guide';
+
+/** Phrases of `Then` steps. A step that contains any of them performs the check. */
+export type Check = readonly string[];
+
+export interface Statement extends Requirement {
+  readonly checks: readonly Check[];
+}
+
+export interface Section<T = Statement> {
+  readonly title: string;
+  /** The heading in the guide. Absent for other sources. */
+  readonly original?: string;
+  readonly statements: readonly T[];
+}
+
+export const isOfGuide = ({ original }: Section<unknown>): boolean => original !== undefined;
+
+export const performs = (step: string, check: Check): boolean => check.some((phrase) => step.includes(phrase));
+
+let sections: readonly Section[] | undefined;
+
+export function statementSections(): readonly Section[] {
+  return (sections ??= readSections());
+}
+
+function readSections(): Section[] {
+  const checks = readYaml(path.join(projectRoot, 'matrix/statement-checks.yaml'), checksTable);
+  const left = new Map(readRequirements().flatMap(({ requirements }) => requirements.map((one) => [one.id, one])));
+  const take = (id: string): Statement => {
+    const requirement = left.get(id);
+    if (requirement === undefined)
+      throw new SetupError(`matrix/guide.yaml: ${id} is listed twice, or is not in matrix/requirements.yaml.`);
+    left.delete(id);
+    return { ...requirement, checks: (checks[id] ?? []).map((check) => [check].flat()) };
+  };
+  const guide = readYaml(path.join(projectRoot, 'matrix/guide.yaml'), guideTable).map(
+    ({ title, original, statements }) => ({ title, original, statements: statements.map(take) }),
+  );
+  const others = readRequirements().map(({ about, requirements }) => ({
+    title: about[0]!.toUpperCase() + about.slice(1),
+    statements: requirements.filter(({ id }) => left.has(id)).map(({ id }) => take(id)),
+  }));
+  return [...guide, ...others].filter(({ statements }) => statements.length > 0);
+}

@@ -1,0 +1,47 @@
+// The summary of a run's statements, which the terminal, the run's page and GitHub show in the same words.
+import { counted } from '../../../base/text/units.ts';
+import type { RunReport } from '../types.ts';
+import { countStatements, type JudgedStatement, statementVerdicts } from './judge.ts';
+import { contradictedBy, coversGuide, statementsOfRun } from './of-run.ts';
+import { guideTag, isOfGuide } from './sections.ts';
+
+export interface GuideSummary {
+  readonly headline: string;
+  readonly heading: readonly string[];
+  /** The counts of each section. */
+  readonly rows: readonly (readonly string[])[];
+  /** The statements of the guide that do not hold or were not tested, in its order. */
+  readonly exceptions: readonly JudgedStatement[];
+}
+
+/** Null if the run covers only a part of the guide. */
+export function guideSummary(report: RunReport): GuideSummary | null {
+  if (!coversGuide(report)) return null;
+  const sections = statementsOfRun(report);
+  const guide = sections.filter(isOfGuide);
+  const all = guide.flatMap(({ statements }) => statements);
+  const others = {
+    title: 'Other sources',
+    statements: sections.flatMap((one) => (isOfGuide(one) ? [] : one.statements)),
+  };
+  const shown = report.selection.tags === guideTag ? guide : [...guide, others];
+  const apart = report.scenarios.filter((one) => one.verdict === 'fail' && contradictedBy(report, one).length === 0);
+  const besides =
+    apart.length === 0
+      ? ''
+      : ` Besides, ${counted(apart.length, 'scenario')} failed outside the checks of any statement.`;
+  return {
+    headline: `The deployment guide has ${all.length} statements: ${countsText(all)}.${besides}`,
+    heading: ['Section', ...statementVerdicts],
+    rows: shown.map(({ title, statements }) => [title].concat(countStatements(statements).map(String))),
+    exceptions: all.filter(({ verdict }) => verdict !== 'holds'),
+  };
+}
+
+/** For example `53 hold, 1 does not hold, 2 not tested`. */
+export function countsText(statements: readonly JudgedStatement[]): string {
+  const plurals = ['hold', 'do not hold', 'not tested'];
+  return countStatements(statements)
+    .flatMap((count, i) => (count === 0 ? [] : counted(count, statementVerdicts[i]!, plurals[i])))
+    .join(', ');
+}
