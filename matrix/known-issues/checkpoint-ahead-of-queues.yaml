@@ -34,7 +34,7 @@ shows:
 sometimes: true
 note: >-
   One power loss cost 490 messages in a run on 5.3.3 with log files of 1 MiB, all of them at least 16 s old. The faster a broker fills its
-  log files, the likelier this is. The lab discards all unflushed data, whereas Linux by default writes it back after about 30 s, which
-  shortens the window.
+  log files, the likelier this is. The broker flushes its queues within a minute, but Linux by default writes them back after about 30 s,
+  which shortens the window. The failovers recorded in 2026 ignored that, and overstate the frequency.
 audit:
   leavesDamage: true

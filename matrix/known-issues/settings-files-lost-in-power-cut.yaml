@@ -19,4 +19,4 @@ cause: >-
 upstream: 9705
 references: [https://github.com/apache/rocketmq/issues/9705, https://github.com/apache/rocketmq/issues/5905]
 note: Found in the source; not observed on a release. It requires a host failure; a killed process loses nothing this way.
-notReproduced: The lab's simulated power loss leaves JSON tables intact. Emptying them by hand would stop the fixed releases too, and so prove nothing.
+notReproduced: The lab's simulated power loss returns JSON tables to an earlier version, and never leaves them empty or half written. Emptying them by hand would stop the fixed releases too, and so prove nothing.

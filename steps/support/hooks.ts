@@ -29,6 +29,7 @@ BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
   this.beginStep(pickleStep.text, pickleStep.type === PickleStepType.ACTION && isGenerated(pickle));
   const position = pickle.steps.findIndex(({ id }) => id === pickleStep.id);
   this.laterSentences = pickle.steps.slice(position + 1).map(({ text }) => text);
+  if (pickle.steps.slice(0, position).every(({ type }) => type === PickleStepType.CONTEXT)) this.syncSetup();
   await this.beginAudit();
 });
 

@@ -1,9 +1,16 @@
 // Disk faults. Switchlab's own server reacts to files in its folder (`reference-impl/base/lab-faults.ts`), and a JVM to
 // failpoint orders.
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Unsupported } from '../../base/errors.ts';
-import { awaitReached, failpointsVariable, giveOrder, type FailpointOrder, withdrawOrder } from './failpoint-orders.ts';
+import {
+  awaitReached,
+  failpointsVariable,
+  giveOrder,
+  type FailpointOrder,
+  orderFile,
+  withdrawOrder,
+} from './failpoint-orders.ts';
 import { type Failpoint, failpoints } from './failpoint.ts';
 import type { Fault, FaultyServer } from './faulty-server.ts';
 import { discardUnflushed, flushPoints, journalIn } from './flush-journal.ts';
@@ -63,8 +70,11 @@ export const powerLoss: Effect = {
     const own = server.env[ownVariable];
     if (own !== undefined) return await losePower(server.process, own);
     pointsOf(server, flushPoints);
+    const folder = server.env[failpointsVariable]!;
+    // The kernel cannot write back to a stalled disk.
+    const stalls = flushPoints.map((point) => statSync(orderFile(folder, point, 'hold'), { throwIfNoEntry: false }));
     await server.process.kill();
-    discardUnflushed(server.env[failpointsVariable]!);
+    discardUnflushed(folder, Math.min(...stalls.map((stall) => stall?.mtimeMs ?? Date.now())));
   },
   mend: ({ process }) => process.start(),
 };

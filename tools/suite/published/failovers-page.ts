@@ -82,7 +82,7 @@ ${longLivedTable(events).join('\n')}${notes.join('')}
 "Lost" and "topics" give the protected messages and the topics that were lost, and in how many events. If in-sync replicas diverge, the next failover
 can lose messages, so the advice ranks that like a loss; the workload's messages are then not counted. Small log files make some causes of it,
 such as ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')}, far likelier than the default size does.
-So does the simulated power loss: it discards all unflushed data, even what Linux would have written back after about 30 s.
+So did the power losses recorded in 2026: they discarded queue entries that Linux would have written back after 30 s, and spared the epoch file.
 A power loss has "?" unless its record says that no missing message was excused as unflushed, which old records do not.
 
 "Stop" is the longest time without an
