@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 
@@ -63,24 +64,22 @@ describe('long polling', { concurrency: true }, () => {
       assert.ok(body!.includes('mine') && !body!.includes('other'));
     });
 
-    test(`${release}: a suspended pull times out with code 19, at most one scan late`, async () => {
-      await using lab = await startTestBroker(release);
-      await lab.send('T');
-      const startMs = performance.now();
-      const { code } = await lab.pull('T', 0, 1, { ...suspend, suspendTimeoutMillis: '1000' });
-      assert.equal(code, 19);
-      const waitedMs = performance.now() - startMs;
-      assert.ok(waitedMs >= 1000 && waitedMs < 7000, `waited ${waitedMs} ms`);
-    });
-
-    test(`${release}: without long polling, an empty pull returns after shortPollingTimeMills`, async () => {
-      await using lab = await startTestBroker(release, { longPollingEnable: false, shortPollingTimeMills: 50 });
-      await lab.send('T');
-      const startMs = performance.now();
-      for (let i = 0; i < 3; i++) assert.equal((await lab.pull('T', 0, 1, suspend)).code, 19);
-      // With long polling, the second and third pulls would take 5 s each.
-      assert.ok(performance.now() - startMs < 5000);
-    });
+    for (const [when, settings, scanMs] of [
+      ['at the first scan after its timeout', {}, 5000],
+      ['after shortPollingTimeMills without long polling', { longPollingEnable: false, shortPollingTimeMills: 50 }, 50],
+    ] as const)
+      test(`${release}: an empty pull returns code 19 ${when}`, async () => {
+        const clock = new ManualClock(Date.now());
+        await using lab = await startTestBroker(release, settings, undefined, undefined, clock);
+        await lab.send('T');
+        clock.advance(scanMs - 1);
+        const answer = lab.pull('T', 0, 1, { ...suspend, suspendTimeoutMillis: '1000' });
+        await lab.ask(30, { topic: 'T', queueId: '0' });
+        clock.advance(1);
+        assert.equal(await settles(answer, 50), false);
+        clock.advance(scanMs);
+        assert.equal((await answer).code, 19);
+      });
 
     test(`${release}: pulls beyond pullThreadPoolQueueCapacity return at once instead of being suspended`, async () => {
       await using lab = await startTestBroker(release, { pullThreadPoolQueueCapacity: 1 });
