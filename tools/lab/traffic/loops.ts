@@ -2,15 +2,19 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { systemClock } from '../../../reference-impl/base/clock.ts';
 
 export interface BackgroundLoop {
-  /** Stops repeating and waits for the running calls. */
+  /** Stops repeating and waits for the running calls. Throws the error of a call that failed. */
   stop(): Promise<void>;
 }
 
-/** Calls `work` at a fixed rate, whether or not earlier calls have finished. `work` must not reject. */
+/** Calls `work` at a fixed rate, whether or not earlier calls have finished. */
 export function atFixedRate(perSecond: number, work: () => Promise<void>): BackgroundLoop {
   const underWay = new Set<Promise<void>>();
   const timer = systemClock.every(1000 / perSecond, () => {
-    const begun = work().finally(() => underWay.delete(begun));
+    const begun = work();
+    begun.then(
+      () => underWay.delete(begun),
+      () => timer.cancel(),
+    );
     underWay.add(begun);
   });
   return {
@@ -29,6 +33,7 @@ export function startLoop(pauseMs: number, round: (pause: () => Promise<void>) =
     while (!stopping.signal.aborted) await round(pause);
   };
   const running = run();
+  running.catch(() => undefined); // `stop` throws it.
   return {
     async stop() {
       stopping.abort();

@@ -1,6 +1,7 @@
 import { brokerAddress } from '../../../reference-impl/client/queues.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import type { PoppedMessage } from '../../../reference-impl/client/pop-calls.ts';
+import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import type { ServingBroker } from './workload/served-queues.ts';
 
 export interface PopConsumerOptions {
@@ -11,18 +12,18 @@ export interface PopConsumerOptions {
   readonly pollTime: number;
 }
 
-/** Pops once from the master of each group. It does not throw, because requests fail during faults. */
+/** Pops once from the master of each group. It throws only bugs of the lab, because requests fail during faults. */
 export async function popOnce(
   operator: Operator,
   options: PopConsumerOptions,
   consume: (popped: PoppedMessage, from: ServingBroker) => Promise<void>,
 ): Promise<void> {
-  const route = await operator.topicRoute(options.topic).catch(() => null);
+  const route = await operator.topicRoute(options.topic).catch(ignoreUnlessLabBug);
   const take = async ({ brokerName }: { readonly brokerName: string }) => {
     const address = brokerAddress(route!, brokerName, 0);
     if (address === null) return;
     const messages = await operator.pop(address, { ...options, brokerName });
-    await Promise.allSettled(messages.map((popped) => consume(popped, { brokerName, address })));
+    await Promise.all(messages.map((popped) => consume(popped, { brokerName, address }).catch(ignoreUnlessLabBug)));
   };
-  await Promise.allSettled(route?.queueDatas.map(take) ?? []);
+  await Promise.all(route?.queueDatas.map((group) => take(group).catch(ignoreUnlessLabBug)) ?? []);
 }

@@ -1,6 +1,7 @@
 import { brokerAddress } from '../../../reference-impl/client/queues.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
+import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { type BackgroundLoop, startLoop } from './loops.ts';
 import type { ServingBroker } from './workload/served-queues.ts';
 
@@ -54,8 +55,12 @@ export function followQueues(
       return address === null ? [] : [{ brokerName, address }];
     });
     positions = new Map(masters.map(({ address }) => [address, positions.get(address) ?? new Map()]));
-    await Promise.all(masters.map((master) => read(master).catch(() => positions.delete(master.address))));
+    await Promise.all(
+      masters.map((master) =>
+        read(master).catch((thrown) => ignoreUnlessLabBug(thrown) ?? positions.delete(master.address)),
+      ),
+    );
   }
 
-  return startLoop(pauseMs, (pause) => readAll().then(pause, pause));
+  return startLoop(pauseMs, (pause) => readAll().catch(ignoreUnlessLabBug).then(pause));
 }

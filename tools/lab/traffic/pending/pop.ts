@@ -1,4 +1,5 @@
 import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
+import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { keyOf } from '../../judge/history/contents.ts';
 import type { PopStep } from '../../judge/invariants/pop.ts';
 import { type PendingTraffic, pendingClients, type PendingOptions } from './pending-traffic.ts';
@@ -35,7 +36,9 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
     const seen = seenOf(popped);
     if (fate === 2) {
       // Without a response, either the old or the new invisible time may apply.
-      const next = await operator.changeInvisibleTime(address, consumerGroup, popped, longerMs).catch(() => null);
+      const next = await operator
+        .changeInvisibleTime(address, consumerGroup, popped, longerMs)
+        .catch(ignoreUnlessLabBug);
       if (next === null) return;
       note({ what: 'hidden', ...seenOf(next), address, atMs: next.popTime });
       keep(async (master) => {
@@ -44,10 +47,7 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
       });
       return;
     }
-    const isAnswered = await operator.ack(address, consumerGroup, popped).then(
-      () => true,
-      () => false,
-    );
+    const isAnswered = await operator.ack(address, consumerGroup, popped).then(() => true, ignoreUnlessLabBug);
     // Without a response, the message may or may not be redelivered, so the ack is recorded as too late.
     note({ what: 'acknowledged', ...seen, ...(isAnswered ? {} : { untilMs: 0 }), address, atMs: Date.now() });
     if (isAnswered) keep((master) => operator.ack(master, consumerGroup, popped));

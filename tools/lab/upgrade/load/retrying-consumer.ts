@@ -1,5 +1,6 @@
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
+import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { keyOf } from '../../judge/history/contents.ts';
 import type { BackgroundLoop } from '../../traffic/loops.ts';
 import type { Site } from '../site.ts';
@@ -54,7 +55,7 @@ export class RetryingConsumer implements AsyncDisposable {
     await this.#operator.sendBack(address, failed).then(
       () => this.retries.push({ key: retryKeyOf(message), address, acceptedMs: Date.now() }),
       // A broker that refuses writes refuses retries too. Apache's consumers then keep the message themselves.
-      () => undefined,
+      ignoreUnlessLabBug,
     );
   }
 }
