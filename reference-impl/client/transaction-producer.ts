@@ -40,8 +40,6 @@ export interface HalfMessage {
 }
 
 export interface TransactionProducer extends AsyncDisposable {
-  /** See `Producer.publishQueues`. */
-  publishQueues(topic: string): Promise<readonly MessageQueue[]>;
   sendHalf(queue: Destination, message: MessageInit): Promise<HalfMessage>;
   /**
    * Commits or rolls back the transaction at `address`, or on the current master. Unlike Apache's client, waits for the response. Throws
@@ -98,7 +96,6 @@ export async function createTransactionProducer(options: TransactionProducerOpti
   }
 
   return {
-    publishQueues: (name) => producer.publishQueues(name),
     async sendHalf(queue, message) {
       const msgId = uniqKey();
       const own = { [PropertyName.TRAN_MSG]: 'true', [PropertyName.PGROUP]: producerGroup };

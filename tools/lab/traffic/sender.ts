@@ -24,6 +24,8 @@ export interface SendOrder {
   readonly isBatch?: boolean;
   readonly bodyBytes?: number;
   readonly properties?: Readonly<Record<string, string>>;
+  /** With false, the broker responds without waiting for its disk or its slaves. */
+  readonly waitStoreMsgOK?: boolean;
   /** Makes it a half message. The sender answers a broker's transaction check with this decision. */
   readonly decision?: TransactionDecision;
 }
@@ -83,9 +85,11 @@ export class Sender implements AsyncDisposable {
   }
 
   async send(order: SendOrder): Promise<SentRequest> {
-    const { to, keys, bodyBytes, properties } = order;
+    const { to, keys, bodyBytes, properties, waitStoreMsgOK } = order;
     const sentMs = Date.now();
-    const messages = keys.map((key) => contentsOf(key, bodyBytes, sentMs, properties));
+    const messages = keys.map((key) =>
+      Object.assign(contentsOf(key, bodyBytes, sentMs, properties), { waitStoreMsgOK }),
+    );
     const { outcome, end } = await this.#request(order, messages);
     const { kind, code, remark, brokerName, queueId, queueOffset, offsetMsgId } = outcome;
     const [answeredMs, ids] = [Date.now(), offsetMsgId?.split(',')];

@@ -27,7 +27,6 @@ import { type DirectKind, directKinds, type DirectMessage, orderOf } from './dir
 import { levelDelayMs } from './level-delay.ts';
 import type { Tolerance } from '../../judge/history/reading.ts';
 import { servedOf } from '../../traffic/deliveries.ts';
-import { contentsOf } from '../../traffic/lab-messages.ts';
 import { DirectSender } from '../../trial/direct-sender.ts';
 
 export interface MessageBatch {
@@ -86,11 +85,8 @@ export class DirectMessages implements MessageSource {
     const messages = await this.#prepare(server, batch);
     const { maxOffset: offset } = await logEnds(this.#trial, server);
     const { bodyBytes, properties } = orderOf(messages);
-    for (const message of messages)
-      await sendToSingleQueue(this.#trial, server, {
-        ...contentsOf(message.key, bodyBytes, Date.now(), properties),
-        waitStoreMsgOK: false,
-      });
+    for (const { key } of messages)
+      await sendToSingleQueue(this.#trial, server, { keys: [key], bodyBytes, properties, waitStoreMsgOK: false });
     const { key } = messages[0]!;
     if ((await this.#keyAt(server, offset)) !== key)
       throw new Inconclusive(`${server.name} stored other messages at the same time. Stop the producers first.`);

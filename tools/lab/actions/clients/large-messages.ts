@@ -9,7 +9,7 @@ const firstBytes = 1024 * 1024;
 /**
  * An extra producer that sends large messages as fast as the master accepts them. Its sends go into the trial's ledger.
  */
-export class LargeMessages implements AsyncDisposable {
+export class LargeMessages {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
 
@@ -26,12 +26,6 @@ export class LargeMessages implements AsyncDisposable {
   }
 
   async stop(): Promise<void> {
-    const producer = this.#producer;
-    this.#producer = null;
-    await producer?.stop();
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.stop();
+    await this.#producer?.stop();
   }
 }

@@ -10,7 +10,7 @@ const sendMsgTimeout = 30_000;
 const window = 2_000;
 
 /** A producer with a long send timeout, so that it receives responses that a fault has delayed. The ledger records its sends. */
-export class PatientProducer implements AsyncDisposable {
+export class PatientProducer {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
 
@@ -42,12 +42,6 @@ export class PatientProducer implements AsyncDisposable {
 
   /** Resolves when the sends in flight have ended. */
   async stop(): Promise<void> {
-    const producer = this.#producer;
-    this.#producer = null;
-    await producer?.stop();
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.stop();
+    await this.#producer?.stop();
   }
 }

@@ -11,7 +11,7 @@ import { Partition } from '../faults/partition.ts';
 const sendMsgTimeout = 30_000;
 
 /** Keeps sends waiting for replication while their master is replaced, using an extra producer with a long timeout. */
-export class WaitingSends implements AsyncDisposable {
+export class WaitingSends {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
   #sinceMs = 0;
@@ -45,16 +45,6 @@ export class WaitingSends implements AsyncDisposable {
     const tookMs = Date.now() - this.#sinceMs;
     if (tookMs > sendMsgTimeout)
       throw new Inconclusive(`The two failovers took ${tookMs} ms, and by then no send was waiting any more.`);
-    await this.#stop();
-  }
-
-  async #stop(): Promise<void> {
-    const producer = this.#producer;
-    this.#producer = null;
-    await producer?.stop();
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.#stop();
+    await this.#producer?.stop();
   }
 }

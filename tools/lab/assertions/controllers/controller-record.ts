@@ -82,17 +82,6 @@ export class ControllerRecord {
     await this.#sinceFault('same master').throughout('no election takes place', span);
   }
 
-  async awaitNoMaster(): Promise<void> {
-    const isGone = ({ masterBrokerId }: ReplicasInfoResponse) => masterBrokerId === null;
-    await until(
-      'the controllers count the master as dead',
-      () => this.#trial.record(),
-      isGone,
-      this.#trial.within('switch'),
-      describeControllerRecord(this.#trial),
-    );
-  }
-
   async awaitSameMasterReelected(): Promise<void> {
     const { masterBrokerId, masterEpoch } = this.remembered;
     const isAgain = (info: ReplicasInfoResponse) =>

@@ -8,7 +8,6 @@ import { noteAcknowledged } from '../../run/history-file.ts';
 import { createSingleQueue, sendAndReplicate, singleQueueTopic } from '../replication/copied-queue.ts';
 import { violationsOf, repeatedRows, type Delivery } from '../../judge/history/ledger.ts';
 import { keyRows } from '../../judge/presence.ts';
-import { contentsOf } from '../../traffic/lab-messages.ts';
 import { timerHold } from '../../traffic/sender.ts';
 
 /** More messages than a broker has threads for delivering timer messages. */
@@ -30,11 +29,7 @@ export class ForwardedTimers {
   async send(): Promise<void> {
     await createSingleQueue(this.#trial);
     this.#dueMs = Date.now() + delayMs;
-    const { properties } = timerHold(this.#dueMs);
-    await sendAndReplicate(
-      this.#trial,
-      keys.map((key) => contentsOf(key, undefined, Date.now(), properties)),
-    );
+    await sendAndReplicate(this.#trial, keys, timerHold(this.#dueMs).properties);
     for (const key of keys) noteAcknowledged(this.#trial.options.evidenceFolder, key);
   }
 

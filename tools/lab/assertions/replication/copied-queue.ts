@@ -1,8 +1,9 @@
-import type { MessageInit } from '../../../../reference-impl/client/send-request.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { provideTopic } from '../../traffic/provide-topic.ts';
+import type { SendOrder } from '../../traffic/sender.ts';
+import { DirectSender } from '../../trial/direct-sender.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { logEnds } from './log-files.ts';
 
@@ -19,20 +20,25 @@ export async function createSingleQueue(trial: Trial, brokers = trial.cluster.ru
 
 /** Resolves with the queue offset. Throws `ConditionFailure` unless the message is acknowledged. */
 export async function sendToSingleQueue(
-  { operator, group }: Trial,
+  trial: Trial,
   server: PlannedServer,
-  message: MessageInit = { body: Buffer.from(singleQueueTopic) },
+  order: Omit<SendOrder, 'to'> = { keys: ['single'] },
 ): Promise<number> {
-  const queue = { topic: singleQueueTopic, brokerName: group, queueId: 0 };
-  const { outcome } = await operator.send(addressOf(server), 'PID_single_queue', queue, message);
+  const { outcome } = await trial
+    .with(DirectSender)
+    .send(server, { topic: singleQueueTopic, queueId: 0 }, { bodyBytes: 100, ...order });
   if (outcome.kind !== 'SEND_OK')
     throw new ConditionFailure(`A send to ${server.name} ended with ${outcome.kind}: ${outcome.remark}`);
   return outcome.queueOffset!;
 }
 
-export async function sendAndReplicate(trial: Trial, messages: readonly MessageInit[]): Promise<void> {
+export async function sendAndReplicate(
+  trial: Trial,
+  keys: readonly string[],
+  properties?: SendOrder['properties'],
+): Promise<void> {
   const master = await trial.master();
-  for (const message of messages) await sendToSingleQueue(trial, master, message);
+  for (const key of keys) await sendToSingleQueue(trial, master, { keys: [key], properties });
   const { maxOffset } = await logEnds(trial, master);
   for (const slave of await trial.slaves())
     await until(
@@ -47,7 +53,7 @@ export async function fillSingleQueue(trial: Trial): Promise<void> {
   await createSingleQueue(trial);
   await sendAndReplicate(
     trial,
-    Array.from({ length: copiedMessages }, (_, i) => ({ body: Buffer.from(`copied-${i}`) })),
+    Array.from({ length: copiedMessages }, (_, i) => `copied-${i}`),
   );
 }
 

@@ -103,7 +103,7 @@ export function storedWithoutResponse(attempts: readonly SendAttempt[], log: rea
   return attempts.filter((attempt) => attempt.outcome === 'unknown' && readable.has(attempt.key));
 }
 
-function placeName(row: SendAttempt | Delivery): string {
+export function placeName(row: SendAttempt | Delivery): string {
   return `${queueName(row)}@${row.queueOffset}`;
 }
 

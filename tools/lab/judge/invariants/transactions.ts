@@ -1,13 +1,7 @@
 import { inChosenQueue } from './chosen-queue.ts';
 import { contentsKept } from '../history/contents.ts';
-import {
-  type Delivery,
-  groupBy,
-  type OutcomeKind,
-  queueName,
-  type Violation,
-  violationsOf,
-} from '../history/ledger.ts';
+import { type Delivery, groupBy, type OutcomeKind, type Violation, violationsOf } from '../history/ledger.ts';
+import { placeName } from './messages.ts';
 
 export type TransactionDecision = 'COMMIT_MESSAGE' | 'ROLLBACK_MESSAGE';
 
@@ -41,7 +35,7 @@ export function checkTransactions(steps: readonly TransactionStep[], log: readon
   const places = groupBy(log, ({ key }) => key);
   const found = steps.flatMap(({ what, key, decision, outcome }) => {
     if (what !== 'sent') return [];
-    return { key, decision, outcome, places: (places.get(key) ?? []).map(placeOf) };
+    return { key, decision, outcome, places: (places.get(key) ?? []).map(placeName) };
   });
   const commits = found.filter(({ decision }) => decision === 'COMMIT_MESSAGE');
   const doubled = commits.filter(({ places }) => places.length > 1);
@@ -71,8 +65,4 @@ export function openTransactions(steps: readonly TransactionStep[], log: readonl
   return steps
     .filter((step) => step.what === 'sent' && step.outcome === 'SEND_OK' && !hasEnded(step))
     .map(({ key }) => key);
-}
-
-function placeOf(row: Delivery): string {
-  return `${queueName(row)}@${row.queueOffset}`;
 }
