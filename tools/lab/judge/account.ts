@@ -35,6 +35,11 @@ export interface Judgement {
   readonly settles?: readonly string[];
 }
 
+/** The keys of the messages that are certainly gone, whether or not that is allowed or intended. */
+export function absentKeys({ fates }: Judgement): Set<string> {
+  return new Set([...fates.keys()].filter((key) => !['found', 'unchecked'].includes(fates.get(key)!.class)));
+}
+
 export type MessageAccount = Readonly<Record<MessageClass | 'acknowledged', number>> & {
   readonly allowances: readonly (LossEvent & { readonly count: number; readonly survivor?: string })[];
 };

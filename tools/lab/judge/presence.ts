@@ -3,7 +3,7 @@ import type { Judgement } from './account.ts';
 import { classify } from './classify.ts';
 import { passedIn } from './deadlines.ts';
 import { contentsKept } from './history/contents.ts';
-import { type SendReceipt, type Violation, type Delivery, keysOf } from './history/ledger.ts';
+import { type SendReceipt, type Violation, type Delivery, keysOf, violationsOf } from './history/ledger.ts';
 import type { Wait, BaseReading, GroupEvidence, MasterStanding } from './history/reading.ts';
 import { movedMessages } from './invariants/messages.ts';
 import type { DeliveryKind, Sighting, Earlier } from './sighting.ts';
@@ -21,6 +21,8 @@ export interface PresenceEvidence extends BaseReading {
   readonly wait: Wait;
   /** For messages that keep the queue offset of their acknowledgement: what the broker that was read is. Only `confirmed` proves a loss. */
   readonly standing?: MasterStanding;
+  /** Keys that a consumer received. It must have every message that is served, unless one is lost. */
+  readonly delivered?: ReadonlySet<string>;
   /** Keys that every replica has in its commit log. */
   readonly logKeys?: ReadonlySet<string>;
   /** Keys that the scenario gives up on purpose. */
@@ -56,11 +58,20 @@ export function judgePresence(reading: PresenceInput, earlier?: Earlier): Judgem
         send: 'outcome' in row ? row : undefined,
       }),
     );
-  const judgement = classify(sightings, { ...reading, fields: marks?.fields }, earlier);
+  // A consumer skips the messages that reuse the offsets of lost ones, so deliveries count only if none is lost.
+  const skipped = sightings.every(({ state }) => state === 'found') ? undeliveredKeys(reading) : new Set<string>();
+  const withDelivery = (one: Sighting): Sighting =>
+    skipped.has(one.key) ? { key: one.key, kind: 'delivery', state: 'missing' } : one;
+  const judgement = classify(sightings.map(withDelivery), { ...reading, fields: marks?.fields }, earlier);
   return {
     ...judgement,
     violations: [
       ...judgement.violations,
+      ...violationsOf(
+        'no-skip',
+        keyRows(skipped.difference(keysOf(sightings))),
+        'readable messages without an acknowledgement were not delivered',
+      ),
       ...movedMessages(
         sent.filter((row) => 'outcome' in row),
         placed,
@@ -68,6 +79,10 @@ export function judgePresence(reading: PresenceInput, earlier?: Earlier): Judgem
       ...contentsKept(sent, rows),
     ],
   };
+}
+
+export function undeliveredKeys({ served, delivered }: Pick<PresenceInput, 'served' | 'delivered'>): Set<string> {
+  return delivered === undefined ? new Set() : keysOf(served ?? []).difference(delivered);
 }
 
 /** The rows of messages of which only the keys are known. */

@@ -2,6 +2,8 @@ import path from 'node:path';
 import { temporaryFolder } from '../machine/folders.ts';
 import { lastLines } from '../machine/processes.ts';
 import { ProcessExit } from '../../base/errors.ts';
+import { type FeatureEvent, type FeatureVerdict, judgeFeature } from '../judge/client-feature.ts';
+import { keysOf } from '../judge/history/ledger.ts';
 import { cachedJavaBuild } from './cached-build.ts';
 import { startProgram } from './client-program.ts';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
@@ -39,6 +41,7 @@ export interface ClientFeatureRun {
   readonly say: (line: string) => void;
 }
 
+const shownMax = 5;
 const version = '5.3.3';
 const sourceFolder = path.join(import.meta.dirname, 'features');
 /** Shared with the programs in the `java` folder. */
@@ -67,23 +70,46 @@ export async function runClientFeatures(run: ClientFeatureRun): Promise<boolean>
   });
   /** The result of `loseServer`. A failure is rethrown after the client has exited. */
   const losing: Promise<PromiseSettledResult<void>[]>[] = [];
-  const verdicts: string[] = [];
+  const events = new Map<string, FeatureEvent[]>(features.map((feature) => [feature, []]));
+  let isDone = false;
   const logFile = path.join(folder.path, 'client.log');
   const line = { command: 'java', args, env: { ROCKETMQ_HOME: folder.path, ...signingEnvironment(account) } };
   await using program = await startProgram({ ...line, title: 'client', folder: folder.path, logFile }, (text) => {
-    if (text === 'half') {
-      if (loseServer !== null) losing.push(Promise.allSettled([loseServer()]));
-      return;
-    }
-    const verdict = /^\S+: (works|FAILS)\./.exec(text)?.[1];
-    if (verdict !== undefined) verdicts.push(verdict);
-    say(text);
+    if (isDone) return;
+    const [feature, event, key = '', detail] = text.split('\t');
+    if (events.has(feature!)) events.get(feature!)!.push({ event: event as FeatureEvent['event'], key, text: detail });
+    else if (text === 'half') losing.push(Promise.allSettled([loseServer?.()]));
+    else if (text === 'done') isDone = true;
+    else say(text);
   });
   await program.ended;
   const failed = (await Promise.all(losing)).flat().find(({ status }) => status === 'rejected');
   if (failed?.status === 'rejected') throw failed.reason;
-  // Exit code 1 alone is not an error: the client exits with it after reporting a failed feature.
-  if (verdicts.length < features.length)
-    throw program.failure ?? new ProcessExit(`The client exited early:\n${lastLines(logFile)}`);
-  return verdicts.every((verdict) => verdict === 'works');
+  if (!isDone) throw program.failure ?? new ProcessExit(`The client exited early:\n${lastLines(logFile)}`);
+  const verdicts = Array.from(events, ([feature, own]) => {
+    const verdict = judgeFeature(own, loseServer !== null);
+    for (const text of resultLines(feature, own, verdict)) say(text);
+    return verdict;
+  });
+  return verdicts.every(({ works }) => works);
+}
+
+function resultLines(feature: string, events: readonly FeatureEvent[], verdict: FeatureVerdict): string[] {
+  const { works, missing, repeated, unwanted } = verdict;
+  const { acknowledged = [], withdrawn = [], failed = [], mistake = [] } = Object.groupBy(events, ({ event }) => event);
+  const examples = Object.entries({ missing, twice: repeated, 'came, and should not have': unwanted })
+    .filter(([, keys]) => keys.size > 0)
+    .map(
+      ([what, keys]) =>
+        `  ${what}: ${[...keys].sort().slice(0, shownMax).join(' ')}${keys.size > shownMax ? ' …' : ''}`,
+    );
+  return [
+    `${feature}: ${works ? 'works' : 'FAILS'}. ${keysOf(acknowledged).size} messages to come, ${missing.size} missing, ` +
+      `${repeated.size} twice; ${keysOf(withdrawn).size} not to come, ${unwanted.size} came`,
+    ...examples,
+    ...mistake.slice(0, shownMax).map(({ text }) => `  ${text}`),
+    ...failed
+      .slice(-1)
+      .map(({ text }) => `  ${failed.length} sends failed and were tried again, the last with ${text}`),
+  ];
 }

@@ -144,3 +144,11 @@ test('stopped consumers are explained by the settings of the slave and the NameS
   assert.match(remedies.join(), /slaveReadEnable.*supportActingMaster/);
   assert.doesNotMatch(remedies.join(), /enableRemoteEscape/);
 });
+
+test('the table shows every loss that the judge has counted, also after the outage was recorded', () => {
+  const messages = { acknowledged: 900, found: 897, lost: 0, allowed: 3, deleted: 0, unchecked: 0, allowances: [] };
+  assert.partialDeepStrictEqual(rowOf(killed, { ...scenarioWith('x'), messages }, outage), {
+    loss: 'yes',
+    lostMessages: 3,
+  });
+});

@@ -32,7 +32,7 @@ export interface FailureRow {
   readonly remedies: readonly string[];
 }
 
-type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'knownIssues'>;
+type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'knownIssues' | 'messages'>;
 
 /** @param outage null if the scenario did not get as far as measuring it */
 export function rowOf(
@@ -62,7 +62,7 @@ export function rowOf(
     stoppedMs,
     watchedMs: outage?.watchedMs ?? null,
     loss,
-    lostMessages: (loss === 'yes' ? lostCount(outage) : loss === 'stranded' ? outage?.stranded : null) || null,
+    lostMessages: (loss === 'yes' ? lostCount(result, outage) : loss === 'stranded' ? outage?.stranded : null) || null,
     workload: outage?.workload ?? [],
     clients,
     verdict,
@@ -103,7 +103,7 @@ const verdictRemarks: Readonly<Record<Exclude<Verdict, 'pass'>, string>> = {
 /** Returns the table's loss cell. The scenario reports only losses that the settings forbid, so the allowed ones are added here. */
 function lossCell(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow['loss'] {
   if (result !== undefined && mayHaveLost(result)) return lossOf(result).answer;
-  if (lostCount(outage) > 0) return 'yes';
+  if (lostCount(result, outage) > 0) return 'yes';
   if (outage === null) return 'unknown';
   // A killed or paused process keeps its disk, but a lost machine may never return.
   const isDestroyed = failure.kind === 'lost';
@@ -114,7 +114,9 @@ function lossCell(failure: FailureCase, result: Result | undefined, outage: Outa
   return isCounted && result !== undefined ? lossOf(result).answer : 'unknown';
 }
 
-function lostCount(outage: Outage | null): number {
+function lostCount(result: Result | undefined, outage: Outage | null): number {
+  if (result?.messages !== undefined) return result.messages.lost + result.messages.allowed;
+  // Older results lack the judge's account.
   const { messages, workload = [], stockClients = [] } = outage ?? {};
   const counts = [messages, ...workload, ...stockClients.map(({ afterwards }) => afterwards)];
   return counts.reduce((sum, one) => sum + (one?.lost ?? 0), 0);

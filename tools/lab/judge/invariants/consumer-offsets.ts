@@ -1,4 +1,11 @@
-import { groupBy, type ConsumerProgress, queueName, type Violation, occurrencesOf } from '../history/ledger.ts';
+import {
+  groupBy,
+  type ConsumerProgress,
+  queueName,
+  type Violation,
+  occurrencesOf,
+  violation,
+} from '../history/ledger.ts';
 
 /** A period in which all replicas were running and connected. Unix time in ms. */
 export interface FaultFreePeriod {
@@ -30,6 +37,12 @@ export function checkConsumerOffsets(rows: readonly ConsumerProgress[], calm: re
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
   const behind = [...queues.values()].flatMap((queue) => furtherBack(queue, calm));
   return occurrencesOf('group-progress', behind, "a new master moved a consumer group's offset backwards");
+}
+
+/** A consumer whose offset is past the end of its queue would skip the next messages there. */
+export function offsetsWithinQueues(queues: readonly { consumerOffset: number; brokerOffset: number }[]): Violation[] {
+  const beyond = queues.filter(({ consumerOffset, brokerOffset }) => consumerOffset > brokerOffset);
+  return beyond.length === 0 ? [] : [violation('no-skip', 'consumer offsets are past the end of their queue', beyond)];
 }
 
 function furtherBack(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): object[] {

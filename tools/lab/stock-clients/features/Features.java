@@ -1,18 +1,16 @@
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tests features of the published clients concurrently, prints a result for each, and exits with 0 if all work. Arguments:
+ * Tests features of the published clients concurrently, and prints their events. Arguments:
  * NameServers, Proxy endpoint or "", messages per feature, messages per second, whether a failover is expected, feature names. Prints
- * "half" once every feature has sent half of its messages.
+ * "half" once every feature has sent half of its messages, and "done" at the end.
  */
 public final class Features {
   private static final long QUIET_MS = 2_000;
@@ -22,15 +20,15 @@ public final class Features {
   public static void main(String[] args) throws Exception {
     Site site = new Site(args[0], args[1], Integer.parseInt(args[2]), Integer.parseInt(args[3]),
         Boolean.parseBoolean(args[4]));
-    Map<String, Tally> tallies = new LinkedHashMap<>();
+    List<Tally> tallies = new ArrayList<>();
     ExecutorService threads = Executors.newCachedThreadPool();
     List<Future<?>> running = new ArrayList<>();
     for (String name : Arrays.asList(args).subList(5, args.length)) {
-      Tally tally = new Tally();
-      tallies.put(name, tally);
+      Tally tally = new Tally(name);
+      tallies.add(tally);
       running.add(threads.submit(() -> run(name, site, tally)));
     }
-    Iterator<Tally> each = tallies.values().iterator();
+    Iterator<Tally> each = tallies.iterator();
     for (Future<?> one : running) {
       Tally tally = each.next();
       while (tally.sent() < site.messages / 2 && !one.isDone()) {
@@ -43,12 +41,9 @@ public final class Features {
     }
     // Allow time for duplicate or unexpected messages to arrive.
     TimeUnit.MILLISECONDS.sleep(QUIET_MS);
-    boolean allWork = true;
-    for (Map.Entry<String, Tally> entry : tallies.entrySet()) {
-      allWork &= entry.getValue().report(entry.getKey(), site.mayFail);
-    }
+    System.out.println("done");
     System.out.flush();
-    Runtime.getRuntime().halt(allWork ? 0 : 1); // skip the clean shutdown, which takes seconds and affects no result
+    Runtime.getRuntime().halt(0); // skip the clean shutdown, which takes seconds and affects no result
   }
 
   private static void run(String name, Site site, Tally tally) {
@@ -57,7 +52,7 @@ public final class Features {
       // After a failover, a message that was received but not acknowledged stays invisible for up to a minute.
       tally.await(site.mayFail ? 120_000 : 60_000);
     } catch (Throwable e) {
-      tally.mistake("stopped by " + String.valueOf(e).replaceAll("\\s+", " "));
+      tally.mistake("stopped by " + e);
     }
   }
 

@@ -5,11 +5,13 @@ import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { listText } from '../../../base/text/list.ts';
 import { LoadAwareDeadline } from '../../../base/waiting/load-aware-deadline.ts';
-import { until } from '../../../base/waiting/until.ts';
+import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
 import { OutageMeter } from '../../assertions/messages/outage-meter.ts';
 import { noticedAfterMs, recoveredAfterMs, routeExpiryMs } from '../../assertions/messages/outage-times.ts';
 import { lastFaultMs } from '../../assertions/messages/site-writes.ts';
 import { checkTopic } from '../../assertions/messages/topic-check.ts';
+import { absentKeys } from '../../judge/account.ts';
+import { keyRows } from '../../judge/presence.ts';
 import {
   type ClientEvent,
   clientGapMs,
@@ -103,22 +105,16 @@ export class ClientProbes implements MessageSource, AsyncDisposable {
     await this.#watch(() => this.#measured.every(isWell), catchUpMs);
     await this[Symbol.asyncDispose]();
     const passedMs = Date.now() - clientSteadyMs;
-    const counted: ClientOutage[] = [];
-    for (const outage of this.#measured) {
-      const { kind } = outage;
-      const skipped = new Set(skippedKeys(this.#events.get(kind)!, passedMs));
-      const sent = keysOf(this.#sends.filter(({ topic }) => topic === topicOf(kind)));
-      const lost = await this.#absent(topicOf(kind), sent.union(skipped));
-      if (!clientKinds[kind].sends) this.#judgeSkipped(kind, lost);
+    const counted = async (outage: ClientOutage): Promise<ClientOutage> => {
+      const events = this.#events.get(outage.kind)!;
       const afterwards = {
-        resumes: this.#worksSince(kind, recoveredMs),
-        lost: lost.size,
-        skipped: skipped.difference(lost).size,
-        repeated: repeatedCount(this.#events.get(kind)!),
+        resumes: this.#worksSince(outage.kind, recoveredMs),
+        ...(await this.#judge(outage.kind, skippedKeys(events, passedMs))),
+        repeated: repeatedCount(events),
       };
-      counted.push({ ...outage, afterwards });
-    }
-    trial.with(OutageMeter).addClients(counted);
+      return { ...outage, afterwards };
+    };
+    trial.with(OutageMeter).addClients(await Promise.all(this.#measured.map(counted)));
   }
 
   get hasUnchecked(): boolean {
@@ -197,31 +193,31 @@ export class ClientProbes implements MessageSource, AsyncDisposable {
     return this.#events.get(kind)!.filter(({ atMs, isDone }) => isDone && atMs > sinceMs).length > 2;
   }
 
-  /** The keys that no master serves. */
-  async #absent(topic: string, keys: ReadonlySet<string>): Promise<ReadonlySet<string>> {
-    if (keys.size === 0) return keys;
-    const poll = async () => keys.difference(keysOf(await drain(this.#trial.operator, topic, 'verdict')));
-    const read = () => until(`${topic} is readable`, poll, () => true, this.#trial.within('switch'));
-    const missing = await read();
-    // The last messages become readable only when the slaves have confirmed them.
-    return missing.size === 0 ? missing : await delay(clientGapMs).then(read);
-  }
-
-  /** Every replica had the consumers' messages before the failure, so no setting allows their loss. */
-  #judgeSkipped(kind: ClientKind, lost: ReadonlySet<string>): void {
-    if (lost.size === 0) return;
-    const { evidenceFolder } = this.#trial.options;
-    const sent = Array.from(lost, (n) => ({ key: `${topicOf(kind)}-${n}` }));
-    for (const { key } of sent) noteAcknowledged(evidenceFolder, key);
-    this.#violations.push(
-      ...this.#trial.history.record({
+  /** Looks on the masters for a producer's messages, or for those that a consumer has skipped. */
+  async #judge(kind: ClientKind, skipped: readonly string[]): Promise<{ lost: number; skipped: number }> {
+    const [trial, topic, { sends }] = [this.#trial, topicOf(kind), clientKinds[kind]];
+    // The keys of every consumer count from 0. Their rows name no broker, so no setting allows their loss.
+    const rowsOf = (keys: Iterable<string>) => keyRows(Array.from(keys, (key) => (sends ? key : `${topic}-${key}`)));
+    const sent = sends ? this.#sends.filter((send) => send.topic === topic) : rowsOf(skipped);
+    if (sent.length === 0) return { lost: 0, skipped: 0 };
+    const read = async () => {
+      const served = rowsOf(keysOf(await drain(trial.operator, topic, 'verdict')));
+      return {
         type: 'presence',
-        kind: kind === 'timer' ? 'timer' : 'message',
+        kind: kind === 'timer' ? kind : 'message',
         sent,
-        served: [],
-        wait: 'full',
-      }).violations,
-    );
+        served,
+        group: groupEvidence(trial),
+      } as const;
+    };
+    const { reading } = await trial.history.poll(`${topic} has its messages`, read, trial.within('switch'));
+    // `checkRemaining` records the producers' messages.
+    if (sends) return { lost: absentKeys(trial.history.preview(reading)).size, skipped: 0 };
+    for (const { key } of sent) noteAcknowledged(trial.options.evidenceFolder, key);
+    const judgement = trial.history.record(reading);
+    this.#violations.push(...judgement.violations);
+    const lost = absentKeys(judgement).size;
+    return { lost, skipped: sent.length - lost };
   }
 
   /** Returns at the deadline too: a client that does not work is a result. */

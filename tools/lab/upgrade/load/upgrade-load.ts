@@ -4,9 +4,10 @@ import {
   type SendReceipt,
   type Delivery,
   type Violation,
-  violation,
   keysOf,
 } from '../../judge/history/ledger.ts';
+import { absentKeys } from '../../judge/account.ts';
+import { offsetsWithinQueues } from '../../judge/invariants/consumer-offsets.ts';
 import { deliveredMessagesKept } from '../../judge/invariants/delivered.ts';
 import { unboundedLossWindow, acknowledgedOf, checkHistory, sendsText } from '../../judge/invariants/checker.ts';
 import { storedWithoutResponse } from '../../judge/invariants/messages.ts';
@@ -16,14 +17,14 @@ import type { Ledger } from '../../traffic/ledger-files.ts';
 import { readerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { withOrigins } from '../../judge/origins.ts';
-import { keyRows } from '../../judge/presence.ts';
+import { keyRows, undeliveredKeys } from '../../judge/presence.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember, nextMaster } from '../site.ts';
 import type { UpgradePlan } from '../plan-file.ts';
 import { DelayedLoad, whyNoDelayedMessages } from './delayed-load.ts';
 import { delayedConsumers, delayedTopic } from './load-topic.ts';
 import type { ProductionLoad } from './production-load.ts';
-import type { InSyncLogs } from './second-loss.ts';
+import type { InSyncLogs } from '../../judge/invariants/second-loss.ts';
 import { slaveLogs } from './slave-logs.ts';
 import { noLoss } from '../../assertions/messages/message-evidence.ts';
 import { isLoss } from '../../judge/checks.ts';
@@ -134,7 +135,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   /**
    * Stops the producers, waits for consumers to catch up, reads every master, and compares the result with the ledger.
-   * `losses` reports the messages in `lost`, except those that the scenario has `sacrificed`.
+   * `losses` reports the messages in `lost` and `skipped`, except those that the scenario has `sacrificed`.
    * @param goesOn keep the consumer running, so that producers can start again
    * @param owedUntilMs do not wait for in-sync replicas to have messages acknowledged after this time
    */
@@ -145,7 +146,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   ): Promise<MessageCheck & InSyncLogs & { readonly losses: readonly Violation[] }> {
     await this.off();
     const log = await this.#readable();
-    const skipped = await this.#undelivered(new Set(log.map(({ key }) => key)));
+    const skipped = await this.#undelivered(log);
+    const delivered = new Set(this.#ledger.tally.deliveredKeys);
     if (!goesOn) await this.#traffic.stop();
     const skippers = await this.#offsetsBeyondTheEnd();
     // Rows from a discarded store get a different group name, because offsets restart in the new store.
@@ -176,7 +178,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       confirmed: owed,
       deadline,
     });
-    const { lost, violations } = checkHistory({ ...messages, replicas, progress: [], calm: [] });
+    const { lost: unserved, violations } = checkHistory({ ...messages, replicas, progress: [], calm: [] });
     const group = this.#group;
     const judged = this.#history.record({
       type: 'presence',
@@ -184,22 +186,27 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       sent: this.attempts,
       served: whole,
       wait: 'full',
-      logKeys: keysInEveryLog(site, lost),
+      logKeys: keysInEveryLog(site, unserved),
+      delivered: sacrificed === undefined ? delivered : undefined,
       sacrificed,
       group,
     });
+    const absent = absentKeys(judged);
+    const lost = unserved.filter(({ key }) => absent.has(key));
+    const losses = judged.violations.filter(isLoss);
     const repeated = deliveries.length - new Set(deliveries.map(placeOf)).size;
     const text = `${this.#summary(log, lost.length, repeated)}, not delivered: ${skipped}${unread}`;
     const unknownStored = storedWithoutResponse(this.#ledger.attempts, log).length;
     const figures = { ...this.figures, unknownStored, readable: log.length };
     const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
-    const early = await this.#givenTooEarly(deliveries, whole, new Set(lost.map(({ key }) => key)));
+    const early = await this.#givenTooEarly(deliveries, whole, keysOf(unserved));
     const { overdue, ...delayed } = await this.#checkDelayed();
     const production = await this.#options.production?.check(this.#runningGroups, this.#history);
     return {
       lost,
-      losses: judged.violations.filter(isLoss),
+      losses: losses.filter(({ dependsOnTiming }) => !dependsOnTiming),
       violations: [
+        ...losses.filter(({ dependsOnTiming }) => dependsOnTiming),
         ...[...violations, ...early].map((one) => withOrigins(one, this.attempts, group)),
         ...skippers,
         ...overdue,
@@ -303,14 +310,11 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     await until('all acknowledged messages are readable', poll, ended, deadline);
   }
 
-  /** Waits until the consumer has received these keys or stops making progress, and returns how many are missing. */
-  async #undelivered(keys: ReadonlySet<string>): Promise<number> {
-    let undelivered = [...keys];
+  /** Waits until the consumer has received these messages or stops making progress, and returns how many are missing. */
+  async #undelivered(served: readonly Delivery[]): Promise<number> {
     let last = { missing: -1, sinceMs: 0 };
     const poll = () => {
-      const { tally } = this.#ledger;
-      undelivered = undelivered.filter((key) => !tally.deliveredKeys.has(key));
-      const missing = undelivered.length;
+      const missing = undeliveredKeys({ served, delivered: this.#ledger.tally.deliveredKeys }).size;
       if (missing !== last.missing) last = { missing, sinceMs: Date.now() };
       return last;
     };
@@ -318,20 +322,15 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return (await until('consumers have received all readable messages', poll, ended, this.#options.deadline)).missing;
   }
 
-  /** Finds consumer offsets past the end of their queue. A returning consumer would skip the next messages there. */
   async #offsetsBeyondTheEnd(): Promise<Violation[]> {
     const { site } = this.#options;
     const requests = this.#runningGroups.flatMap((group) =>
       this.consumers.map(async ({ topic, consumerGroup }) => {
         const { address } = await nextMaster(site, group, this.#options.deadline);
-        const { queues } = await site.operator.consumeStats(address, consumerGroup, topic);
-        return queues.filter(({ consumerOffset, brokerOffset }) => consumerOffset > brokerOffset);
+        return (await site.operator.consumeStats(address, consumerGroup, topic)).queues;
       }),
     );
-    const beyond = (await Promise.all(requests)).flat();
-    return beyond.length === 0
-      ? []
-      : [violation('no-skip', 'consumer offsets are past the end of their queue', beyond)];
+    return offsetsWithinQueues((await Promise.all(requests)).flat());
   }
 
   /**

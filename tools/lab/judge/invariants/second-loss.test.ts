@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Delivery, ReplicaLog } from '../../judge/history/ledger.ts';
+import type { Delivery, ReplicaLog } from '../history/ledger.ts';
 import { secondLoss } from './second-loss.ts';
 
 const [master, joined] = ['127.0.0.1:1', '127.0.0.1:2'];

@@ -1,5 +1,5 @@
-import type { Delivery, ReplicaLog, Violation } from '../../judge/history/ledger.ts';
-import { acknowledgedInEverySyncReplica } from '../../judge/invariants/replicas.ts';
+import type { Delivery, ReplicaLog, Violation } from '../history/ledger.ts';
+import { acknowledgedInEverySyncReplica } from './replicas.ts';
 
 export interface InSyncLogs {
   /** The acknowledged messages that the masters return. */

@@ -1,0 +1,35 @@
+// Judges the test of one feature of Apache's clients, which `clients` runs.
+import { absentKeys } from './account.ts';
+import { keysOf, repeatedRows } from './history/ledger.ts';
+import { judgePresence } from './presence.ts';
+
+export interface FeatureEvent {
+  /** `withdrawn`: rolled back, recalled or filtered out. `failed`: a send that is tried again. `mistake`: the client saw wrong behaviour. */
+  readonly event: 'acknowledged' | 'withdrawn' | 'failed' | 'delivered' | 'mistake';
+  readonly key: string;
+  readonly text?: string;
+}
+
+export interface FeatureVerdict {
+  readonly works: boolean;
+  readonly missing: ReadonlySet<string>;
+  readonly repeated: ReadonlySet<string>;
+  readonly unwanted: ReadonlySet<string>;
+}
+
+/** @param mayRepeat whether duplicates are allowed, as after a failover */
+export function judgeFeature(events: readonly FeatureEvent[], mayRepeat: boolean): FeatureVerdict {
+  const {
+    acknowledged = [],
+    withdrawn = [],
+    failed = [],
+    delivered = [],
+    mistake = [],
+  } = Object.groupBy(events, ({ event }) => event);
+  const missing = absentKeys(judgePresence({ kind: 'message', sent: acknowledged, served: delivered, wait: 'full' }));
+  // A failed send may have been stored, so its retry may cause a duplicate.
+  const repeated = keysOf(repeatedRows(delivered)).difference(keysOf(failed));
+  const unwanted = keysOf(withdrawn).intersection(keysOf(delivered));
+  const works = missing.size + unwanted.size + mistake.length === 0 && (mayRepeat || repeated.size === 0);
+  return { works, missing, repeated, unwanted };
+}
