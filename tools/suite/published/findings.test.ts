@@ -22,6 +22,13 @@ function partitionsOf(build: Build): [losing: number, of: number] {
   return [own.filter(hasLost).length, own.length];
 }
 
+/** From the generated page. The READMEs give one figure for both releases. */
+function brokenStatements(): [broken: number, of: number] {
+  const totals = /makes (\d+) statements[^#]*- 5\.3\.3: .*, (\d+) do not hold.*\n- 5\.5\.1: .*, \2 do not hold/;
+  const [, all, broken] = totals.exec(read('docs/reference/statements.md')) ?? [];
+  return [Number(broken), Number(all)];
+}
+
 /** The numbers in the section of findings, without its table, links and releases. */
 function countsIn(readme: string): number[] {
   const prose = readme.split('\n## ')[1]!.replaceAll(/^\|.*|\]\([^)]*\)|\d+\.\d+\.\d+/gm, '');
@@ -31,6 +38,7 @@ function countsIn(readme: string): number[] {
 test('every number in the findings of both READMEs is that of the records', () => {
   const [{ stock, patched }, { reproduced, selected }] = [observedCauses(), headlineFigures()];
   const shares = [
+    brokenStatements(),
     partitionsOf({ release: '5.5.1' }),
     partitionsOf(patchedBuild()),
     [patched, stock],

@@ -4,13 +4,14 @@ import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
+import { fixtureReport } from '../report/fixture/run.ts';
 import { renderHtml } from '../report/html/page.ts';
 import { renderRun } from '../report/outputs/console.ts';
 import { renderStepSummary } from '../report/outputs/github.ts';
 import { builtInScenarios, scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import { statementsOfRun } from '../report/statements/of-run.ts';
 import { guideTag, isOfGuide, statementSections } from '../report/statements/sections.ts';
-import { reportSchema, type RunReport, type ScenarioResult, type StepResult } from '../report/types.ts';
+import type { RunReport, ScenarioResult, StepResult } from '../report/types.ts';
 import { publishableRun } from './publishable.ts';
 import { compactRun } from './record.ts';
 import { publishedReleases } from './standing.ts';
@@ -41,21 +42,7 @@ function explained(id: string, phrase: string, issue: string): ScenarioResult {
 }
 
 function reportOf(scenarios: readonly ScenarioResult[], fields: Partial<RunReport> = {}): RunReport {
-  return {
-    schema: reportSchema,
-    run: 'one',
-    target: 'reference',
-    guest: null,
-    profile: 'compressed',
-    seed: 1,
-    selection: { features: [], tags: guideTag },
-    shard: null,
-    startedMs: 0,
-    durationMs: 0,
-    versions: {},
-    scenarios,
-    ...fields,
-  };
+  return { ...fixtureReport(scenarios), seed: 1, selection: { features: [], tags: guideTag }, ...fields };
 }
 
 const judgedIn = (report: RunReport) => statementsOfRun(report).flatMap(({ statements }) => statements);

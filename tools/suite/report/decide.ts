@@ -36,7 +36,7 @@ export function isExplained({ verdict = 'fail', credit }: StepResult): boolean {
   return verdict === 'fail' && credit?.isComplete === true;
 }
 
-/** The verdict of a scenario's own steps, without the final audit. Documented statements are judged by it. */
+/** The verdict of a scenario's own steps, without the final audit. */
 export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 'steps'>): Verdict {
   const own = steps.filter(({ kind }) => kind !== 'Hook');
   const failed = failedSteps(own);
