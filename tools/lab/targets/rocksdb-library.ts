@@ -3,6 +3,7 @@ import { mkdir, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { openPromise } from 'yauzl';
+import { SetupError } from '../../base/errors.ts';
 
 /** The start of the names of RocksDB's native libraries, by Node's platform and architecture. */
 const libraries: Readonly<Record<string, string>> = {
@@ -23,7 +24,9 @@ export async function unpackRocksdb(lib: string, folder: string): Promise<void> 
   // The folder appears atomically, because a partial library would crash the JVM.
   const unfinished = `${folder}.new`;
   await mkdir(unfinished, { recursive: true });
-  const archive = await openPromise(path.join(lib, jar));
+  const archive = await openPromise(path.join(lib, jar)).catch((cause: unknown) => {
+    throw new SetupError(`${jar} in ${lib} is damaged. Delete that folder, so that it is downloaded again.`, { cause });
+  });
   for await (const entry of archive.eachEntry()) {
     if (!entry.fileName.startsWith(library)) continue;
     const file = path.join(unfinished, path.basename(entry.fileName));
