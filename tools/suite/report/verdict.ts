@@ -6,7 +6,7 @@ import { auditRemarks } from './text/audit-remarks.ts';
 import { isProvenFailure } from './decide.ts';
 import { gateTag, leftOutOfGate } from './gate-faults.ts';
 import { lossOf, lossText, mayHaveLost } from './loss.ts';
-import { failedStep, severityRank, reasonFor } from './text/reason.ts';
+import { failedStep, severityRank, reasonFor, stepsToFailure } from './text/reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
 import { leftUncheckedText, outrankedStepText } from './text/left-unchecked.ts';
@@ -138,7 +138,7 @@ export function verdictLabel(scenario: ScenarioResult): string {
 
 const reasonLengthMax = 600;
 
-/** Why a scenario did not pass, starting with what was expected and what was seen. Empty if it passed. */
+/** Why a scenario did not pass. Empty if it passed. */
 export function reasonOf(scenario: ScenarioResult): string {
   const found = reasonFor(scenario)?.text ?? '';
   const all = isFlaky(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;
@@ -148,6 +148,19 @@ export function reasonOf(scenario: ScenarioResult): string {
 /** The reason, followed by where to look. */
 export function reasonWithClues(scenario: ScenarioResult): string {
   return [reasonOf(scenario), ...remarksOn(scenario)].join(' ');
+}
+
+export const stepsHeading = 'Steps before the failure:';
+
+/** A numbered list of the steps that led to a failure, with its heading. Empty if the reason needs none. */
+export function stepLines(scenario: ScenarioResult): string[] {
+  const lines = stepsToFailure(scenario).map((text, i) => `  ${i + 1}. ${text}`);
+  return lines.length === 0 ? [] : [stepsHeading, ...lines];
+}
+
+/** Like `reasonWithClues`, followed by `stepLines`, for outputs that allow several lines. */
+export function reasonWithSteps(scenario: ScenarioResult): string {
+  return [reasonWithClues(scenario), ...stepLines(scenario)].join('\n');
 }
 
 /** What follows the reason: another failed step, where to look, and what was left unchecked. */

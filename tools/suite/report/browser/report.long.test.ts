@@ -70,7 +70,7 @@ test("the report's header shows the result, the target and the command for a rer
   for (const text of ['2 of 5', 'reference', 'compressed', '7', 'v24', 'npm run conformance -- --target reference'])
     assert.ok(top.includes(text), `${text} in ${top}`);
   const failed = await page.locator('section[aria-labelledby=failed]').innerText();
-  assert.match(failed, /Expected that no acknowledged message is lost, but [^]*Run it again: npm run conformance/);
+  assert.match(failed, /Expected that no acknowledged message is lost\.[^]*Run it again: npm run conformance/);
   await page.locator('.fold summary', { hasText: '1 known issue' }).click();
   assert.match(await page.locator('.fold[open]').innerText(), /known since 5\.1 <b> \(issue 7\)/);
   assert.deepEqual(complaints, []);
@@ -91,7 +91,7 @@ test('a failure shows the violated invariant, ledger rows, settings and logs, an
   await page.locator('section[aria-labelledby=failed] a', { hasText: ofVerdict('fail').name }).click();
   const scenario = page.locator('details[data-v=fail][open]');
   const text = await scenario.innerText();
-  assert.match(text, /Expected that no acknowledged message is lost, but 2 acknowledged <messages> are lost/);
+  assert.match(text, /2 acknowledged <messages> are lost.* Expected that no acknowledged message is lost/);
   assert.match(text, /allAckInSyncStateSet\s+true\s+false/);
   assert.equal(await scenario.locator('tr.hit').count(), 2);
   assert.equal(await scenario.locator('.logs figure').count(), 3);

@@ -1,7 +1,8 @@
 import { replayCommand } from '../replay.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
-import { reasonWithClues, verdictLabel } from '../verdict.ts';
+import { reasonWithClues, stepsHeading, verdictLabel } from '../verdict.ts';
+import { stepsToFailure } from '../text/reason.ts';
 import { counted } from '../../../base/text/units.ts';
 import { scenarioAnchor, badge, copyableCommand } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
@@ -37,7 +38,9 @@ function section(
 
 function renderCard(report: RunReport, scenario: ScenarioResult): string {
   const { verdict, name, requirements } = scenario;
-  return `<article class="card ${verdict}"><h3>${badge(verdict, verdictLabel(scenario))} <a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> <small>${escape(requirements.join(' '))}</small></h3><p>${escape(reasonWithClues(scenario))}</p><p class="again">Run it again: ${copyableCommand(replayCommand(report, scenario))}</p></article>`;
+  const items = stepsToFailure(scenario).map((text) => `<li>${escape(text)}</li>`);
+  const steps = items.length === 0 ? '' : `<p>${stepsHeading}</p><ol>${items.join('')}</ol>`;
+  return `<article class="card ${verdict}"><h3>${badge(verdict, verdictLabel(scenario))} <a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> <small>${escape(requirements.join(' '))}</small></h3><p>${escape(reasonWithClues(scenario))}</p>${steps}<p class="again">Run it again: ${copyableCommand(replayCommand(report, scenario))}</p></article>`;
 }
 
 function folded(title: string, scenarios: readonly ScenarioResult[]): string {

@@ -7,7 +7,7 @@ import { featureFileText } from '../text/feature-file.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
-import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel, remarksOn } from '../verdict.ts';
+import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel, remarksOn, stepLines } from '../verdict.ts';
 import { counted, secondsText } from '../../../base/text/units.ts';
 import { wrapForTerminal } from '../../../base/text/wrap.ts';
 import { renderCompatibilityTable } from './console-table.ts';
@@ -100,7 +100,7 @@ function describe(report: RunReport, scenario: ScenarioResult): string {
   return [
     wrapped(`${verdictLabel(scenario).toUpperCase()}  ${titleOf(scenario)}`),
     wrapped(`  ${reasonOf(scenario)}`),
-    ...remarksOn(scenario).map((clue) => wrapped(`  ${clue}`)),
+    ...[...stepLines(scenario), ...remarksOn(scenario)].map((line) => wrapped(`  ${line}`)),
     `  run it again: ${replayCommand(report, scenario)}`,
   ].join('\n');
 }

@@ -3,7 +3,7 @@ import { markdownCodeCell, markdownCode, markdownText } from '../text/markdown.t
 import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
 import { replayCommand, replayRunCommand } from '../replay.ts';
-import { countVerdicts, reasonWithClues, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
+import { countVerdicts, reasonWithClues, reasonWithSteps, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { markdownTable } from '../../../base/text/table.ts';
 
@@ -76,7 +76,7 @@ function annotation(scenario: ScenarioResult): string {
   const { verdict, uri, line, requirements, name } = scenario;
   const command = verdict === 'fail' ? 'error' : verdict === 'inconclusive' ? 'warning' : 'notice';
   const title = property(`${verdictLabel(scenario)}: ${requirements.join(' ')} ${name}`);
-  return `::${command} file=${property(uri)},line=${line},title=${title}::${data(reasonWithClues(scenario))}`;
+  return `::${command} file=${property(uri)},line=${line},title=${title}::${data(reasonWithSteps(scenario))}`;
 }
 
 const data = (text: string) => text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');

@@ -1,7 +1,7 @@
 import { withStableKeys } from '../scenarios/scenario-names.ts';
 import { reportName } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult, TableView } from '../types.ts';
-import { reasonWithClues, verdictLabel } from '../verdict.ts';
+import { reasonWithSteps, verdictLabel } from '../verdict.ts';
 
 // Characters that XML 1.0 cannot hold at all are dropped, the rest is escaped.
 // oxlint-disable-next-line no-control-regex -- exactly these characters are what must go
@@ -27,7 +27,7 @@ function testCase(key: string, scenario: ScenarioResult, table: TableView | unde
   if (scenario.verdict === 'pass') return output === '' ? `${open}/>` : `${open}>\n${output}    </testcase>`;
   const text = escape(scenario.deviation ?? scenario.failure ?? '');
   const tag = tags[scenario.verdict];
-  const message = `${verdictLabel(scenario)}: ${reasonWithClues(scenario)}`;
+  const message = `${verdictLabel(scenario)}: ${reasonWithSteps(scenario)}`;
   return `${open}>\n      <${tag} type="${scenario.verdict}" message="${escape(message)}">${text}</${tag}>\n${output}    </testcase>`;
 }
 

@@ -3,7 +3,7 @@ import { verdictOfSteps } from '../decide.ts';
 import { reportName } from '../text/report-name.ts';
 import type { RequirementFamily } from '../scenarios/requirements.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
-import { reasonWithClues } from '../verdict.ts';
+import { reasonWithSteps } from '../verdict.ts';
 
 const withoutRequirement = { id: 'SCENARIO', shortDescription: { text: 'A scenario that belongs to no requirement' } };
 const finalAudit = { id: 'AUDIT', shortDescription: { text: 'The final audit of every scenario' } };
@@ -34,7 +34,7 @@ export function renderSarif(report: RunReport, families: readonly RequirementFam
 function resultsOf(scenario: ScenarioResult): Result[] {
   const { requirements, name, uri, line, deviation, verdict } = scenario;
   const broke = verdict === 'fail' || verdict === 'deviates';
-  const text = `${name}: ${reasonWithClues(scenario)}`;
+  const text = `${name}: ${reasonWithSteps(scenario)}`;
   const own = requirements.length > 0 ? requirements : [withoutRequirement.id];
   const ruleIds = verdictOfSteps(scenario) === 'pass' ? [finalAudit.id] : own;
   const file = uri.split('/').map(encodeURIComponent).join('/');

@@ -8,7 +8,7 @@ export interface PlainFailure {
   readonly expected: string | null;
   /** What was seen instead, as a clause. */
   readonly seen: string;
-  /** `Expected that …, but ….`, and any further sentences. */
+  /** What was expected and what was seen, as sentences. */
   readonly text: string;
   /** The raw response or log text, or null if there is none. */
   readonly data: string | null;
@@ -55,7 +55,7 @@ function circumstances({ kind, wait, busy, failover }: FailureDetails): string[]
 }
 
 /** Steps and conditions of waits are clauses in the present tense, so this form needs no change of their grammar. */
-export function expectedBut(expected: string, seen: string): string {
+function expectedBut(expected: string, seen: string): string {
   return withFullStop(`Expected that ${expected}, but ${seen}`);
 }
 

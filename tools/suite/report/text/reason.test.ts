@@ -9,7 +9,7 @@ import { describeSends } from '../../../lab/traffic/descriptions.ts';
 import { plainFailure } from './plain-failure.ts';
 import { reasonFor } from './reason.ts';
 import type { ScenarioResult, StepResult } from '../types.ts';
-import { reasonOf, runSummary } from '../verdict.ts';
+import { reasonOf, runSummary, stepLines } from '../verdict.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { failoverFailure } from '../../../lab/assertions/roles/unexpected-failovers.ts';
 import type { MasterSwitch } from '../../../lab/cluster/master-switches.ts';
@@ -160,21 +160,28 @@ test("a run's summary names the most severe failure and the action that led to i
   );
   assert.equal(
     reasonOf(lost),
-    'Expected that no acknowledged message is lost when the master is killed, but 2 messages are not readable (first: key a).',
+    '2 messages are not readable (first: key a). Expected that no acknowledged message is lost when the master is killed.',
   );
   assert.equal(reasonFor(lost)!.data, broken[0]!.text);
 });
 
-test('a loss is not blamed on the last of several actions', () => {
+test('several actions are listed below the harm, and none is blamed', () => {
   const lost = failing(
     'no message is lost',
     assertion('unused'),
     violationsOf('no-acknowledged-loss', [{ key: 'a' }], 'are gone'),
   );
-  const symptomAfter = (...actions: string[]) =>
-    reasonFor({ ...lost, steps: lost.steps.toSpliced(2, 0, ...actions.map((text) => step('Action', text))) })!.symptom!;
-  assert.match(symptomAfter('it comes back'), /lost when the master is killed, then it comes back$/);
-  assert.match(symptomAfter('a', 'b', 'c'), /lost when the master is killed, then a, followed by 2 more steps$/);
+  const after = (...actions: string[]) => ({
+    ...lost,
+    steps: lost.steps.toSpliced(1, 1, ...actions.map((text) => step('Action', text))),
+  });
+  const held = 'from now on the master is held before it sends its log';
+  for (const scenario of [after(held), after(held, 'the master is killed')]) {
+    assert.equal(runSummary({ scenarios: [scenario] }), 'The scenario failed: acknowledged messages are lost.');
+    assert.doesNotMatch(reasonOf(scenario), / when /);
+  }
+  assert.deepEqual(stepLines(after(held, 'b', 'c')), ['Steps before the failure:', `  1. ${held}`, '  2. b', '  3. c']);
+  assert.deepEqual(stepLines(lost), []);
 });
 
 test("a failure in the final audit names the audit's phase", async () => {
@@ -202,11 +209,11 @@ test("a failure in the final audit names the audit's phase", async () => {
       storm,
       violationsOf('new-check' as Violation['check'], [{ atMs: Date.now(), queueId: 1 }], 'queue is wet'),
     ),
-    'Expected that the check “new-check” passes when all servers restart, but queue is wet (queueId 1).',
+    'Queue is wet (queueId 1). Expected that the check “new-check” passes when all servers restart.',
   );
   assert.match(
     await inAudit(storm, occurrencesOf('new-check' as Violation['check'], [{ n: 1 }], 'it rained')),
-    /, but once it rained \(n 1\)\.$/,
+    /^Once it rained \(n 1\)\. /,
   );
 });
 

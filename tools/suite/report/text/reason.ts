@@ -4,7 +4,7 @@ import { checkDescriptions } from './check-descriptions.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { detailsOf, detailsOfStep, violationParts } from '../failure-details.ts';
 import { oldDeviation } from '../old-formats.ts';
-import { capitalized, withFullStop, expectedBut, type PlainFailure, plainFailure } from './plain-failure.ts';
+import { capitalized, withFullStop, type PlainFailure, plainFailure } from './plain-failure.ts';
 import { readableJson, valueLengthMax } from './readable-json.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import type { ScenarioResult, StepResult } from '../types.ts';
@@ -61,9 +61,9 @@ function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][n
   const data = broken.map(({ text }) => text).join('\n');
   if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: withFullStop(capitalized(seen)), data };
   const [expected, symptom] = checkDescriptions[first.check as Check] ?? [`the check “${first.check}” passes`, seen];
-  // A safety check covers the whole message history, so any action may have caused the violation, and all are listed.
-  const when = whenOf(scenario, isSafetyViolation(first) ? 'all' : 'last');
-  return { symptom: symptom + when, expected, seen, text: expectedBut(expected + when, seen + exampleOf(first)), data };
+  const when = whenOf(scenario);
+  const text = `${withFullStop(capitalized(seen + exampleOf(first)))} Expected that ${expected}${when}.`;
+  return { symptom: symptom + when, expected, seen, text, data };
 }
 
 function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when: string): FailureReason {
@@ -86,24 +86,27 @@ function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when:
   return { ...plain, text: plain.text + place, symptom: `the step “${step}” fails${context.when ?? ''}` };
 }
 
-/**
- * Builds the clause ` when …` from the audit phase of the failure, or else from the preceding actions. `When` steps are
- * in the present tense, so they fit unchanged.
- */
-function whenOf(scenario: ScenarioResult, which: 'all' | 'last' = 'last'): string {
+/** The clause ` when …`, if one clause says what led to the failure: the phase of the audit, or the only action. */
+function whenOf(scenario: ScenarioResult): string {
+  const failed = failedStep(scenario);
+  const [first, ...others] = actionsBeforeFailure(scenario);
+  // A step that arms a failpoint names no moment.
+  const only = others.length === 0 && !first?.startsWith('from now on') ? first : undefined;
+  const moment = (failed && detailsOfStep(failed).phase) ?? only;
+  return moment === undefined ? '' : ` when ${moment}`;
+}
+
+/** The actions to list below the reason of a failure. Any of them may be its cause. Empty if the reason names the moment. */
+export function stepsToFailure(scenario: ScenarioResult): string[] {
+  return scenario.verdict === 'fail' && whenOf(scenario) === '' ? actionsBeforeFailure(scenario) : [];
+}
+
+function actionsBeforeFailure(scenario: ScenarioResult): string[] {
   const { steps } = scenario;
   const failed = failedStep(scenario);
   const before = failed === null ? steps : steps.slice(0, steps.indexOf(failed));
-  const actions = before.filter((step) => step.kind === 'Action' && !isPrecondition(step)).map(({ text }) => text);
-  const moment = (failed && detailsOfStep(failed).phase) ?? sequenceText(which === 'all' ? actions : actions.slice(-1));
-  return moment === '' ? '' : ` when ${moment}`;
-}
-
-const namedActionsMax = 3;
-
-function sequenceText(actions: readonly string[]): string {
-  if (actions.length <= namedActionsMax) return actions.join(', then ');
-  return `${actions.slice(0, namedActionsMax - 1).join(', then ')}, followed by ${actions.length - namedActionsMax + 1} more steps`;
+  const ran = before.filter((step) => step.kind === 'Action' && step.status !== 'SKIPPED' && !isPrecondition(step));
+  return ran.map(({ text }) => text);
 }
 
 /** The first row of a violation, if it is short enough for a sentence. */
