@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ScenarioResult } from '../report/types.ts';
-import { expectedPace } from './expected-pace.ts';
+import { expectedOn, expectedPace } from './expected-pace.ts';
 import { RunProgress } from './progress.ts';
 import { scenarioAt as scenario } from './scenario.fixture.ts';
 import { logScreen } from './screen.ts';
@@ -85,4 +85,38 @@ test('the first estimate allows for the cores and the limit on busy scenarios, e
   assert.equal(planOf('features/election/a.feature', 2), '140 scenarios, 7 at a time, about 35 min');
   assert.match(planOf('features/election/a.feature', 16), /about 28 min/);
   assert.match(planOf('features/upgrade/a.feature', 2), /about 20 min/);
+});
+
+test('the status names the current step, and an overdue scenario does not raise the estimate', ({ mock }) => {
+  mock.timers.enable({ apis: ['setInterval', 'Date'] });
+  const lines: string[] = [];
+  const screen = logScreen((line) => lines.push(line));
+  using progress = new RunProgress([{ uri: 'a', line: 1, seconds: 100 }], { screen, places: 1, verbose: false });
+  progress.onEvent({ what: 'begins', scenario: scenario('a', 1) });
+  progress.onEvent({ what: 'step', uri: 'a', line: 1, text: 'step 2 of 3: the outage is measured' });
+  for (const ms of [30_000, 300_000]) mock.timers.tick(ms);
+  assert.deepEqual(lines, [
+    '0 of 1 done, about 1 min left; now: scenario 1 (30 s), step 2 of 3: the outage is measured',
+    '0 of 1 done, taking longer than estimated; now: scenario 1 (330 s), step 2 of 3: the outage is measured',
+  ]);
+});
+
+test('a status line in a log stays short, however many scenarios run', () => {
+  let [nowMs, line] = [0, ''];
+  const screen = logScreen(
+    (text) => (line = text),
+    () => (nowMs += 60_000),
+  );
+  screen.status(
+    '1 of 400 done',
+    Array.from({ length: 20 }, (_, i) => `scenario ${i} ${'long '.repeat(60)}`),
+  );
+  assert.match(line, /^1 of 400 done; oldest of 20 running: scenario 0 long/);
+  assert.ok(line.length < 200, line);
+});
+
+test("an estimate for Apache's server does not use a faster server's recording", () => {
+  const planned = [{ id: 'master-replaced/killed', uri: 'a', line: 1, name: 'n', seconds: 2 }];
+  assert.ok(expectedOn(planned, 'tuned')[0]!.seconds > 10);
+  assert.equal(expectedOn(planned, 'tuned', 150)[0]!.seconds, 150);
 });

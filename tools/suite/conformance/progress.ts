@@ -2,6 +2,8 @@ import type { ScenarioResult } from '../report/types.ts';
 import { featureFileText } from '../report/text/feature-file.ts';
 import { countVerdicts, reasonOf } from '../report/verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
+import { estimateText, timeLeftText } from '../../base/text/estimates.ts';
+import { shortened } from '../report/text/readable-json.ts';
 import type { ScenarioEvent } from './runner.ts';
 import type { Screen } from './screen.ts';
 
@@ -28,6 +30,7 @@ interface Options {
 
 /** The pace estimate starts at the expected pace, weighted like this many seconds of measurement. */
 const paceSeconds = 10;
+const labelLengthMax = 50;
 const tickMs = 1_000;
 const keyOf = ({ uri, line }: { readonly uri: string; readonly line: number }) => `${uri}:${line}`;
 
@@ -38,20 +41,27 @@ export class RunProgress implements Disposable {
   readonly #startMs: number;
   readonly #waiting: Map<string, ExpectedScenario>;
   readonly #running = new Map<string, Running>();
-  readonly #through: (ExpectedScenario & { readonly result: ScenarioResult })[] = [];
+  readonly #through: (ExpectedScenario & { readonly result: ScenarioResult; readonly took: number })[] = [];
+  readonly #steps = new Map<string, string>();
   readonly #timer: NodeJS.Timeout;
+  /** The recorded seconds that the run completes per second. */
+  #pace: number;
+  /** The ratio of the finished scenarios' durations to their recorded ones. */
+  #slowdown = 1;
 
   constructor(expected: readonly ExpectedScenario[], options: Options) {
     this.#options = options;
     this.#now = options.now ?? Date.now;
+    this.#pace = options.pace ?? options.places;
     this.#startMs = this.#now();
     this.#waiting = new Map(expected.map((one) => [keyOf(one), one]));
     this.#timer = setInterval(() => this.#show(), tickMs).unref();
   }
 
-  onEvent({ what, scenario }: ScenarioEvent): void {
-    if (what === 'begins') this.#begins(scenario);
-    else this.#ended(scenario);
+  onEvent(event: ScenarioEvent): void {
+    if (event.what === 'step') this.#steps.set(keyOf(event), event.text);
+    else if (event.what === 'begins') this.#begins(event.scenario);
+    else this.#ended(event.scenario);
   }
 
   #begins(scenario: ScenarioResult): void {
@@ -59,15 +69,22 @@ export class RunProgress implements Disposable {
     const { seconds = 0 } = this.#waiting.get(key) ?? {};
     this.#waiting.delete(key);
     const { uri, line } = scenario;
-    this.#running.set(key, { uri, line, seconds, label: labelOf(scenario), sinceMs: this.#now() });
+    this.#running.set(key, {
+      uri,
+      line,
+      seconds,
+      label: scenario.id ?? shortened(scenario.name, labelLengthMax),
+      sinceMs: this.#now(),
+    });
     this.#show();
   }
 
   #ended(result: ScenarioResult): void {
-    const { seconds = 0 } = this.#running.get(keyOf(result)) ?? {};
+    const { seconds = 0, sinceMs = this.#now() } = this.#running.get(keyOf(result)) ?? {};
     const { uri, line, verdict } = result;
     this.#running.delete(keyOf(result));
-    this.#through.push({ uri, line, seconds, result });
+    this.#through.push({ uri, line, seconds, result, took: (this.#now() - sinceMs) / 1000 });
+    this.#measurePace();
     const { screen, verbose } = this.#options;
     const isBad = verdict === 'fail' || verdict === 'inconclusive';
     if (verbose || isBad) screen.say(lineOf(result));
@@ -87,48 +104,53 @@ export class RunProgress implements Disposable {
   /** The first line of a run: its size, parallelism and estimated duration. */
   plan(): string {
     const { places } = this.#options;
-    return `${counted(this.#waiting.size, 'scenario')}, ${places} at a time, ${minutes(this.secondsLeft())}`;
+    return `${counted(this.#waiting.size, 'scenario')}, ${places} at a time, ${estimateText(this.secondsLeft())}`;
   }
 
   #show(): void {
     const [running, left] = [[...this.#running.values()], this.#waiting.size + this.#running.size];
     if (left === 0) return;
     const all = left + this.#through.length;
-    const now = `${this.#through.length} of ${all} done, ${minutes(this.secondsLeft())} left`;
     this.#options.screen.status(
-      now,
-      running.map(({ label, sinceMs }) => `${Math.round((this.#now() - sinceMs) / 1000)} s  ${label}`),
+      `${this.#through.length} of ${all} done, ${timeLeftText(this.secondsLeft())}`,
+      running.map(
+        (one) => `${one.label} (${Math.round(this.#elapsed(one))} s), ${this.#steps.get(keyOf(one)) ?? 'starting'}`,
+      ),
     );
   }
 
-  /** Estimates from the recorded durations, scaled by the pace of this run. */
+  /**
+   * Estimates from the recorded durations, scaled by the pace of this run. Only a finished scenario changes the pace, so
+   * that an overdue one does not inflate the estimate. Zero if everything that remains is overdue.
+   */
   secondsLeft(): number {
-    const nowMs = this.#now();
-    const running = [...this.#running.values()].map(({ seconds, sinceMs }) => {
-      const elapsed = (nowMs - sinceMs) / 1000;
-      // Assume that a scenario that is a minute overdue takes another minute.
-      return { done: Math.min(seconds, elapsed), left: Math.abs(seconds - elapsed) };
-    });
-    const waiting = [...this.#waiting.values()].map(({ seconds }) => seconds);
-    const done = sum([...this.#through.map(({ seconds }) => seconds), ...running.map((one) => one.done)]);
-    const left = [...waiting, ...running.map((one) => one.left)];
-    const expected = this.#options.pace ?? this.#options.places;
-    const pace = (done + paceSeconds * expected) / ((nowMs - this.#startMs) / 1000 + paceSeconds);
-    // The run cannot finish before its longest remaining scenario, which is as slow as the finished ones were.
+    const left = [
+      ...Array.from(this.#waiting.values(), ({ seconds }) => seconds),
+      ...Array.from(this.#running.values(), (one) => one.seconds - this.#done(one)),
+    ];
+    // The run cannot finish before its longest remaining scenario.
+    return Math.max(sum(left) / this.#pace, ...left.map((seconds) => seconds * this.#slowdown));
+  }
+
+  #measurePace(): void {
+    const { places, pace = places } = this.#options;
     const recorded = sum(this.#through.map(({ seconds }) => seconds));
-    const slowdown = Math.max(
-      1,
-      sum(this.#through.map(({ result }) => result.durationMs / 1000)) / (recorded || Infinity),
-    );
-    return Math.max(sum(left) / pace, ...left.map((seconds) => seconds * slowdown));
+    this.#slowdown = (sum(this.#through.map(({ took }) => took)) + paceSeconds) / (recorded + paceSeconds);
+    const done = recorded + sum(Array.from(this.#running.values(), (one) => this.#done(one)));
+    this.#pace = (done + paceSeconds * pace) / ((this.#now() - this.#startMs) / 1000 + paceSeconds);
+  }
+
+  /** The part of its recorded duration that a running scenario is assumed to have completed. */
+  #done(one: Running): number {
+    return Math.min(one.seconds, this.#elapsed(one) / this.#slowdown);
+  }
+
+  #elapsed({ sinceMs }: Running): number {
+    return (this.#now() - sinceMs) / 1000;
   }
 }
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
-
-function minutes(seconds: number): string {
-  return seconds < 30 ? 'less than a minute' : `about ${Math.round(seconds / 60)} min`;
-}
 
 function labelOf({ feature, rule, name }: ScenarioResult): string {
   return [feature, rule, name].filter((part) => part !== '').join(' › ');

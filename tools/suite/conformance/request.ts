@@ -41,6 +41,8 @@ export interface ConformanceRequest {
   readonly baseline?: string;
   /** The features were generated for this run, and are in its folder. */
   readonly isGenerated?: true;
+  /** The expected duration of each scenario, for generated ones, which have no recording of their own. */
+  readonly secondsEach?: number;
 }
 
 /** The target lists of the run, the guest and the roles. */

@@ -40,7 +40,7 @@ import type { Screen } from './screen.ts';
 import { chosenEndings, eligibleForEndings, planEndings } from './ending-plan.ts';
 import { buildIssuesOf } from './expected-failures.ts';
 import { patchedIssues, seriesOf } from '../../lab/targets/build-issues.ts';
-import { expectedPace } from './expected-pace.ts';
+import { expectedOn, expectedPace } from './expected-pace.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { lineNumbers, planScenarios, selectScenarios } from './select-scenarios.ts';
 import { renderUnmatchedStep } from './wrong-steps.ts';
@@ -207,7 +207,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     const shown = { ...settings, client: client && quotableCommand(client) };
     writeFileSync(path.join(runFolder, 'settings.json'), `${JSON.stringify(shown, null, 1)}\n`);
     if (unfinished().length > 0) {
-      await runBatch(settings, unfinished());
+      await runBatch(settings, expectedOn(unfinished(), targets.defaultProfile, request.secondsEach));
       // A runner that fails early leaves scenarios that never ended. They are reported as inconclusive, and are not in
       // the journal, so a resumed run tries them again.
       const all = readScenarioResults(path.join(runFolder, messagesFile));
@@ -244,8 +244,9 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       settings,
       messages: path.join(runFolder, isRerun ? messagesAgainFile : messagesFile),
     };
-    await runner.run(order, ({ what, scenario }) => {
-      if (what === 'begins') return progress.onEvent({ what, scenario });
+    await runner.run(order, (event) => {
+      if (event.what !== 'ended') return progress.onEvent(event);
+      const { what, scenario } = event;
       // The interruption itself may have ended the scenario.
       if (stop.aborted) return;
       const entry = {

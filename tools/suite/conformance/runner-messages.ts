@@ -1,6 +1,7 @@
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
 import type { StepTraits } from '../../lab/settings/step-traits.ts';
 import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
+import type { StartedStep } from '../report/messages.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import type { ScenarioPrerequisites } from './prerequisites.ts';
 import type { ScenarioSelection } from './step-library.ts';
@@ -29,6 +30,7 @@ export type RunnerMessage =
       readonly asked: readonly ScenarioPrerequisites[];
     }
   | { readonly what: 'begins' | 'ended'; readonly scenario: ScenarioResult }
+  | ({ readonly what: 'step' } & StartedStep)
   | { readonly what: 'described'; readonly traits: readonly (readonly StepTraits[])[] }
   | { readonly what: 'played' }
   /** The runner is exiting because of a system error, such as a full disk or a missing permission. */

@@ -30,8 +30,9 @@ async function play({
     // Write synchronously: the run can be killed at any moment, and everything reported so far must be in the file.
     appendFileSync(messages, `${JSON.stringify(envelope)}\n`);
     stream.add(envelope);
-    const { testCaseStarted, testCaseFinished } = envelope;
+    const { testCaseStarted, testStepStarted, testCaseFinished } = envelope;
     if (testCaseStarted) tell({ what: 'begins', scenario: stream.resultOf(testCaseStarted.id) });
+    if (testStepStarted) tell({ what: 'step', ...stream.startedStep(testStepStarted) });
     if (testCaseFinished) tell({ what: 'ended', scenario: stream.resultOf(testCaseFinished.testCaseStartedId) });
   };
   // Use a worker thread even without parallelism, because the run's settings are read when a thread loads the steps.

@@ -9,7 +9,7 @@ import type { ScenarioSelection } from './step-library.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
 
-export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'ended' }>;
+export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'step' | 'ended' }>;
 
 /**
  * Less eager optimization and no GC helper threads: each worker thread compiles and collects separately, and has few
@@ -55,7 +55,7 @@ export class Runner implements AsyncDisposable {
     listen: (message: ScenarioEvent) => void,
   ): Promise<void> {
     await this.#do({ do: 'play', env: process.env, ...order }, 'played', (message) => {
-      if (message.what === 'begins' || message.what === 'ended') listen(message);
+      if (message.what === 'begins' || message.what === 'step' || message.what === 'ended') listen(message);
     });
   }
 

@@ -1,17 +1,19 @@
 import { clearScreenDown, moveCursor } from 'node:readline';
 import type { WriteStream } from 'node:tty';
 import { wrapForTerminal } from '../../base/text/wrap.ts';
+import { shortened } from '../report/text/readable-json.ts';
 
 export interface Screen {
   /** Prints a permanent line. */
   say(line: string): void;
-  /** Shows a summary and the running scenarios, replacing the previous status. */
+  /** Shows a summary and the running scenarios, oldest first, replacing the previous status. */
   status(now: string, running: readonly string[]): void;
   end(): void;
 }
 
 /** A log cannot replace lines, so it prints the status at most this often. */
 const logEveryMs = 30_000;
+const logLineLengthMax = 180;
 
 /** On a terminal, shows a live status below the permanent lines. Any other stream gets plain lines. */
 export function screenOf(stream: NodeJS.WriteStream): Screen {
@@ -26,7 +28,9 @@ export function logScreen(print: (line: string) => void, now = () => Date.now())
     status(text, running) {
       if (now() - toldMs < logEveryMs) return;
       toldMs = now();
-      print(running.length === 0 ? text : `${text}; now: ${running.join('; ')}`);
+      const [oldest] = running;
+      const which = running.length === 1 ? 'now' : `oldest of ${running.length} running`;
+      print(shortened(oldest === undefined ? text : `${text}; ${which}: ${oldest}`, logLineLengthMax));
     },
     end: () => undefined,
   };

@@ -24,6 +24,7 @@ import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { judgeProgram } from '../../lab/judge/program/program-verdict.ts';
 import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 import { namedRelease, parseTargets, type Targets } from '../../lab/targets/targets.ts';
+import { readWorkDurations } from '../../lab/targets/work-durations.ts';
 import { holdRunFolder } from '../conformance/finish.ts';
 import type { ConformanceRequest } from '../conformance/request.ts';
 import { inputsOf, runNameOf } from '../conformance/run.ts';
@@ -103,6 +104,7 @@ export async function prepareFailureRun(
     confirm: asked.confirm && program === null,
     skipsEndings: true,
     isGenerated: true,
+    secondsEach: readWorkDurations(targets.all)[input === null ? 'programRow' : 'clusterRow'],
   };
   const inputs = [...inputsOf(request), ...(input === null ? [] : [resolveUserPath(input.path)])];
   const folder = held.use(await holdRunFolder(request.name!, inputs));

@@ -93,6 +93,13 @@ interface Place {
   readonly rule: string;
 }
 
+/** What the scenario at `uri` and `line` has begun to do. */
+export interface StartedStep {
+  readonly uri: string;
+  readonly line: number;
+  readonly text: string;
+}
+
 export class MessageStream {
   readonly #places = new Map<string, Place>();
   readonly #documents = new Map<string | undefined, GherkinDocument>();
@@ -132,6 +139,16 @@ export class MessageStream {
 
   resultOf(testCaseStartedId: string): ScenarioResult {
     return this.#result(this.#started.get(testCaseStartedId)!);
+  }
+
+  startedStep({ testCaseStartedId, testStepId }: Pick<StepFinished, 'testCaseStartedId' | 'testStepId'>): StartedStep {
+    const { pickleId, testSteps } = this.#cases.get(this.#started.get(testCaseStartedId)!.testCaseId)!;
+    const { uri, location, steps } = this.#pickles.get(pickleId)!;
+    const position = testSteps.findIndex(({ id }) => id === testStepId);
+    const index = steps.findIndex(({ id }) => id === testSteps[position]!.pickleStepId);
+    const hook = position === 0 ? 'starting' : 'final audit';
+    const text = index === -1 ? hook : `step ${index + 1} of ${steps.length}: ${steps[index]!.text}`;
+    return { uri, line: location?.line ?? 0, text };
   }
 
   results(): ScenarioResult[] {

@@ -41,6 +41,7 @@ interface DisconnectionOptions {
   readonly profile: string;
   readonly seed: number;
   readonly evidenceFolder: string;
+  readonly onProgress?: (text: string) => void;
 }
 
 /**
@@ -103,7 +104,7 @@ function labSettingsOf({ prepared: { target, config } }: SiteMember, role: SiteM
  */
 export async function runDisconnectionTrial(
   { topology, targets, ...subject }: DisconnectionCase,
-  { profile: name, seed, evidenceFolder }: DisconnectionOptions,
+  { profile: name, seed, evidenceFolder, onProgress }: DisconnectionOptions,
   resources: AsyncDisposableStack,
 ): Promise<Disconnection> {
   const hasOwnTimeouts = name === 'documented';
@@ -113,7 +114,7 @@ export async function runDisconnectionTrial(
     mkdirSync(evidenceFolder, { recursive: true });
     const { url: toxiproxyUrl } = own.use(await startLinkServer({ runFolder: evidenceFolder }));
     const options = { topology, targets, profile, seed, evidenceFolder, toxiproxyUrl, observe: () => undefined };
-    return { ...subject, ...(await disconnectMaster(own.use(await Trial.start(options)), hasOwnTimeouts)) };
+    return { ...subject, ...(await disconnectMaster(own.use(await Trial.start(options)), hasOwnTimeouts, onProgress)) };
   } catch (thrown) {
     if (isLabBug(thrown)) throw thrown;
     return { ...subject, lost: null, reason: errorText(thrown).split('\n')[0]! };
@@ -121,13 +122,14 @@ export async function runDisconnectionTrial(
 }
 
 /** @param hasOwnTimeouts the producer keeps its old route for as long as Apache's clients do */
-async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean) {
+async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgress: DisconnectionOptions['onProgress']) {
   const [meter, producer] = [trial.with(OutageMeter), trial.with(PinnedProducer)];
   await awaitGroupOnline(trial);
   await meter.startTraffic();
   const master = await trial.master();
   await producer.pinTo(master);
   await trial.cluster.hit(master, 'disconnected');
+  onProgress?.('waiting for an election, while a producer keeps sending to the disconnected master');
   await until(
     'another replica is master',
     () => trial.master(),
@@ -136,6 +138,7 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean) {
   );
   await meter.measure();
   await (hasOwnTimeouts ? producer.stopAfterRouteRefresh() : producer.stop());
+  onProgress?.('reconnecting the old master, and counting the messages');
   await healEverything(trial);
   await trial.traffic.stopProducing();
   const { lost, overload } = await trial.with(LedgerCheck).checkAll(bySettings);

@@ -26,6 +26,7 @@ import type { SiteAccess } from '../site/access/site-access.ts';
 import { siteTlsOf } from '../site/tls/site-tls.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 import { clusterNotStartedError } from './not-started.ts';
+import type { RehearsalPhase } from './progress.ts';
 import { compareOriginalLog, type OriginalLogComparison } from '../stores/original-log.ts';
 import { type PendingOutcome, awaitPendingOutcome } from '../stores/pending-outcome.ts';
 import type { SettingChange } from '../site/rewrite.ts';
@@ -65,7 +66,7 @@ export interface RehearsalOptions {
   /** Ends the upgrade with a trial failover. Default: false. */
   readonly failover?: boolean;
   readonly onEvent: (event: PlanEvent) => void;
-  readonly onProgress: (text: string) => void;
+  readonly onProgress: (text: string, phase?: RehearsalPhase) => void;
   readonly mayGoOn?: (step: ScriptStep) => Promise<boolean>;
 }
 
@@ -187,7 +188,7 @@ export class Rehearsal implements AsyncDisposable {
     const script = this.script();
     const { signal } = this.#ending;
     const own = await copyUserStores({ ...this.#options, userSite: this.#userSite, script }, signal);
-    onProgress('starting the cluster in its pre-upgrade state');
+    onProgress('starting the cluster in its pre-upgrade state', 'start');
     const groups = site.groups(false);
     const deadline = { deadlineMs: deadlines.online };
     await using traffic = new AsyncDisposableStack();
@@ -239,7 +240,7 @@ export class Rehearsal implements AsyncDisposable {
     });
     const executed = resultIn(withUserPaths, await runner.run());
     const checked = executed.outcome === 'completed' || executed.outcome === 'stopped';
-    onProgress('comparing acknowledged messages with stored messages');
+    onProgress('comparing acknowledged messages with stored messages', 'check');
     const isUpgraded = executed.outcome === 'completed' && executed.harms.length === 0;
     if (isUpgraded) await audit.check();
     const broken = audit.found.map(({ check, rows, text }) => ({ check, rows, text: withUserPaths(text) }));
@@ -253,7 +254,7 @@ export class Rehearsal implements AsyncDisposable {
       : [];
     const triesFailover = failover && isUpgraded;
     const cases = triesFailover ? disconnectionCasesOf(site, synchronous) : [];
-    if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters');
+    if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters', 'kill');
     const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
     const back = goesBack && lostCount(messageCheck) === 0 ? await this.#rollBack(runner, load, killed?.restart) : null;
     await traffic.disposeAsync();
@@ -275,7 +276,10 @@ export class Rehearsal implements AsyncDisposable {
     const results: Disconnection[] = [];
     for (const [i, one] of cases.entries()) {
       this.#ending.signal.throwIfAborted();
-      this.#options.onProgress(`trial failover: disconnecting a master with the settings of ${one.groups.join(', ')}`);
+      this.#options.onProgress(
+        `trial failover: disconnecting a master with the settings of ${one.groups.join(', ')}`,
+        'disconnect',
+      );
       const evidenceFolder = path.join(this.#options.evidenceFolder, 'server-logs', `disconnected-${i + 1}`);
       results.push(await runDisconnectionTrial(one, { ...this.#options, evidenceFolder }, this.#resources));
     }
@@ -305,6 +309,7 @@ export class Rehearsal implements AsyncDisposable {
       if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) throw thrown;
       return { ms: ms(), failure: withUserPaths(thrown.message), messageCheck: null };
     }
+    onProgress('comparing the messages again after the rollback', 'last check');
     return { ms: ms(), failure: null, messageCheck: await load.checkMessages() };
   }
 

@@ -5,6 +5,9 @@ import { actionText, type PlanEvent } from '../../../lab/upgrade/plan-runner.ts'
 import type { RehearsalPosition } from './interrupted.ts';
 import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import { estimateText } from '../../../base/text/estimates.ts';
+import { readWorkDurations } from '../../../lab/targets/work-durations.ts';
+import { phasesOf, RehearsalProgress } from './progress.ts';
 import { assessUpgrade } from './assessment.ts';
 import { conclusionOf } from './conclusion.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
@@ -79,18 +82,24 @@ async function runRehearsal(
     ...settings,
     // Ctrl-C stops the servers too, and the abandoned step must not report that as a failure.
     onEvent(event) {
-      if (!interrupted.aborted) reportEvent(event, total(), dialogue);
+      if (!interrupted.aborted) reportEvent(event, total(), dialogue, progress);
     },
-    onProgress(text) {
-      if (!interrupted.aborted) say(`… ${text}`);
+    onProgress(text, phase) {
+      if (interrupted.aborted) return;
+      say(`… ${text}`);
+      progress.begin(text, phase);
     },
     async mayGoOn(step) {
       if (confirm === undefined) return true;
+      progress.pause();
       say(`\nNext: ${stepText(step, total())}`);
       return await confirm();
     },
   });
   assertStoppedAlone(rehearsal.files);
+  const hasControllers = rehearsal.files.members.some(({ controllerAddress }) => controllerAddress !== null);
+  const phases = phasesOf(rehearsal.script(), { ...settings, hasControllers }, readWorkDurations([from, to]));
+  using progress: RehearsalProgress = new RehearsalProgress(phases, say);
   const assessment = assessUpgrade(rehearsal, resolved, request.argv);
   const { dangers, risks, decisions, advice, ownServer, fixFirst } = assessment;
   const warnings = [...dangers, ...risks];
@@ -144,6 +153,8 @@ async function runRehearsal(
     };
   }
   sayNotes();
+  const copying = settings.stores.size === 0 ? '' : ', plus the time to copy and read your stores';
+  say(`\nThe rehearsal takes ${estimateText(progress.secondsLeft())}${copying}.`);
   const result = await untilInterrupted(rehearsal.run());
   const { lines, exitCode } = rehearsalVerdictOf(result);
   const [answer, ...figures] = lines;
@@ -173,11 +184,19 @@ async function runRehearsal(
   return { exitCode, json };
 }
 
-function reportEvent(event: PlanEvent, total: number, { say, reached }: RehearsalDialogue): void {
+function reportEvent(
+  event: PlanEvent,
+  total: number,
+  { say, reached }: RehearsalDialogue,
+  progress: RehearsalProgress,
+): void {
   const text = eventText(event, total);
   if (text !== null) say(text);
-  if ('title' in event) reached.where = `in step ${stepText(event, total)}`;
-  else if ('ms' in event) reached.where = `after step ${event.number}`;
+  if ('title' in event) {
+    const phase = `${event.kind === 'step started' ? 'step' : 'undo'} ${event.number}` as const;
+    progress.begin(`${phase} of ${total}: ${event.title}`, phase);
+    reached.where = `in step ${stepText(event, total)}`;
+  } else if ('ms' in event) reached.where = `after step ${event.number}`;
 }
 
 function resultFields({ run, pending, failover, wayBack }: RehearsalResult): object {

@@ -1,0 +1,28 @@
+import path from 'node:path';
+import { z } from 'zod';
+import { readYaml } from '../../base/input/yaml-file.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import type { Target } from './target.ts';
+
+const seconds = z.number();
+const durations = z.strictObject({
+  clusterRow: seconds,
+  programRow: seconds,
+  startCluster: seconds,
+  /** One step of a plan, whose servers start together. */
+  startServers: seconds,
+  stopBroker: seconds,
+  wait: seconds,
+  checkMessages: seconds,
+  killTrial: seconds,
+  disconnectionTrial: seconds,
+});
+
+export type WorkDurations = Readonly<z.output<typeof durations>>;
+
+/** The recorded seconds of work that has no built-in scenario. Any other server is assumed to be as fast as Apache's. */
+export function readWorkDurations(targets: readonly Pick<Target, 'isReference'>[]): WorkDurations {
+  const file = path.join(projectRoot, 'matrix/work-durations.yaml');
+  const { own, apache } = readYaml(file, z.strictObject({ own: durations, apache: durations }));
+  return targets.every(({ isReference }) => isReference) ? own : apache;
+}
