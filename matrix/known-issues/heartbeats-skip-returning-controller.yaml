@@ -25,4 +25,6 @@ shows:
     sometimes: true
 note: >-
   Observed once on each release, with a shortened scanInactiveMasterInterval. With the default of 5 seconds, the broker's scan normally
-  comes first.
+  comes first. When the master's first heartbeat was held back for 2 s, the plan controllers-out-of-nameservers replaced it in 4 of 4 runs
+  with an interval of 500 ms, and not in one run with the default. The controller does not notify a master that it considers dead, so that
+  master can lose messages through lone-master-acknowledges and sent-back-message-not-replicated.
