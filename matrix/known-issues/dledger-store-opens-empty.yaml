@@ -28,7 +28,7 @@ proof:
   scenario: dledger-in-place-forced
 shows:
   - scenarios: [dledger-in-place-forced]
-    steps: [every upgraded replica refuses to start]
+    steps: [every upgraded replica refuses to start, every step of the plan succeeds]
     failure:
       - { kind: timeout }
       - { kind: assertion }
