@@ -13,12 +13,17 @@ export function masterTerms(history: readonly Timed[], group: string): MasterTer
   let newestEpoch = 0;
   for (const event of history) {
     if ((event.kind !== 'record' && event.kind !== 'claim') || event.group !== group) continue;
-    const broker = event.kind === 'record' ? event.master : event.broker;
+    const broker = event.kind === 'record' ? lastMasterIn(event) : event.broker;
     if (broker === null || event.masterEpoch <= newestEpoch) continue;
     newestEpoch = event.masterEpoch;
     if (terms.at(-1)?.broker !== broker) terms.push({ broker, seenMs: event.atMs });
   }
   return terms;
+}
+
+/** A master can be elected and fail between two polls. It then remains as the only member of the SyncStateSet. */
+function lastMasterIn({ master, inSync }: RecordEvent): string | null {
+  return master ?? (inSync.length === 1 ? inSync[0]! : null);
 }
 
 /** What the controllers reported about a group, in order. */
