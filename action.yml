@@ -25,6 +25,9 @@ inputs:
   known-failing:
     description: File that lists the known issues that the build still has, absolute or relative to the workspace; empty for those of its release.
     default: ''
+  simulate:
+    description: How long to run `campaign --simulated` on the target afterwards, such as 10m; empty for no simulation. Needs JDK 25. It varies the profile itself, and its result is not part of the merged report.
+    default: ''
   shard:
     description: i/n for shard i of n. The merge action combines the shards.
     default: 1/1
@@ -49,26 +52,40 @@ runs:
         KNOWN_FAILING: ${{ inputs.known-failing }}
         SHARD: ${{ inputs.shard }}
         NAME: ${{ inputs.name }}
+        SIMULATE: ${{ inputs.simulate }}
       run: |
         name="$(printf '%s' "${NAME:-$TARGET}" | tr -c 'A-Za-z0-9._-' '_')-shard-${SHARD/\//-of-}"
         echo "name=$name" >> "$GITHUB_OUTPUT"
         # The upload action rejects paths that contain `.` or `..`.
         echo "folder=$(pwd -P)/test-results/$name" >> "$GITHUB_OUTPUT"
-        args=(--target "$TARGET" --seed "$SEED" --shard "$SHARD" --name "$name")
+        common=(--target "$TARGET" --seed "$SEED" --shard "$SHARD")
+        args=(--name "$name")
         if [ -n "$TAGS" ]; then args+=(--tags "$TAGS"); fi
         if [ -n "$PROFILE" ]; then args+=(--profile "$PROFILE"); fi
         if [ -n "$FAIL_ON" ]; then args+=(--fail-on "$FAIL_ON"); fi
         if [ -n "$BASELINE" ]; then args+=(--baseline "$BASELINE"); fi
         case "$KNOWN_FAILING" in
           '') ;;
-          /*) args+=(--known-failing "$KNOWN_FAILING") ;;
-          *) args+=(--known-failing "$GITHUB_WORKSPACE/$KNOWN_FAILING") ;;
+          /*) common+=(--known-failing "$KNOWN_FAILING") ;;
+          *) common+=(--known-failing "$GITHUB_WORKSPACE/$KNOWN_FAILING") ;;
         esac
         read -r -d '' -a features <<< "$FEATURES" || true
-        npm run conformance -- "${args[@]}" "${features[@]}"
+        status=0
+        npm run conformance -- "${common[@]}" "${args[@]}" "${features[@]}" || status=$?
+        if [ -n "$SIMULATE" ]; then
+          echo "simulation=$(pwd -P)/test-results/simulated-$name" >> "$GITHUB_OUTPUT"
+          if [ "$FAIL_ON" = new ]; then common+=(--fail-on new); fi
+          npm run campaign -- --simulated "${common[@]}" --for "$SIMULATE" --name "simulated-$name" || status=$((status == 0 ? $? : status))
+        fi
+        exit "$status"
     - if: ${{ !cancelled() }}
       uses: actions/upload-artifact@v7
       with:
         name: ${{ steps.judge.outputs.name }}
         path: ${{ steps.judge.outputs.folder }}
         if-no-files-found: error
+    - if: ${{ !cancelled() && inputs.simulate != '' }}
+      uses: actions/upload-artifact@v7
+      with:
+        name: simulated-${{ steps.judge.outputs.name }}
+        path: ${{ steps.judge.outputs.simulation }}

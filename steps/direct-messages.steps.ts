@@ -53,6 +53,10 @@ When('that timer expires', after('direct messages with a timer'), async function
   await this.trial.with(DirectMessages).awaitDue();
 });
 
+When('the scenario waits for {int} ms', async (ms: number) => {
+  await delay(ms);
+});
+
 When('the scenario waits for {int} s', async (seconds: number) => {
   await delay(seconds * 1000);
 });

@@ -26,6 +26,7 @@ jobs:
           - npm run drill -- --seed $SEED
           - npm run campaign -- --for 30m --seed $SEED
           - npm run campaign -- --for 30m --seed $SEED --from reference:new
+          - npm run campaign -- --for 1h --seed $SEED --target apache:5.5.1 --simulated
           - npm run campaign -- --for 2h --seed $SEED --target apache:5.5.1 --fixes --shard 1/2
           - npm run campaign -- --for 2h --seed $SEED --target apache:5.5.1 --fixes --shard 2/2
           - npm run conformance -- --planted

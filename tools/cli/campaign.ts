@@ -3,7 +3,6 @@ import path from 'node:path';
 import { runCampaign } from '../suite/campaign/campaign.ts';
 import { failoverCostSummary } from '../suite/campaign/cost.ts';
 import { enumerateCases } from '../suite/campaign/enumerations.ts';
-import type { Shard } from '../suite/report/types.ts';
 import { prepareRules } from '../lab/cluster/prepare-rules.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
 import { patchedIssues } from '../lab/targets/build-issues.ts';
@@ -15,31 +14,17 @@ import { screenOf } from '../suite/conformance/screen.ts';
 import { interruptedCode, interruptSignal, untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
-import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
+import { switchlabCommand } from '../base/text/own-command.ts';
 import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
 import { parseDurationSeconds, parseShard, positiveInteger } from './arguments.ts';
-import { type FailoverOptions, runFailovers, wantedCells, withFailoverOptions } from './campaign-failovers.ts';
+import { runFailovers, wantedCells, withFailoverOptions } from './campaign-failovers.ts';
 import { createProgram, printError } from './program.ts';
 import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
-import { outputArguments } from '../base/paths/user-folder.ts';
-
-interface Options extends FailoverOptions {
-  readonly target: string;
-  readonly from?: string;
-  /** The duration in seconds. */
-  readonly for: number;
-  readonly seed: number;
-  readonly conf?: string;
-  readonly against?: string;
-  readonly parallel?: number;
-  readonly profile?: string;
-  readonly name?: string;
-  readonly fixes?: string | true;
-  readonly shard?: Shard;
-}
+import { type CampaignOptions, commandLine } from './campaign-options.ts';
+import { runSimulated, withSimulationOptions } from './campaign-simulated.ts';
 
 const interrupted = interruptSignal();
 
@@ -79,13 +64,19 @@ const program = createProgram('campaign')
     '\nExit codes: 0 nothing new found, 1 violations, 2 no result or unexplained missing messages, 3 usage or setup error.',
   );
 
+withSimulationOptions(program);
 withFailoverOptions(program);
 
-async function campaign(options: Options): Promise<number> {
+async function campaign(options: CampaignOptions): Promise<number> {
   const { seed, conf, against, parallel = null, shard = null } = options;
   if (against !== undefined && conf === undefined)
     throw new SetupError('--against needs --conf: it compares two folders.');
   const cells = wantedCells(options);
+  const name = options.name ?? campaignName(new Date());
+  if (options.simulated)
+    return await runSimulated({ ...options, name, target: await resolveTargets(options.target) }, interrupted);
+  if ((options.replay ?? options.knownFailing ?? options.failOn) !== undefined)
+    throw new SetupError('--replay, --fail-on and --known-failing need --simulated.');
   const variants = variantsOf([conf, against].filter((typed) => typed !== undefined));
   const target = await resolveTargets(options.target);
   const targets = parseTargets(target);
@@ -93,7 +84,6 @@ async function campaign(options: Options): Promise<number> {
   const origin = options.from === undefined ? {} : { from: await settleOrigin(options.from, target) };
   // With the user's configuration, use production timeouts, so that the measured downtime is realistic.
   const profile = options.profile ?? (conf === undefined && cells === null ? null : 'documented');
-  const name = options.name ?? campaignName(new Date());
   await using _held = await holdCampaign(runFolderOf(name));
   await using _scratch = await watchedScratch();
   const screen = screenOf(process.stdout);
@@ -136,15 +126,7 @@ async function settleOrigin(typed: string, target: string): Promise<string> {
   return settled;
 }
 
-function commandLine({ shard, ...options }: Options): string {
-  const asked = { ...options, for: `${options.for}s`, ...(shard && { shard: `${shard.index}/${shard.of}` }) };
-  const words = Object.entries(asked).flatMap(([name, value]) =>
-    value === true ? `--${name}` : [`--${name}`].concat([value].flat().map(String)),
-  );
-  return [...words, ...outputArguments()].map(shellQuoted).join(' ');
-}
-
-program.action(async (options: Options) => {
+program.action(async (options: CampaignOptions) => {
   try {
     process.exitCode = await campaign(options);
   } catch (thrown) {

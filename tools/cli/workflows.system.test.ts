@@ -118,7 +118,7 @@ test('each job matrix covers all shards of one run, and the report job depends o
 
 test('artifact paths are valid for GitHub Actions', () => {
   const artifacts = steps.filter(({ uses }) => /^actions\/(up|down)load-artifact@/.test(uses ?? ''));
-  assert.equal(artifacts.length, 8);
+  assert.equal(artifacts.length, 9);
   // The artifact actions reject `.` and `..` in paths, and the `action_path` of a local action contains `.`.
   for (const { with: given } of artifacts) assert.doesNotMatch(String(given!.path), /\.\.|\.\/|action_path/);
 });
@@ -137,4 +137,32 @@ test('the merge action works with one downloaded shard and with several', async 
     const { stdout } = await execa('bash', ['-ec', script], { cwd: folder.path, env: { NAME: 'whole' } });
     assert.equal(stdout, `run report -- merge ${shards.join(' ')} --name whole`);
   }
+});
+
+test('the action simulates with the same expected failures, even after a failed gate, and fails if either does', async () => {
+  await using folder = await temporaryFolder();
+  const runWith = async (SIMULATE: string, conformance: number, campaign: number) => {
+    const script = `conformance=${conformance} campaign=${campaign}\nnpm() { echo "$*"; return \${!2}; }\n${actions.get('action.yml')!.runs.steps[0]!.run}`;
+    const env = {
+      SIMULATE,
+      TARGET: '5.5.1',
+      SEED: '7',
+      FAIL_ON: 'new',
+      SHARD: '1/2',
+      NAME: 'gate',
+      KNOWN_FAILING: '/known.txt',
+      GITHUB_OUTPUT: 'output',
+    };
+    const { stdout, exitCode } = await execa('bash', ['-ec', script], { cwd: folder.path, env, reject: false });
+    return [exitCode, stdout.split('\n')[1]];
+  };
+  const simulation =
+    'run campaign -- --simulated --target 5.5.1 --seed 7 --shard 1/2 --known-failing /known.txt --fail-on new --for 10m --name simulated-gate-shard-1-of-2';
+  assert.deepEqual(await runWith('', 0, 1), [0, undefined]);
+  for (const [gate, simulated, exitCode] of [
+    [0, 0, 0],
+    [1, 0, 1],
+    [0, 2, 2],
+  ] as const)
+    assert.deepEqual(await runWith('10m', gate, simulated), [exitCode, simulation]);
 });

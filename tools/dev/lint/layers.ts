@@ -14,7 +14,7 @@ const belowCluster = lab('judge run settings machine network targets access faul
 const belowTrial = [...base, ...clients, ...model('cluster known-issues'), ...belowCluster, ...lab('cluster traffic')];
 const wholeLab = [
   ...belowTrial,
-  ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients'),
+  ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients simulation'),
 ];
 
 export const mayImport: Readonly<Record<string, readonly string[]>> = {
@@ -61,6 +61,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],
   'tools/lab/actions': [...belowTrial, ...server('store'), ...lab('trial assertions')],
+  'tools/lab/simulation': [...belowTrial, ...lab('assertions')],
   'tools/lab/upgrade': [...belowTrial, ...lab('trial assertions audit')],
   'tools/lab/stock-clients': [...belowTrial, ...server('filter store'), ...lab('trial assertions audit')],
 
@@ -110,7 +111,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
 
 /** The judge does no I/O and reads no clock. From outside its folder it may import types, and only these pure functions and constants. */
 export const pureImports: ReadonlySet<string> = new Set(
-  `assert counted defaultsOf failureParts HALF_TOPIC hostText isOn javaHashCode lossTraitNames matchesPart oneLine parseDelayLevels
+  `assert counted defaultsOf failureParts HALF_TOPIC hostText isOn javaHashCode lossTraitNames matchesPart matchesViolation oneLine parseDelayLevels
   parseOffsetMsgId PropertyName propertyOf propertyPattern refersTo releaseMayHaveIssue roleOf scheduleTopic secondsText valid
   WHEEL_TOPIC`.split(/\s+/),
 );

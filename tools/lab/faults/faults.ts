@@ -6,7 +6,7 @@ import { type FailpointFaultName, failpointFaultNames, failpointFaults } from '.
 import { failpointDelayMs, withdrawAllOrders } from './failpoint-orders.ts';
 import type { Fault, FaultyLink, FaultyServer } from './faulty-server.ts';
 
-const latencyMs = 200;
+export const latencyMs = 200;
 /** The range of each packet's delay under jitter. */
 export const jitterMs = { least: 50, most: 350 };
 /**

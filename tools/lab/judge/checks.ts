@@ -41,6 +41,7 @@ export const checkClasses = {
   'epochs-equal': 'liveness',
   'replica-topics': 'liveness',
   restart: 'liveness',
+  recovery: 'liveness',
   'operator-changes': 'liveness',
   'group-progress': 'liveness',
   'sync-state-set': 'liveness',

@@ -5,6 +5,7 @@ import { type PendingEvidence, judgePending } from './pending.ts';
 import { judgePresence, type PresenceEvidence } from './presence.ts';
 import type { ProgramEvidence } from './program/evidence.ts';
 import { judgeProgram } from './program/program-verdict.ts';
+import { judgeRecovery, type RecoveryReading } from './recovery.ts';
 import { judgeReplicas, type ReplicasReading } from './replicas.ts';
 import { type StoredEvidence, judgeStored } from './stored.ts';
 import { type WorkloadReading, judgeWorkload } from './workload.ts';
@@ -15,6 +16,7 @@ export type Reading =
   | PendingEvidence
   | WorkloadReading
   | ReplicasReading
+  | RecoveryReading
   | ProgramEvidence;
 
 export interface History {
@@ -41,6 +43,7 @@ export class Judge {
     const earlier = { reported, foundMs: this.#foundMs, places: this.#places };
     if (reading.type === 'stored') return judgeStored(reading, earlier);
     if (reading.type === 'presence') return judgePresence(reading, earlier);
+    if (reading.type === 'recovery') return judgeRecovery(reading);
     if (reading.type === 'pending') return judgePending(reading);
     if (reading.type === 'workload') return judgeWorkload(reading, earlier);
     return reading.type === 'replicas' ? judgeReplicas(reading) : judgeProgram(reading);

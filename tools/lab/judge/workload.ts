@@ -35,6 +35,10 @@ export interface WorkloadReading extends BaseReading {
   readonly expiredBelow?: number;
   /** Keys of the held messages that some replica was seen to write to their topic, and that the master's log lacks. */
   readonly truncated?: ReadonlySet<string>;
+  /** Keys of the messages that the master's commit log has, if it was read. */
+  readonly logged?: ReadonlySet<string>;
+  /** The deliveries that a consumer has failed, and that its broker must therefore repeat. */
+  readonly failed?: readonly Delivery[];
   /** The pull consumers must have received every served message. */
   readonly needsDelivery?: boolean;
   /** When `deliveries` begins. Earlier messages went to the consumers of a store before its upgrade. */
@@ -52,7 +56,7 @@ const isRolledBack = ({ decision }: WorkloadSend) => decision === 'ROLLBACK_MESS
 
 export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: Earlier): Judgement {
   const { sends, deliveries, served, untilMs, expiredBelow = 0, truncated, isDrained, consumedSinceMs = 0 } = reading;
-  const [stored, consumed] = [keysOf(served), keysOf(deliveries)];
+  const [stored, consumed, sentBack] = [keysOf(served), keysOf(deliveries), keysOf(reading.failed ?? [])];
   const [isPassed, isOvertaken] = [passedIn(served), overtakenIn(reading)];
   // A transaction check or a POP redelivery takes longer than most faults, so a reading between faults leaves out younger ones.
   const dueMsOf = ({ kind, key, answeredMs, dueMs = 0 }: WorkloadSend) => {
@@ -61,6 +65,7 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
     return Math.max(dueMs, answeredMs + (isSlow ? redeliveryMs : 0));
   };
   const owed = owedToConsumers(reading, earlier.reported);
+  const inOrder = keysOf(reading.needsDelivery ? inUntruncatedQueues(reading) : []);
   const sightingOf = (send: WorkloadSend): Sighting => {
     const { key } = send;
     const held = (kind: DeliveryKind, isGone = false): Sighting => {
@@ -72,15 +77,27 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
     if ((earlier.places.get(key) ?? Infinity) < expiredBelow || (consumed.has(key) && (isDrained || stored.has(key))))
       return plain('found');
     if (stored.has(key) && send.kind === 'pop') return { ...held('pop'), isIntact: true };
+    if (owed.has(key) && sentBack.has(key)) return { ...held('retry'), isIntact: true };
     if (stored.has(key))
       return owed.has(key) && send.sentMs >= consumedSinceMs
-        ? { key, kind: 'delivery', state: 'missing' }
+        ? { key, kind: 'delivery', state: 'missing', id: inOrder.has(key) ? undefined : 'consumer-ahead' }
         : plain('found');
     if (send.kind === 'transactional') return held('transaction');
     return isHeld(send) ? held('timer', isOvertaken(send)) : plain(isPassed(send) ? 'gone' : 'missing');
   };
   const due = sends.filter((send) => send.outcome === 'SEND_OK' && dueMsOf(send) < untilMs);
-  const judgement = classify(due.map(sightingOf), reading, earlier);
+  const withLog = (send: WorkloadSend): Sighting => {
+    const sighting = sightingOf(send);
+    if (!reading.logged?.has(send.key)) return sighting;
+    // A held message is written again when it is due, and an allowed loss can cost that record alone.
+    return {
+      ...sighting,
+      send,
+      traits: ['in-log'],
+      ...((!isHeld(send) || stored.has(send.key)) && { isIntact: true }),
+    };
+  };
+  const judgement = classify(due.map(withLog), reading, earlier);
   return { ...judgement, violations: [...judgement.violations, ...wronglyServed(reading)] };
 }
 
@@ -114,11 +131,14 @@ function owedToConsumers(reading: Omit<WorkloadReading, 'atMs'>, reported: Reado
 export function inUntruncatedQueues({
   served,
   deliveries,
+  failed = [],
   expiredBelow = 0,
-}: Pick<WorkloadReading, 'served' | 'deliveries' | 'expiredBelow'>): QueueEntry[] {
+}: Pick<WorkloadReading, 'served' | 'deliveries' | 'failed' | 'expiredBelow'>): QueueEntry[] {
   const placeOf = ({ key, physicalOffset }: Delivery | QueueEntry) => `${key} ${physicalOffset}`;
   const places = new Set(served.map(placeOf));
-  const vanished = deliveries.filter((row) => row.physicalOffset >= expiredBelow && !places.has(placeOf(row)));
+  const vanished = [...deliveries, ...failed].filter(
+    (row) => row.physicalOffset >= expiredBelow && !places.has(placeOf(row)),
+  );
   const truncated = new Set(vanished.map(queueName));
   return served.filter((row) => !truncated.has(queueName(row)));
 }

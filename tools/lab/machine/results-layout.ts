@@ -27,7 +27,8 @@ const fixedNames = anyOf(
   /(?:cluster|recovery|violations)\.json|timeline\.ndjson|checks\.ndjson\.gz|(?:attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
   /failures\.(?:feature|json|md)|failure-plan\.json|topology-[\w-]+\.yaml/,
   /runbook\.(?:md|html)|(?:steps|verdict)\.json|error\.txt/,
-  /(?:played|failovers)\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
+  /(?:played|failovers|reruns)\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
+  /(?:violation-\d+|replay-\w+)\/(?:story\.txt|schedule\.json|scenario\.feature|attempts\.jsonl|timeline\.ndjson|history\.ndjson\.gz|clients\.log|[a-z-]+-\d\.(?:conf|log))/,
 );
 
 /** Files that are named after servers, hosts and scenarios. */
@@ -124,7 +125,8 @@ export function isUnmarkedResultFolder(folder: string): boolean {
 /** Whether a result folder belongs to a campaign, or to a run that wrote nothing. */
 export function isCampaignFolder(folder: string): boolean {
   const names = readdirSync(folder);
-  const isOfCampaign = (name: string) => /^(?:(?:played|failovers)\.ndjson|outcome\.txt|run-\w+\.feature)$/.test(name);
+  const isOfCampaign = (name: string) =>
+    /^(?:(?:played|failovers)\.ndjson|outcome\.txt|run-\w+\.feature|replay-\w+)$/.test(name);
   return names.some(isOfCampaign) || names.every((name) => name === 'lock' || name === markerFile || isMetadata(name));
 }
 

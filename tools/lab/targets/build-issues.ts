@@ -2,6 +2,7 @@
 import type { KnownFailing } from '../../model/known-issues/known-failing.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest } from '../../model/known-issues/patches.ts';
+import { simulatedIssues } from '../../model/known-issues/simulated-issues.ts';
 import { patchesFor } from './patched-release.ts';
 import type { Target } from './target.ts';
 
@@ -25,6 +26,7 @@ export function seriesOf(target: Target, { fixes = [] }: Build): string | undefi
 /** The issues that explain no failure of a run, and whose triggers its endings do not avoid. */
 export function ruledOutIssues(targets: readonly Target[], build: Build): string[] {
   const { knownFailing } = build;
-  const unlisted = knownFailing === undefined ? [] : knownIssues().filter(({ id }) => !(id in knownFailing.lines));
+  const all = [...knownIssues(), ...simulatedIssues().filter(({ unconfirmed }) => unconfirmed)];
+  const unlisted = knownFailing === undefined ? [] : all.filter(({ id }) => !(id in knownFailing.lines));
   return [...patchedIssues(targets, build), ...unlisted.map(({ id }) => id)];
 }

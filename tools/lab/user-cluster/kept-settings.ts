@@ -27,12 +27,7 @@ export interface KeptSettings {
 /** The values are those that the release would read. Throws `SetupError` if one is known only when the server starts. */
 export function keptSettings(file: ConfFile, role: Role): KeptSettings {
   const keys = [...new Set(file.facts.pairs.map(({ key }) => key))].filter((key) => !assigned.test(key));
-  const isKept = (key: string) => {
-    const kind = file.keys.get(key)?.spec.kind;
-    if (kind === undefined || !isKeyOfRole(role, key)) return false;
-    if (unsuitable.test(key) || Object.hasOwn(keepAllMessagesSettings, key)) return false;
-    return kind !== 'string' || harmlessText.has(key);
-  };
+  const isKept = (key: string) => isKeyOfRole(role, key) && isHarmlessKey(key, file.keys.get(key)?.spec.kind);
   for (const key of keys.filter(isKept)) assertResolved(file, key);
   const kept = keys.filter((key) => isKept(key) && file.given(key) !== undefined);
   return {
@@ -40,6 +35,13 @@ export function keptSettings(file: ConfFile, role: Role): KeptSettings {
     // Report only known RocketMQ keys, because any other text in the file could be a secret.
     omitted: keys.filter((key) => file.keys.has(key) && !kept.includes(key)),
   };
+}
+
+/** @param kind the type of its value, if RocketMQ has the key */
+export function isHarmlessKey(key: string, kind: string | undefined): boolean {
+  if (kind === undefined || assigned.test(key) || unsuitable.test(key) || Object.hasOwn(keepAllMessagesSettings, key))
+    return false;
+  return kind !== 'string' || harmlessText.has(key);
 }
 
 export function assertResolved(file: ConfFile, key: string): void {

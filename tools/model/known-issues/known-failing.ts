@@ -5,6 +5,7 @@ import { readInput } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { knownIssues } from './known-issue.ts';
+import { simulatedIssues } from './simulated-issues.ts';
 
 /** The known issues that a build still has, according to its repository. */
 export interface KnownFailing {
@@ -17,7 +18,7 @@ export interface KnownFailing {
 export function readKnownFailing(file: string): KnownFailing {
   const bytes = readInput(file, inputLimits.settingsBytes);
   if ('why' in bytes) throw new SetupError(`--known-failing: ${file} cannot be read, because ${bytes.why}.`);
-  const ids = knownIssues().map(({ id }) => id);
+  const ids = [...knownIssues(), ...simulatedIssues()].map(({ id }) => id);
   const lines: Record<string, number> = {};
   for (const [index, line] of decodeText(bytes)
     .split(/\r\n?|\n/)

@@ -1,6 +1,6 @@
 import { type Crossing, crossings, type Situation, situations } from '../../lab/actions/faults/hold-points.ts';
 import { recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
-import { damageText, type StoreDamage } from '../../lab/actions/faults/store-damage.ts';
+import { damageText, type StoreDamage, type StorePart } from '../../lab/actions/faults/store-damage.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
 import { type FaultName, faults } from '../../lab/faults/faults.ts';
 import { pluralVerb } from '../../lab/trial/plural.ts';
@@ -22,6 +22,7 @@ export type Operation =
   | { readonly kind: 'hold'; readonly situation: Situation; readonly point: string; readonly crossing: Crossing }
   /** Clears the faults, and checks the group. `ends` is the id of the enumerated case that this check completes. */
   | { readonly kind: 'check'; readonly ends?: string }
+  | { readonly kind: 'wait'; readonly ms: number }
   /** An operator's command, or another action without parameters, by the text of its step. */
   | { readonly kind: 'command'; readonly command: string };
 
@@ -43,11 +44,15 @@ export const plannedSwitch = 'an operator elects a slave';
 /** Also works if no slave can be elected. */
 export const forcedElection = 'an election is forced';
 
+export const burst = 'the workload sends a burst';
+export const idle = 'the workload is idle';
+export const snapshotOf = (part: StorePart) => `a snapshot is taken of each replica's ${part}`;
+
 /** Whether an operation counts as a fault in a campaign's rate. */
 export function isFault(operation: Operation): boolean {
   return operation.kind === 'command'
     ? [plannedSwitch, forcedElection].includes(operation.command)
-    : operation.kind !== 'check' && operation.kind !== 'recovery';
+    : !['check', 'recovery', 'wait'].includes(operation.kind);
 }
 
 /** The name under which a published search counts a fault. */
@@ -73,6 +78,8 @@ export function byCase(actions: readonly Action[]): Action[][] {
 export function stepText(operation: Operation): string {
   if (operation.kind === 'command') return operation.command;
   if (operation.kind === 'check') return recoveryCheckStep;
+  if (operation.kind === 'wait')
+    return `the scenario waits for ${operation.ms % 1000 === 0 ? `${operation.ms / 1000} s` : `${operation.ms} ms`}`;
   if (operation.kind === 'damage') return `${operation.who} restarts with ${damageText(operation.damages)}`;
   if (operation.kind === 'hold') {
     const { situation, point, crossing } = operation;

@@ -2,6 +2,7 @@ import { runFolderOf } from '../conformance/finish.ts';
 import { parallelismOf } from '../conformance/run.ts';
 import type { Screen } from '../conformance/screen.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
+import { SetupError } from '../../base/errors.ts';
 import { counted } from '../../base/text/units.ts';
 import { hasUnexplainedMissing } from '../published/failed-checks.ts';
 import { writeBugReportDraft } from './draft.ts';
@@ -41,6 +42,8 @@ export async function runCampaign({
   ...stage
 }: CampaignOptions): Promise<CampaignJournal> {
   const journal = new CampaignJournal(runFolderOf(name));
+  if (journal.entries.some(({ simulated }) => simulated))
+    throw new SetupError(`The campaign ${name} is a simulation. Add --simulated, or choose another --name.`);
   const targets = parseTargets(stage.target);
   const source = new ScheduleSource(space, journal.entries, stage.seed, targets.new.isReference);
   const clusters = parallelismOf(stage, targets).computing;
@@ -99,7 +102,20 @@ export async function runCampaign({
           // A round can take minutes, so it waits until the result of the previous batch is recorded.
           await afterRuns(lastBatch);
           lastBatch = schedules.length;
-          return await run(schedules, `again “${finding.cause}”`, { parallel: places });
+          const runs = await run(schedules, `again “${finding.cause}”`, { parallel: places });
+          for (const { schedule, scenario, cause, progress } of runs) {
+            const [{ verdict }, { startedMs, endedMs }] = [scenario, progress];
+            journal.addRerun({
+              of: finding.folder,
+              schedule,
+              verdict,
+              cause,
+              isSame: cause?.text === finding.cause,
+              startedMs,
+              endedMs,
+            });
+          }
+          return runs;
         };
         await examineFinding(finding, {
           journal,

@@ -5,7 +5,16 @@ import { failpoints, locationsIn } from '../../lab/faults/failpoint.ts';
 import { connectionFaultNames, type FaultName, faults } from '../../lab/faults/faults.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
 import type { Shard } from '../report/types.ts';
-import { type Action, faultOf, forcedElection, type Operation, plannedSwitch } from './action.ts';
+import {
+  type Action,
+  burst,
+  faultOf,
+  forcedElection,
+  idle,
+  type Operation,
+  plannedSwitch,
+  snapshotOf,
+} from './action.ts';
 
 export const enumerationNames = ['stores', 'hold points', 'connections', 'operations'] as const;
 type EnumerationName = (typeof enumerationNames)[number];
@@ -25,15 +34,14 @@ export interface FaultCase {
 
 const command = (text: string): Operation => ({ kind: 'command', command: text });
 const fault = (who: string, name: FaultName): Operation => faultOf([who], name);
-const wait = (seconds: number) => command(`the scenario waits for ${seconds} s`);
+const wait = (seconds: number): Operation => ({ kind: 'wait', ms: seconds * 1000 });
 const check: Operation = { kind: 'check' };
 const election = command(plannedSwitch);
-const burst = command('the workload sends a burst');
-const loads: Readonly<Record<string, readonly Operation[]>> = { busy: [], idle: [command('the workload is idle')] };
+const loads: Readonly<Record<string, readonly Operation[]>> = { busy: [], idle: [command(idle)] };
 const brokers = { master: 'the master', slave: 'a slave' };
 
 /** Longer than the brokers' periodic copies and retries, and shorter than the default limit for a lagging slave. */
-const lasting = [burst, wait(6)];
+const lasting = [command(burst), wait(6)];
 
 export function enumerateCases(target: Target, shard: Shard | null): FaultCase[] {
   const all = [...storeCases(), ...holdCases(target), ...connectionCases(), ...operationCases()];
@@ -54,9 +62,7 @@ function caseOf(
 function storeCases(): FaultCase[] {
   return Object.entries(loads).flatMap(([load, begins]) =>
     storeDamages.map((damages) => {
-      const snapshots = damages
-        .filter(({ how }) => how === 'older')
-        .map(({ part }) => command(`a snapshot is taken of each replica's ${part}`));
+      const snapshots = damages.filter(({ how }) => how === 'older').map(({ part }) => command(snapshotOf(part)));
       // A slave does not use these parts, so their damage shows only once it is master.
       const isLatent = damages.some(({ part }) => part === 'timer state' || part === 'configuration');
       return caseOf(

@@ -37,6 +37,24 @@ export interface JournalEntry extends Partial<TimedProgress> {
   /** The number of messages that were lost as the settings allow. */
   readonly allowed?: number;
   readonly origin?: RunOrigin;
+  /** For a simulation: the digests of its build with its options, and of its history. Its schedule has a seed instead of actions. */
+  readonly simulated?: {
+    readonly build: string;
+    readonly digest?: string;
+    /** The unchanged release fails in the same way. */
+    readonly isInherited?: true;
+  };
+  /** Why a simulation has no verdict. */
+  readonly error?: string;
+}
+
+/** One line of `reruns.ndjson`: a run that was meant to repeat an earlier result. */
+export interface Rerun
+  extends Pick<JournalEntry, 'schedule' | 'verdict' | 'cause' | 'error'>,
+    Pick<TimedProgress, 'startedMs' | 'endedMs'> {
+  /** The folder of a finding, `baseline` for the unchanged release, or `replay` for a test of the simulator's determinism. */
+  readonly of: string;
+  readonly isSame: boolean;
 }
 
 /** What the checks of a schedule found. */
@@ -89,8 +107,10 @@ export function campaignName(begins: Date): string {
 export class CampaignJournal {
   readonly folder: string;
   readonly entries: JournalEntry[];
+  readonly reruns: Rerun[];
   findings: readonly CampaignFinding[];
   readonly #entriesFile: string;
+  readonly #rerunsFile: string;
   readonly #findingsFile: string;
 
   constructor(folder: string) {
@@ -98,7 +118,9 @@ export class CampaignJournal {
     mkdirSync(folder, { recursive: true });
     this.#entriesFile = path.join(folder, 'played.ndjson');
     this.#findingsFile = path.join(folder, 'findings.json');
-    this.entries = existsSync(this.#entriesFile) ? linesIn(this.#entriesFile) : [];
+    this.#rerunsFile = path.join(folder, 'reruns.ndjson');
+    this.entries = (linesIn(this.#entriesFile) as JournalEntry[]).map(withPresentCause);
+    this.reruns = linesIn(this.#rerunsFile) as Rerun[];
     this.findings = existsSync(this.#findingsFile) ? findingsIn(this.#findingsFile) : [];
   }
 
@@ -108,7 +130,7 @@ export class CampaignJournal {
       const { schedule, cutShort, scenario, cause, progress, report } = run;
       const { verdict, observations, knownIssues } = scenario;
 
-      const entry = {
+      this.append({
         schedule: cutShort ?? schedule,
         verdict,
         cause,
@@ -118,10 +140,18 @@ export class CampaignJournal {
         origin: originOf(report),
         ...(knownIssues && { knownIssues }),
         ...(kept.includes(run) && { evidence: this.#evidenceOf(run) }),
-      };
-      this.entries.push(entry);
-      appendFileSync(this.#entriesFile, `${JSON.stringify(entry, toStored)}\n`);
+      });
     }
+  }
+
+  append(entry: JournalEntry): void {
+    this.entries.push(entry);
+    appendFileSync(this.#entriesFile, `${JSON.stringify(entry, toStored)}\n`);
+  }
+
+  addRerun(rerun: Rerun): void {
+    this.reruns.push(rerun);
+    appendFileSync(this.#rerunsFile, `${JSON.stringify(rerun, toStored)}\n`);
   }
 
   /**
@@ -226,13 +256,14 @@ function findingsIn(file: string): CampaignFinding[] {
   );
 }
 
-function linesIn(file: string): JournalEntry[] {
+function linesIn(file: string): unknown[] {
+  if (!existsSync(file)) return [];
   const bytes = readFileSync(file);
   // Truncate a partial last line left by a killed process, or the next entry would be appended to it.
   const end = bytes.lastIndexOf('\n') + 1;
   truncateSync(file, end);
   const lines = bytes.toString('utf8', 0, end).split('\n').slice(0, -1);
-  return lines.map((line) => withPresentCause(JSON.parse(line, fromStored) as JournalEntry));
+  return lines.map((line) => JSON.parse(line, fromStored) as unknown);
 }
 
 function withPresentCause(entry: JournalEntry): JournalEntry {

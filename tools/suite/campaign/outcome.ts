@@ -2,20 +2,22 @@ import path from 'node:path';
 import { userFolder } from '../../base/paths/user-folder.ts';
 import { counted } from '../../base/text/units.ts';
 import type { FaultCase } from './enumerations.ts';
-import type { CampaignFinding, CampaignJournal, JournalEntry } from './journal.ts';
+import type { CampaignFinding, CampaignJournal, JournalEntry, Rerun } from './journal.ts';
 import { progressLines } from './progress.ts';
 import { isOrdinary } from './search-record.ts';
 import { stepText } from './action.ts';
 
 export function renderCampaignSummary(
-  { entries, findings, folder }: CampaignJournal,
+  { entries, findings, reruns, folder }: CampaignJournal,
   cases: readonly FaultCase[] = [],
 ): string {
   const undecided = entries.filter(({ verdict }) => verdict === 'inconclusive').length;
   const place = (name: string) => path.relative(userFolder(), path.join(folder, name));
   const showing = ({ cause }: CampaignFinding) =>
     entries.filter((one) => one.cause?.text === cause && !one.cause.isKnown);
-  const found = findings.map((finding, i) => `${i + 1}. ${findingText(finding, showing(finding), place)}`);
+  const found = findings.map(
+    (finding, i) => `${i + 1}. ${findingText(finding, showing(finding), place)}${rerunsText(finding, reruns)}`,
+  );
   const counts = (title: string, own: readonly JournalEntry[]) => [
     ...(own.length === 0 ? [] : ['', title]),
     ...Array.from(
@@ -29,7 +31,7 @@ export function renderCampaignSummary(
     ...(undecided === 0
       ? []
       : [`${undecided} inconclusive, because the machine was too busy or a check could not be completed.`]),
-    ...progressLines(entries, cases),
+    ...progressLines(entries, cases, reruns),
     ...(found.length === 0 ? [] : ['', ...found]),
     ...counts(
       'Known issues:',
@@ -57,6 +59,16 @@ function missingLines(entries: readonly JournalEntry[], place: (name: string) =>
   ];
 }
 
+function rerunsText({ folder }: CampaignFinding, reruns: readonly Rerun[]): string {
+  const results = Map.groupBy(
+    reruns.filter(({ of }) => of === folder),
+    ({ isSame, cause, verdict }) => (isSame ? 'the same' : (cause?.text ?? verdict)),
+  );
+  return results.size === 0
+    ? ''
+    : `\n   Reruns: ${Array.from(results, ([text, same]) => `${text} (${same.length})`).join('; ')}`;
+}
+
 function failedCasesText(entries: readonly JournalEntry[]): string {
   const failed = entries.flatMap(({ cases = [] }) => cases.filter(({ result }) => result === 'failed'));
   return Array.from(new Set(failed.map(({ id }) => id)), (id) => `\n   Seen after ${id}`).join('');
@@ -76,7 +88,7 @@ function findingText(
 ): string {
   const { cause, schedule, shown, plays, evidence, folder } = finding;
   const seen = `${cause} (${counted(entries.length, 'schedule')})${failedCasesText(entries)}`;
-  if (plays === 0) return `${seen}\n   Not rerun yet. Evidence: ${place(evidence)}`;
+  if (plays === 0) return `${seen}\n   Its reruns have not decided it yet. Evidence: ${place(evidence)}`;
   if (shown === 0)
     return `${seen}\n   Intermittent: ${plays} more runs did not reproduce it. Evidence: ${place(evidence)}`;
   const actions = schedule.actions

@@ -73,17 +73,23 @@ export function progressOf(
   return { cases, faults: faults + (isDecided ? unchecked : 0), injected: injected(), actions };
 }
 
-export interface TimedProgress extends ScheduleProgress {
+export interface TimedProgress extends ScheduleProgress, Period {}
+
+interface Period {
   readonly startedMs: number;
   readonly endedMs: number;
 }
 
 /** The rate of checked faults, and the share of each enumeration that is done. Entries of earlier versions have no progress. */
-export function progressLines(entries: readonly Partial<TimedProgress>[], cases: readonly FaultCase[]): string[] {
+export function progressLines(
+  entries: readonly Partial<TimedProgress>[],
+  cases: readonly FaultCase[],
+  reruns: readonly Period[] = [],
+): string[] {
   const timed = entries.filter((entry): entry is TimedProgress => entry.endedMs !== undefined);
   if (timed.length === 0) return [];
   const faults = timed.reduce((sum, entry) => sum + entry.faults, 0);
-  const minutes = busyMs(timed) / 60_000;
+  const minutes = busyMs([...timed, ...reruns]) / 60_000;
   const results = Map.groupBy(
     timed.flatMap((entry) => entry.cases),
     ({ id }) => id,
@@ -98,13 +104,13 @@ export function progressLines(entries: readonly Partial<TimedProgress>[], cases:
       : `- ${name}: ${done} of ${own.length} (${Math.floor((100 * done) / own.length)} %)${rest}`;
   });
   return [
-    `${counted(faults, 'fault')} checked in ${minutes.toFixed(1)} min: ${Math.round((faults * 60) / minutes)} an hour.`,
+    `${counted(faults, 'fault')} checked in ${minutes.toFixed(1)} min: ${Math.round((faults * 60) / minutes)} an hour${reruns.length === 0 ? '' : `, including the time of ${counted(reruns.length, 'rerun')}`}.`,
     ...shares,
   ];
 }
 
 /** The time during which any schedule ran, which leaves out the breaks of a resumed campaign. */
-export function busyMs(entries: readonly TimedProgress[]): number {
+export function busyMs(entries: readonly Period[]): number {
   let [totalMs, untilMs] = [0, 0];
   for (const { startedMs, endedMs } of entries.toSorted((a, b) => a.startedMs - b.startedMs)) {
     totalMs += Math.max(0, endedMs - Math.max(startedMs, untilMs));

@@ -13,6 +13,7 @@ export function publishableSearch({
   entries: stored,
 }: Pick<CampaignJournal, 'folder' | 'entries'>): Search {
   if (stored.length === 0) throw refusal({ run }, 'it has finished no schedule');
+  if (stored.some(({ simulated }) => simulated)) throw refusal({ run }, 'it is a simulation');
   if (stored.some(({ schedule }) => schedule.from !== undefined)) throw refusal({ run }, 'it ran with --from');
   if (stored.some(({ origin, endedMs }) => origin === undefined || endedMs === undefined))
     throw refusal({ run }, 'its journal is too old to say what it tested');

@@ -1,6 +1,6 @@
 import { type Random, seededRandom } from '../../../reference-impl/base/random.ts';
 import { counted } from '../../base/text/units.ts';
-import type { WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
+import { dependOnClocks } from '../../lab/traffic/workload/kinds.ts';
 import type { Shard } from '../report/types.ts';
 import { caseIdsOf } from './action.ts';
 import type { FaultCase } from './enumerations.ts';
@@ -26,7 +26,6 @@ const apart = { seeds: 1_000_003, shards: 100_000_007 };
 const sequenceEvery = { whileUntried: 12, afterwards: 2 };
 /** Each check reads all messages that have not expired, and a finding is shrunk from the whole schedule. */
 const casesMost = 24;
-const dependOnClocks: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
 
 /** Gives the workers of a campaign their schedules. No two get the same case at a time. */
 export class ScheduleSource {

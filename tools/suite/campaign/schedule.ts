@@ -21,6 +21,10 @@ export interface Schedule {
   };
   /** The replicas start on stores that the old release has written. */
   readonly hasOldStores?: true;
+  /** The third replica, if there is one, has `asyncLearner`. */
+  readonly hasLearner?: true;
+  /** For a simulation: the seed of its threads, network and workload. */
+  readonly seed?: number;
   readonly actions: readonly Action[];
 }
 
@@ -47,6 +51,7 @@ export function scenarioOf(schedule: Schedule, title: string, must = assertionsO
       steps(action.kind === 'check' ? 'Then' : 'When', [stepText(action)]),
     ),
   );
+  const learner = schedule.hasLearner && group.startsWith('3') ? ['the third replica with asyncLearner=true'] : [];
   const begins = from === undefined ? [] : [`servers that initially run ${JSON.stringify(from)}`];
   const waiting = pending === undefined ? [] : [pending];
   const starts = workload?.isAlone
@@ -55,7 +60,7 @@ export function scenarioOf(schedule: Schedule, title: string, must = assertionsO
   const without = workload?.without.length ? ` without ${workload.without.join(', ')}` : '';
   const works = workload === undefined ? [] : [`the production workload runs${without}`];
   const all = [
-    ...steps('Given', [...given, ...ofControllers, ...begins, ...starts, ...works, ...waiting]),
+    ...steps('Given', [...given, ...learner, ...ofControllers, ...begins, ...starts, ...works, ...waiting]),
     ...when,
     ...steps('Then', [...must, ...waiting.map((words) => campaignPendingSteps[words]!)]),
   ];

@@ -7,6 +7,9 @@ import { parseOneTarget } from '../../lab/targets/targets.ts';
 import { enumerateCases } from './enumerations.ts';
 import { generateSchedule } from './generate.ts';
 import { scenarioOf } from './schedule.ts';
+import { generateSchedule as generateSimulated, spaceOf } from './simulated/generate.ts';
+import { missingSteps, withoutMissingSteps } from './simulated/vocabulary.ts';
+import { failpoints } from '../../lab/faults/failpoint.ts';
 
 test('every step of a generated schedule matches exactly one step definition', async () => {
   // Called for its side effect: it provides the settings that the step definitions read when loaded.
@@ -27,6 +30,9 @@ test('every step of a generated schedule matches exactly one step definition', a
   scenarios.push(
     scenarioOf({ group: 'a group under one controller', settings: {}, workload, hasOldStores: true, actions }, 'title'),
   );
+  const space = spaceOf(parseOneTarget('apache:5.5.1'), { failpoints: failpoints.map(({ name }) => name) });
+  const simulated = Array.from({ length: 300 }, (_, seed) => withoutMissingSteps(generateSimulated(seed, space)));
+  scenarios.push(...simulated.filter((one) => missingSteps(one).length === 0).map((one) => scenarioOf(one, 'title')));
   const lines = scenarios.flatMap((text) => text.match(/(?<=^ +(Given|When|Then|And) ).*$/gm)!);
   const strangers = [...new Set(lines)].filter((line) => steps.filter(({ fits }) => fits(line)).length !== 1);
   assert.deepEqual(strangers, []);

@@ -37,6 +37,10 @@ const ways: readonly Way[] = [
     }),
   },
   {
+    parts: ({ hasLearner }) => (hasLearner ? 1 : 0),
+    without: ({ hasLearner: _hasLearner, ...plain }) => plain,
+  },
+  {
     parts: ({ hasOldStores }) => (hasOldStores ? 1 : 0),
     without: ({ hasOldStores: _hasOldStores, ...fresh }) => fresh,
   },

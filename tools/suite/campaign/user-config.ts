@@ -22,13 +22,11 @@ const unclean = 'enableElectUncleanMaster';
 
 /** Reads the shape and settings of the first controller-mode group in the user's files. Throws `SetupError`. */
 export function readUserConfig(typed: string): UserConfigParts {
-  const sample = samplePath('production');
-  const request = { base: userFolder(), paths: [typed] };
-  const { deployment } = readDeployment({ ...request, sample: switchlabCommand('campaign', `--conf ${sample}`) });
+  const deployment = readUserDeployment(typed);
   const group = deployment.groups.find(({ replicas }) => inControllerMode(replicas[0]!));
   if (group === undefined)
     throw new SetupError(
-      `${typed}: no broker is in controller mode, which a campaign needs to test failovers. See ${sample}.`,
+      `${typed}: no broker is in controller mode, which a campaign needs to test failovers. See ${samplePath('production')}.`,
     );
   const pairs = group.replicas[0]!.facts.pairs.filter(({ key }) => deciding.test(key));
   return {
@@ -38,8 +36,16 @@ export function readUserConfig(typed: string): UserConfigParts {
   };
 }
 
+/** Throws `SetupError`. */
+export function readUserDeployment(typed: string): Deployment {
+  const sample = samplePath('production');
+  const request = { base: userFolder(), paths: [typed] };
+  const { deployment } = readDeployment({ ...request, sample: switchlabCommand('campaign', `--conf ${sample}`) });
+  return deployment;
+}
+
 /** The built-in group that is most similar to the user's. */
-function shapeOf({ replicas }: ConfiguredGroup, { controllers }: Deployment): string {
+export function shapeOf({ replicas }: ConfiguredGroup, { controllers }: Deployment): string {
   if (controllers.length > 1)
     return replicas.length > 2 ? '3 replicas under three controllers' : 'a group under three controllers';
   if (replicas.length > 2) return '3 replicas under an embedded controller';

@@ -10,6 +10,7 @@ import {
   knownIssues,
   releaseMayHaveIssue,
 } from '../../model/known-issues/known-issue.ts';
+import { simulatedIssues, simulatedIssuesOf } from '../../model/known-issues/simulated-issues.ts';
 import type { RunReport } from '../report/types.ts';
 import { namesScenario } from '../../lab/judge/credit/credit.ts';
 
@@ -21,9 +22,14 @@ type Results = Pick<RunReport, 'scenarios' | 'buildIssues' | 'knownFailing'>;
 export function buildIssuesOf({ all }: Targets, changes: CodeChanges): string[] | undefined {
   const releases = all.flatMap((target) => inheritedRelease(target) ?? []);
   if (releases.length === 0) return undefined;
-  return issuesDespite(changes.fixes ?? [], ruledOutIssues(all, changes))
-    .filter((issue) => releases.some((release) => releaseMayHaveIssue(release, issue)))
-    .map(({ id }) => id);
+  const ruledOut = ruledOutIssues(all, changes);
+  const known = issuesDespite(changes.fixes ?? [], ruledOut).filter((issue) =>
+    releases.some((release) => releaseMayHaveIssue(release, issue)),
+  );
+  const simulated = releases
+    .flatMap((release) => simulatedIssuesOf(release, ruledOut))
+    .filter(({ unconfirmed }) => unconfirmed);
+  return [...new Set([...known, ...simulated].map(({ id }) => id))];
 }
 
 /** Also lists the issues that depend on timing or on an ending, so that the file holds for other seeds. */
@@ -37,11 +43,15 @@ export function knownFailingText(report: Results): string {
     .filter((issue) => buildIssues.includes(issue.id) && canShow(issue))
     .map(({ id }) => id)
     .filter((id) => !shown.has(id) && !gone.has(id));
+  const simulated = simulatedIssues()
+    .map(({ id }) => id)
+    .filter((id) => buildIssues.includes(id) && !shown.has(id) && !gone.has(id) && !possible.includes(id));
   const section = (title: string, ids: readonly string[]) => (ids.length === 0 ? [] : ['', title, ...ids.toSorted()]);
   return [
     '# The known issues that this build still has, for --known-failing. Remove a line when you fix its issue.',
     ...section('# Seen in the run', [...shown]),
     ...section('# Not seen, but possible in its scenarios', possible),
+    ...section('# Possible in a simulation', simulated),
     '',
   ].join('\n');
 }

@@ -54,7 +54,7 @@ export const crossings = {
 export type Crossing = keyof typeof crossings;
 
 /** How long the hold outlasts the beginning of a role change or shutdown, which may itself wait for the held thread. */
-const overlapMs = 1_500;
+export const overlapMs = 1_500;
 
 /** A server that was killed or stopped stays down. Throws if the failpoint is not reached. */
 export async function holdAt(trial: Trial, situation: Situation, point: Failpoint, crossing: Crossing): Promise<void> {

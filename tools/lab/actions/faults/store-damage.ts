@@ -10,7 +10,7 @@ import type { Trial } from '../../trial/trial.ts';
 import { injectFault, isAlive } from './faults.ts';
 
 /** The files of each part, as patterns below the store's folder. */
-const patterns = {
+export const storePatterns = {
   log: ['commitlog'],
   queues: ['consumequeue'],
   'epoch file': ['epochFileCheckpoint*'],
@@ -19,8 +19,8 @@ const patterns = {
   configuration: ['config/*.json', 'config/*.json.bak'],
 };
 
-export type StorePart = keyof typeof patterns;
-export const storeParts = Object.keys(patterns) as StorePart[];
+export type StorePart = keyof typeof storePatterns;
+export const storeParts = Object.keys(storePatterns) as StorePart[];
 
 export interface StoreDamage {
   readonly part: StorePart;
@@ -97,7 +97,7 @@ export class StoreDamages {
     if (isAlive(this.#trial, server))
       await injectFault(this.#trial, server, older.length > 0 ? 'killed' : 'terminated');
     const { store, snapshot } = this.#foldersOf(server);
-    const absent = damages.find(({ part }) => globSync(patterns[part], { cwd: store }).length === 0);
+    const absent = damages.find(({ part }) => globSync(storePatterns[part], { cwd: store }).length === 0);
     if (absent !== undefined) throw new ScenarioError(`The store of ${server.name} has no ${absent.part} to damage.`);
     for (const { part, how } of damages) await replace(part, store, how === 'older' ? snapshot : null);
     this.applied.push(...damages);
@@ -114,11 +114,11 @@ export class StoreDamages {
 
 /** Deletes a part in `target`, and copies that of `source` there. */
 async function replace(part: StorePart, target: string, source: string | null): Promise<void> {
-  for (const name of globSync(patterns[part], { cwd: target }))
+  for (const name of globSync(storePatterns[part], { cwd: target }))
     await removeOwnedAsync(path.join(target, name), 'private');
   if (source === null) return;
   const names = globSync(
-    patterns[part].flatMap((pattern) => [pattern, `${pattern}/**/*`]),
+    storePatterns[part].flatMap((pattern) => [pattern, `${pattern}/**/*`]),
     { cwd: source },
   );
   const files = names.filter((name) => statSync(path.join(source, name)).isFile()).sort();

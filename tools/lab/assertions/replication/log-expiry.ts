@@ -1,8 +1,8 @@
 import { utimesSync } from 'node:fs';
-import { segmentFiles } from '../../traffic/commit-log.ts';
+import { type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { logFolder } from './replica-logs.ts';
-import { longTimerMs } from '../../traffic/workload/workload.ts';
+import { longTimerMs } from '../../traffic/workload/draw.ts';
 
 /** With this `deleteWhen`, brokers delete expired files at any time of day. */
 export const everyHour = Array.from({ length: 24 }, (_, hour) => String(hour).padStart(2, '0')).join(';');
@@ -12,23 +12,15 @@ const keptMs = 3 * longTimerMs;
 const longAgo = new Date('2020-01-01');
 
 /** Lets commit log files expire within minutes. `fileReservedTime` counts hours, so the lab changes the files' times instead. */
-export class LogExpiry {
+export class ExpiringLogs {
   /** The brokers may have deleted everything below this offset. */
   expiredBelow = 0;
-  readonly #trial: Trial;
   readonly #checked: { readonly atMs: number; readonly logEnd: number }[] = [];
 
-  constructor(trial: Trial) {
-    this.#trial = trial;
-  }
-
   /** Call this when the messages that were due at `atMs` have been checked, and every replica has the log up to `logEnd`. */
-  noteChecked(atMs: number, logEnd: number): void {
-    const { cluster, replicas } = this.#trial;
-    if (replicas.some((server) => cluster.configOf(server).deleteWhen !== everyHour)) return;
+  noteChecked(atMs: number, logEnd: number, files: readonly SegmentFile[]): void {
     this.#checked.push({ atMs, logEnd });
     const oldEnd = this.#checked.findLast((check) => check.atMs + keptMs < atMs)?.logEnd ?? 0;
-    const files = replicas.flatMap((server) => segmentFiles(logFolder(this.#trial, server)));
     const old = files.filter(
       ({ startOffset, size }) => startOffset >= this.expiredBelow && startOffset + size < oldEnd,
     );
@@ -36,5 +28,25 @@ export class LogExpiry {
       this.expiredBelow = Math.max(this.expiredBelow, startOffset + size);
       utimesSync(file, longAgo, longAgo);
     }
+  }
+}
+
+/** The expiry of a trial's logs, if its brokers delete files at any hour. */
+export class LogExpiry extends ExpiringLogs {
+  readonly #trial: Trial;
+
+  constructor(trial: Trial) {
+    super();
+    this.#trial = trial;
+  }
+
+  override noteChecked(atMs: number, logEnd: number): void {
+    const { cluster, replicas } = this.#trial;
+    if (replicas.some((server) => cluster.configOf(server).deleteWhen !== everyHour)) return;
+    super.noteChecked(
+      atMs,
+      logEnd,
+      replicas.flatMap((server) => segmentFiles(logFolder(this.#trial, server))),
+    );
   }
 }

@@ -33,6 +33,9 @@ export const messageKinds: Readonly<Record<MessageKind, KindOfMessage>> = table;
 export type WorkloadPart = MessageKind | 'typed-topics';
 export const workloadParts: readonly WorkloadPart[] = [...(Object.keys(table) as MessageKind[]), 'typed-topics'];
 
+/** A jump of a clock makes these parts early or late. */
+export const dependOnClocks: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
+
 const since5: readonly WorkloadPart[] = ['timer', 'pop', 'typed-topics'];
 
 export function partsFor(release: Release, without: readonly WorkloadPart[] = []): WorkloadPart[] {

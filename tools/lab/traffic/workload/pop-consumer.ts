@@ -10,13 +10,13 @@ import type { ServingBroker } from './served-queues.ts';
 const { topic } = messageKinds.pop;
 const consumerGroup = consumerGroupFor('pop');
 export const popRetryTopic = `%RETRY%${consumerGroup}_${topic}`;
-/** The consumer fails on one first delivery in this many, so that the broker has to deliver it again. */
-const failsEvery = 8;
-const pauseMs = 400;
+/** The consumer fails on one first delivery in `failsEvery`, so that the broker has to deliver it again. */
+export const popPace = { failsEvery: 8, pauseMs: 400, invisibleMs: 3_000 };
+const { failsEvery, pauseMs, invisibleMs } = popPace;
 
 /** Consumes by POP from the master of each group, and records the messages that it has processed. */
 export function startPopConsumer(operator: Operator, ledger: Ledger): BackgroundLoop {
-  const request = { consumerGroup, topic, maxMsgNums: 32, invisibleTime: 3_000, pollTime: 0 };
+  const request = { consumerGroup, topic, maxMsgNums: 32, invisibleTime: invisibleMs, pollTime: 0 };
   const consume = async (popped: PoppedMessage, from: ServingBroker) => {
     const { message } = popped;
     if (message.reconsumeTimes === 0 && message.queueOffset % failsEvery === failsEvery - 1) return;

@@ -13,7 +13,8 @@ import { provideTopic } from '../provide-topic.ts';
 import { consumerNameFor, type MessageKind, messageKinds, type WorkloadPart } from './kinds.ts';
 import { popRetryTopic, startPopConsumer } from './pop-consumer.ts';
 import type { WorkloadSend } from '../../judge/workload.ts';
-import { Sender, type Hold, levelHold, timerHold } from '../sender.ts';
+import { Sender } from '../sender.ts';
+import { burstOf, drawSend, inRandomOrder, kindsOfTick } from './draw.ts';
 
 export interface WorkloadOptions {
   readonly client: BaseClientOptions;
@@ -34,11 +35,6 @@ export interface WorkloadOptions {
 const ticksPerSecond = 5;
 /** After this time, the first messages of a burst have reached the master but few are replicated. */
 const inFlightMs = 2;
-const burstRounds = 2;
-const batchSize = 3;
-const shortTimerMs = { least: 500, more: 3_000 };
-/** Long timers outlast a fault or two. They fall due together at this interval, so that the log can be idle in between. */
-export const longTimerMs = 20_000;
 
 /** The producers and consumers of the production workload. They keep running during faults. */
 export class Workload implements AsyncDisposable {
@@ -98,7 +94,7 @@ export class Workload implements AsyncDisposable {
 
   /** Sends messages of every kind at once, so that some are in flight when it resolves. Does nothing in an idle period. */
   async burst(): Promise<void> {
-    this.#send(Array.from({ length: burstRounds }, () => this.kinds).flat());
+    this.#send(burstOf(this.kinds));
     await delay(inFlightMs);
   }
 
@@ -145,7 +141,7 @@ export class Workload implements AsyncDisposable {
       resources.defer(() => consumer.stop());
     }
     const ticking = atFixedRate(ticksPerSecond, async () =>
-      this.#send(kinds.filter((kind) => this.#random.next() < messageKinds[kind].perSecond / ticksPerSecond)),
+      this.#send(kindsOfTick(kinds, this.#random, 1000 / ticksPerSecond)),
     );
     resources.defer(() => ticking.stop());
   }
@@ -173,12 +169,10 @@ export class Workload implements AsyncDisposable {
     await until('the topics of the workload have routes', routes, () => true, deadline);
   }
 
-  /** The order is random, so that any kind can be the first message that a fault affects. */
   #send(kinds: readonly MessageKind[]): void {
     if (this.#isIdle) return;
-    for (const left = [...kinds]; left.length > 0; ) {
-      const [kind] = left.splice(this.#random.int(left.length), 1);
-      const sending = this.#sendOne(kind!).finally(() => this.#inFlight.delete(sending));
+    for (const kind of inRandomOrder(kinds, this.#random)) {
+      const sending = this.#sendOne(kind).finally(() => this.#inFlight.delete(sending));
       this.#inFlight.add(sending);
     }
   }
@@ -189,9 +183,9 @@ export class Workload implements AsyncDisposable {
     if (kind === 'ordered') this.#isOrderedInFlight = true;
     const [{ name, isBrief }, random, isBatch] = [this.#options, this.#random, kind === 'batch'];
     const queues = await this.#sender.queuesOf(messageKinds[kind].topic);
-    const keys = Array.from({ length: isBatch ? batchSize : 1 }, () => `${name}-${kind}-${this.#count++}`);
-    const { dueMs, properties } = this.#holdOf(kind) ?? {};
-    const decision = kind !== 'transactional' ? undefined : random.int(4) === 0 ? 'ROLLBACK_MESSAGE' : 'COMMIT_MESSAGE';
+    const { count, hold, decision, awaitsCheck } = drawSend(kind, random, Date.now(), isBrief);
+    const keys = Array.from({ length: count }, () => `${name}-${kind}-${this.#count++}`);
+    const { dueMs, properties } = hold ?? {};
     const { rows, end } = await this.#sender.send({
       to: queues[random.int(queues.length)]!,
       keys,
@@ -201,14 +195,6 @@ export class Workload implements AsyncDisposable {
     });
     if (kind === 'ordered') this.#isOrderedInFlight = false;
     for (const row of rows) this.#ledger.attempted(Object.assign(row, { kind, dueMs, decision }));
-    // A broker that gets no decision checks the transaction later.
-    if (end !== undefined && (isBrief || random.int(8) > 0)) end().catch(() => undefined);
-  }
-
-  #holdOf(kind: MessageKind): Hold | undefined {
-    if (kind !== 'timer') return kind === 'delayed' ? levelHold(1) : undefined;
-    return !this.#options.isBrief && this.#random.int(3) === 0
-      ? timerHold((Math.ceil(Date.now() / longTimerMs) + 1) * longTimerMs)
-      : timerHold(Date.now() + shortTimerMs.least + this.#random.int(shortTimerMs.more));
+    if (end !== undefined && !awaitsCheck) end().catch(() => undefined);
   }
 }

@@ -7,6 +7,7 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
     'every in-sync replica has all acknowledged messages',
     'an in-sync replica lacks acknowledged messages',
   ],
+  recovery: ['the group recovers once its faults have ended', 'the group does not recover'],
   'replica-log': [
     "a replica that is in sync has the master's log",
     'a replica is in sync with another log than the master',

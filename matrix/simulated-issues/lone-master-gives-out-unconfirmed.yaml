@@ -1,0 +1,3 @@
+signs:
+  - failure: [{ check: [no-skip], id: [consumer-ahead] }]
+    log: [The log is truncated]

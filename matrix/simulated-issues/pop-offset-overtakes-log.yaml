@@ -1,0 +1,3 @@
+signs:
+  - failure: [{ check: [pop-delivered], id: [delivery-truncated] }]
+    log: [The log is truncated]

@@ -1,0 +1,3 @@
+signs:
+  - failure: [{ check: [retry-delivered], id: [delivery-truncated] }]
+    log: [The log is truncated|The power loss reverts \S+/commitlog/]

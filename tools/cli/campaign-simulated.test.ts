@@ -1,0 +1,17 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { runInProcess } from './in-process.fixture.ts';
+
+for (const [args, message] of [
+  ['--simulated', /cannot be simulated.*--target 5\.5\.1/s],
+  ['--simulated --target 4.9.7', /4\.9\.7/],
+  ['--simulated --target 5.5.1 --fixes', /cannot apply Byteman rules/],
+  ['--simulated --target 5.5.1 --replay absent.json', /absent\.json/],
+  ['--simulated --target 5.5.1 --known-failing absent.txt', /absent\.txt/],
+  ['--replay 7', /need --simulated/],
+] as const)
+  test(`campaign ${args} is refused before anything starts`, async () => {
+    const { exitCode, stderr } = await runInProcess('campaign.ts', args.split(' '));
+    assert.match(stderr, message);
+    assert.equal(exitCode, 3);
+  });

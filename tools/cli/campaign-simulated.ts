@@ -1,0 +1,187 @@
+// `campaign --simulated`: searches with Apache's servers in simulated time.
+import { hash } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import path from 'node:path';
+import { type Command, Option } from 'commander';
+import { SetupError } from '../base/errors.ts';
+import { userFolder } from '../base/paths/user-folder.ts';
+import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
+import { prepareRules } from '../lab/cluster/prepare-rules.ts';
+import { holdCampaign } from '../lab/machine/held-folder.ts';
+import { untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
+import { watchedScratch } from '../lab/machine/watcher.ts';
+import { assertSimulatable, buildSimulator } from '../lab/simulation/build.ts';
+import { preferMemoryForScratch } from '../lab/simulation/simulator.ts';
+import { type Build, patchedIssues, ruledOutIssues } from '../lab/targets/build-issues.ts';
+import { fixFilesFor, selectFixes } from '../lab/targets/fixes.ts';
+import { inheritedRelease, type Target } from '../lab/targets/target.ts';
+import { parseList, parseOneTarget } from '../lab/targets/targets.ts';
+import { readKnownFailing } from '../model/known-issues/known-failing.ts';
+import { CampaignJournal } from '../suite/campaign/journal.ts';
+import { type Commands, readStory, writeEvidence } from '../suite/campaign/simulated/evidence.ts';
+import { generateSchedule, spaceOf } from '../suite/campaign/simulated/generate.ts';
+import { Runner, type SimulatedSetup } from '../suite/campaign/simulated/runner.ts';
+import { readSchedule } from '../suite/campaign/simulated/schedule-file.ts';
+import { searchInSimulation } from '../suite/campaign/simulated/search.ts';
+import { schedulesOf } from '../suite/campaign/simulated/seeds.ts';
+import { renderSimulatedSummary, simulatedExitCode } from '../suite/campaign/simulated/summary.ts';
+import { readUserCluster } from '../suite/campaign/simulated/user-cluster.ts';
+import { simulatedIssuesOf } from '../model/known-issues/simulated-issues.ts';
+import { profiles, type SimulatedSchedule } from '../suite/campaign/simulated/vocabulary.ts';
+import { runFolderOf } from '../suite/conformance/finish.ts';
+import { screenOf } from '../suite/conformance/screen.ts';
+import { type CampaignOptions, commandLine } from './campaign-options.ts';
+
+export function withSimulationOptions(program: Command): void {
+  program
+    .addOption(
+      new Option('--simulated', "run Apache's servers in one JVM with simulated time; needs JDK 25").conflicts([
+        'against',
+        'from',
+        'failovers',
+      ]),
+    )
+    .addOption(
+      new Option(
+        '--replay <seed|file>',
+        "with --simulated: run one cluster's seed or a schedule.json, and print its story",
+      ).conflicts(['shard', 'parallel']),
+    )
+    .addOption(
+      new Option('--fail-on <what>', 'with --simulated: fail only for what the unchanged release does not have')
+        .choices(['new'])
+        .conflicts('replay'),
+    )
+    .option('--known-failing <file>', 'with --simulated: only the known issues in this file explain failures');
+}
+
+/** Returns the exit code. Throws `SetupError`. */
+export async function runSimulated(
+  options: CampaignOptions & { readonly name: string },
+  interrupted: AbortSignal,
+): Promise<number> {
+  const {
+    conf,
+    profile,
+    replay,
+    seed,
+    shard = null,
+    parallel: workers = Math.min(availableParallelism(), memoryForWorkers()),
+  } = options;
+  const { target, changes } = buildUnderTest(options);
+  const user = conf === undefined ? undefined : readUserCluster(conf);
+  const given = { ...user?.cluster, ...(profile !== undefined && { profile: simulatedProfile(profile) }) };
+  const stored =
+    replay === undefined || /^\d{1,10}$/.test(replay) ? undefined : readSchedule(path.resolve(userFolder(), replay));
+  if (stored !== undefined && (conf ?? profile) !== undefined)
+    throw new SetupError(`${replay} has its own settings and profile: remove --conf and --profile.`);
+  const folder = runFolderOf(options.name);
+  await using _held = await holdCampaign(folder);
+  preferMemoryForScratch();
+  await using _scratch = await watchedScratch();
+  // This comes first, because the patches replace the release's jars.
+  const baseline =
+    options.failOn &&
+    (await untilAborted(buildSimulator(parseOneTarget(`apache:${inheritedRelease(target)}`)), interrupted));
+  await untilAborted(prepareRules([target], { ...changes, labDefect: null }), interrupted);
+  const build = await untilAborted(buildSimulator(target), interrupted);
+  const space = spaceOf(target, build, given, user === undefined && patchedIssues([target], changes).length > 0);
+  const setup = { build, ...issuesOf(target, changes), stop: interrupted, interrupted };
+  const [commands, journal, screen] = [commandsFor(options), new CampaignJournal(folder), screenOf(process.stdout)];
+  for (const note of [...(user?.notes ?? []), ...build.notes]) screen.say(note);
+  if (replay !== undefined)
+    return await replayOne(stored ?? generateSchedule(Number(replay), space), setup, folder, commands);
+  const identity = hash('sha1', JSON.stringify([build.digest, baseline?.digest, given, setup.issues]));
+  if (journal.entries.some(({ simulated }) => simulated?.build !== identity))
+    throw new SetupError(
+      `The campaign ${options.name} ran on real processes, or with another build, configuration or list of known issues. Choose another --name.`,
+    );
+  const stop = withTimeLimit(interrupted, options.for * 1000);
+  await searchInSimulation({
+    ...setup,
+    stop,
+    journal,
+    identity,
+    baseline,
+    schedules: schedulesOf(seed, shard, space),
+    workers,
+    commands,
+    screen,
+  });
+  screen.end();
+  const outcome = `${renderSimulatedSummary(journal, commands)}\n\nTo resume:\n  ${switchlabCommand('campaign', commandLine(options))}\n`;
+  writeFileSync(path.join(folder, 'outcome.txt'), outcome);
+  console.log(`\n${outcome}`);
+  return simulatedExitCode(journal);
+}
+
+function buildUnderTest(options: CampaignOptions) {
+  // The gate's list also names an old release, which no simulated cluster needs.
+  const named = parseList(options.target);
+  const target = named.find(({ release }) => release === 'new') ?? named[0]!;
+  assertSimulatable(target);
+  const fixes = options.fixes === undefined ? [] : selectFixes(options.fixes, [target]);
+  const rules = fixFilesFor(target, fixes).map((file) => path.parse(file).name);
+  if (rules.length > 0)
+    throw new SetupError(
+      `--simulated cannot apply Byteman rules (${rules.join(', ')}). Use --target 5.5.1 --fixes patches.`,
+    );
+  const knownFailing =
+    options.knownFailing === undefined ? undefined : readKnownFailing(path.resolve(userFolder(), options.knownFailing));
+  return { target, changes: { fixes, knownFailing } };
+}
+
+function issuesOf(target: Target, changes: Build): Pick<SimulatedSetup, 'issues' | 'ruledOut'> {
+  const release = inheritedRelease(target)!;
+  const issues = simulatedIssuesOf(release, ruledOutIssues([target], changes));
+  return { issues, ruledOut: simulatedIssuesOf(release, []).filter((issue) => !issues.includes(issue)) };
+}
+
+function simulatedProfile(name: string): string {
+  if (!profiles.includes(name)) throw new SetupError(`--simulated takes --profile ${profiles.join(' or ')}.`);
+  return name;
+}
+
+/** A simulator needs about a gigabyte. */
+function memoryForWorkers(): number {
+  return Math.max(1, Math.floor(process.availableMemory() / 1.5e9));
+}
+
+function commandsFor({ target, fixes, conf, profile, knownFailing }: CampaignOptions): Commands {
+  return {
+    replay: (replay) =>
+      switchlabCommand(
+        'campaign',
+        commandLine({
+          simulated: true,
+          target,
+          fixes,
+          ...(!replay.endsWith('.json') && { conf, profile }),
+          knownFailing,
+          replay,
+        }),
+      ),
+    confirm: (feature, own) =>
+      switchlabCommand('conformance', `${shellQuoted(feature)} ${commandLine({ target, fixes, profile: own })}`),
+  };
+}
+
+async function replayOne(
+  schedule: SimulatedSchedule,
+  setup: SimulatedSetup,
+  campaign: string,
+  commands: Commands,
+): Promise<number> {
+  await using runner = new Runner(setup);
+  const { run, verdict, cause, error } = await runner.run(schedule, { needsLogs: true });
+  const folder = path.join(campaign, `replay-${run?.digest}`);
+  if (run !== undefined) writeEvidence(folder, run, commands);
+  const result =
+    error ??
+    (cause === null
+      ? 'Every check passed.'
+      : `${cause.isKnown ? 'Known issues' : 'Seen in simulation'}: ${cause.text}`);
+  console.log([result, ...(run === undefined ? [] : readStory(folder))].join('\n'));
+  return { pass: 0, deviates: 0, fail: 1, inconclusive: 2 }[verdict];
+}

@@ -1,0 +1,55 @@
+// Attributes the violations of a simulation to issues. No scenario has arranged their triggers, so each needs proof from a log.
+import { matchesViolation } from '../../../model/known-issues/signature.ts';
+import type { SimulatedIssue, SimulatedSign } from '../../../model/known-issues/simulated-issues.ts';
+import { isLoss } from '../checks.ts';
+import type { Violation } from '../history/ledger.ts';
+import type { ProcessEvidence } from './issue-evidence.ts';
+import { lostMessagesOf, lostThrough } from './lost-messages.ts';
+
+/** The simulator writes this line to every log. */
+export const passedCheckLine = 'The check has passed.';
+
+export interface SimulatedCredit {
+  readonly issues: readonly string[];
+  /** The violations that no issue explains, or only for some of their messages. */
+  readonly unexplained: readonly Violation[];
+}
+
+export function creditSimulated(
+  violations: readonly Violation[],
+  issues: readonly SimulatedIssue[],
+  processes: readonly ProcessEvidence[],
+): SimulatedCredit {
+  const signs = issues.flatMap(({ id, signs: own }) => own.map((sign) => ({ id, sign })));
+  const credited = new Set<string>();
+  const isExplained = (violation: Violation) => {
+    const fitting = signs.filter(
+      ({ sign }) =>
+        sign.failure.some((one) => matchesViolation(one, violation)) &&
+        processes.some((one) => shows(one, sign, violation)),
+    );
+    const left = new Set(isLoss(violation) ? lostMessagesOf(violation) : [{}]);
+    const all = [...left];
+    for (const { id, sign } of fitting) {
+      const own = isLoss(violation) ? lostThrough(sign.loses, all, processes) : all;
+      for (const message of own) left.delete(message);
+      if (own.length > 0) credited.add(id);
+    }
+    return left.size === 0 && all.length >= (violation.count ?? 1);
+  };
+  const unexplained = violations.filter((violation) => !isExplained(violation));
+  return { issues: [...credited], unexplained };
+}
+
+function shows(
+  server: ProcessEvidence,
+  { log, ofDamaged, checksBack, settings = {} }: SimulatedSign,
+  { fields }: Violation,
+): boolean {
+  if (ofDamaged && server.name !== fields?.process) return false;
+  if (Object.entries(settings).some(([key, value]) => (server.settings[0]![key] ?? null) !== value)) return false;
+  const whole = server.logs().join('');
+  const lines =
+    checksBack === undefined ? whole : whole.split(passedCheckLine).slice(-checksBack).join(passedCheckLine);
+  return log.every((pattern) => new RegExp(pattern).test(lines));
+}

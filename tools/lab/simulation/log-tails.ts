@@ -1,0 +1,83 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { decodeRecords } from '../../../reference-impl/message/record.ts';
+import { keyOf } from '../judge/history/contents.ts';
+import { keysOf, physicalOffsetOf } from '../judge/history/ledger.ts';
+import type { SurvivingCopy } from '../judge/history/reading.ts';
+import type { WorkloadReading, WorkloadSend } from '../judge/workload.ts';
+import { messageKinds } from '../traffic/workload/kinds.ts';
+import { keysInDledgerLog, segmentFiles } from '../traffic/commit-log.ts';
+import type { BrokerReader } from './broker-reader.ts';
+
+/** Observes the parts of the replicas' logs that no check has found equal yet. */
+export class LogTails {
+  /** What each slave had when its master failed. */
+  readonly copies: SurvivingCopy[] = [];
+  /** The logs are equal below this offset. */
+  fromOffset = 0;
+  /** The records that were about to be truncated or to lose power. */
+  readonly #endangered = new Map<string, ReturnType<typeof recordsOf>[number]>();
+
+  noteCopy(slave: BrokerReader): void {
+    this.copies.push({
+      broker: slave.server.name,
+      keys: new Set(recordsOf(slave, this.fromOffset).map(({ key }) => key)),
+    });
+  }
+
+  noteEndangered(replica: BrokerReader): void {
+    for (const record of recordsOf(replica, this.fromOffset)) this.#endangered.set(record.place, record);
+  }
+
+  /** What the master's log has, and for which messages it lacks a later record, such as a due timer's or a POP checkpoint. */
+  compareWith(master: BrokerReader, sends: readonly WorkloadSend[]): Pick<WorkloadReading, 'logged' | 'truncated'> {
+    const kept = recordsOf(master, 0);
+    const places = new Set([
+      ...kept.map(({ place }) => place),
+      ...sends.map((send) => `${send.key} ${physicalOffsetOf(send)}`),
+    ]);
+    const startOffset = filesOf(master)[0]?.startOffset ?? 0;
+    const gone = [...this.#endangered.values()].filter(
+      ({ place, offset }) => offset >= startOffset && !places.has(place),
+    );
+    const popped = new Set(gone.flatMap(({ poppedOffsets }) => poppedOffsets));
+    const withoutCheckpoint = sends.filter(({ kind, queueOffset }) => kind === 'pop' && popped.has(queueOffset!));
+    const logged = master.dledgerFolder === undefined ? keysOf(kept) : keysInDledgerLog([master.dledgerFolder]);
+    return { logged, truncated: keysOf([...gone, ...withoutCheckpoint]) };
+  }
+}
+
+/** Whether a replica that is down has only the beginning of a message, with zeros for the rest of its properties. */
+export function endsWithinMessage(replica: BrokerReader): boolean {
+  // The last two files may be preallocated and empty.
+  const records = filesOf(replica)
+    .slice(-3)
+    .flatMap(({ file }) => decodeRecords(readFileSync(file)));
+  return records.at(-1)?.properties.endsWith('\0') ?? false;
+}
+
+export function filesOf({ logFolder }: BrokerReader): ReturnType<typeof segmentFiles> {
+  return existsSync(logFolder) ? segmentFiles(logFolder) : [];
+}
+
+/** Reads whole files, and so also some records before the offset. */
+function recordsOf(replica: BrokerReader, fromOffset: number) {
+  return filesOf(replica)
+    .filter(({ startOffset, size }) => startOffset + size > fromOffset)
+    .flatMap(({ file }) => decodeRecords(readFileSync(file)))
+    .map((message) => {
+      const [key, offset] = [keyOf(message), message.physicalOffset];
+      return {
+        key,
+        offset,
+        place: `${key || message.storeTimestamp} ${offset}`,
+        poppedOffsets: key === '' ? poppedIn(message.body) : [],
+      };
+    });
+}
+
+/** The offsets in the workload's POP queue that a checkpoint covers. Empty for any other record. */
+function poppedIn(body: Uint8Array): number[] {
+  const text = Buffer.from(body).toString();
+  const [count, start] = [/"n":(\d+)/, /"so":(\d+)/].map((field) => Number(field.exec(text)?.[1] ?? 0));
+  return text.includes(`"t":"${messageKinds.pop.topic}"`) ? Array.from({ length: count! }, (_, i) => start! + i) : [];
+}

@@ -1,0 +1,76 @@
+// The folder of a simulated run: its story, the servers' files, the history, and a scenario for real processes.
+import { copyFileSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { displayPath } from '../../../base/paths/user-folder.ts';
+import { HistoryWriter, historyFile } from '../../../lab/run/history-file.ts';
+import { simulatedSizes } from '../../../lab/simulation/layout.ts';
+import { scenarioOf } from '../schedule.ts';
+import { playedPart, type SimulatedRun } from './simulate.ts';
+import { storyOf } from './story.ts';
+import { missingSteps, type SimulatedSchedule } from './vocabulary.ts';
+
+/** The command lines for the build under test. */
+export interface Commands {
+  readonly replay: (seedOrFile: string) => string;
+  readonly confirm: (feature: string, profile: string) => string;
+}
+
+const files = { story: 'story.txt', schedule: 'schedule.json', feature: 'scenario.feature' };
+const serverFiles = '{{namesrv,controller,broker-a}-[0-9].{log,conf},clients.log}';
+const logLinesShown = 8;
+
+/** Replaces the evidence of an earlier run in the folder. */
+export function writeEvidence(folder: string, run: SimulatedRun, commands: Commands): void {
+  const place = (name: string) => path.join(folder, name);
+  const lines = (rows: readonly object[]) => rows.map((row) => `${JSON.stringify(row)}\n`).join('');
+  const schedule = playedPart(run);
+  const missing = missingSteps(schedule);
+  mkdirSync(folder, { recursive: true });
+  for (const name of globSync([serverFiles, historyFile, files.feature], { cwd: folder })) rmSync(place(name));
+  for (const name of globSync(serverFiles, { cwd: run.folder })) copyFileSync(path.join(run.folder, name), place(name));
+  const history = new HistoryWriter(folder);
+  for (const reading of run.readings) history.append(reading);
+  writeFileSync(place('attempts.jsonl'), lines(run.sends));
+  writeFileSync(place('timeline.ndjson'), lines(run.timeline));
+  writeFileSync(place(files.schedule), `${JSON.stringify(schedule, null, 1)}\n`);
+  if (missing.length === 0) writeFileSync(place(files.feature), featureOf({ ...run, schedule }));
+  const story = [
+    clusterText(schedule),
+    ...storyOf(run),
+    `Logs and history: ${displayPath(folder)}`,
+    ...lastErrors(run),
+    `To replay it: ${commands.replay(displayPath(place(files.schedule)))}`,
+    missing.length === 0
+      ? `To try it on real processes: ${commands.confirm(displayPath(place(files.feature)), schedule.profile)}`
+      : `There is no scenario for real processes, which lack a step for: ${missing.join('; ')}.`,
+  ];
+  writeFileSync(place(files.story), `${story.join('\n')}\n`);
+}
+
+export function readStory(folder: string): string[] {
+  return readFileSync(path.join(folder, files.story), 'utf8').trimEnd().split('\n');
+}
+
+function clusterText({ group, hasLearner, profile, settings }: SimulatedSchedule): string {
+  const keys = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
+  return `Cluster: ${[group, ...(hasLearner ? ['a learner'] : []), `profile ${profile}`, ...keys].join(', ')}`;
+}
+
+/** The brokers' last errors of each kind. */
+function lastErrors({ folder }: SimulatedRun): string[] {
+  const errors = globSync('broker-*.log', { cwd: folder }).flatMap((file) =>
+    Array.from(
+      readFileSync(path.join(folder, file), 'utf8').matchAll(/^\S+ (\S+) ERROR .*? - ([ -~]{1,140})/gm),
+      ([, time, text]) => `  ${time} ${path.parse(file).name}: ${text}`,
+    ),
+  );
+  const kinds = new Map(errors.sort().map((line) => [line.replaceAll(/\d+/g, '').slice(0, 50), line]));
+  return [...kinds.values()].sort().slice(-logLinesShown);
+}
+
+function featureOf({ schedule, violations }: SimulatedRun): string {
+  const title = `the schedule of seed ${schedule.seed}`;
+  const checks = [...new Set(violations.map(({ check }) => check))].join(', ');
+  const scenario = scenarioOf({ ...schedule, settings: { ...schedule.settings, ...simulatedSizes } }, title);
+  return `Feature: Seen in simulation\n  Failed checks: ${checks || 'none'}. It may take several runs, because real threads run in another order.\n  On real processes, a link has one fault at a time, and retries use a topic of their own.\n\n${scenario}\n`;
+}

@@ -1,0 +1,168 @@
+// Derives a schedule from a seed.
+import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
+import { failpoints } from '../../../lab/faults/failpoint.ts';
+import { type FaultName, faultNames } from '../../../lab/faults/faults.ts';
+import type { Target } from '../../../lab/targets/target.ts';
+import type { SimulatorBuild } from '../../../lab/simulation/build.ts';
+import { heldAt } from '../../../lab/simulation/faults.ts';
+import type { Layout } from '../../../lab/simulation/layout.ts';
+import { chooseParts } from '../../../lab/traffic/workload/choose-parts.ts';
+import { dependOnClocks, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
+import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
+import { enumerateCases, type FaultCase } from '../enumerations.ts';
+import { workaroundSettings } from '../search-plan.ts';
+import { type ClusterFactors, drawCluster, pick, times } from './factors.ts';
+import { heldThread, largeMessage, layouts, randomHolds, roleEvents, type SimulatedSchedule } from './vocabulary.ts';
+
+export interface SimulatedSpace {
+  readonly cases: readonly FaultCase[];
+  /** The failpoints that the build has. */
+  readonly failpoints: readonly string[];
+  /** They trigger a known issue that would end most clusters early. */
+  readonly rareParts: readonly WorkloadPart[];
+  /** Replaces what the seed has drawn. */
+  readonly given: Partial<ClusterFactors>;
+  /** Added to the settings of every cluster in controller mode. */
+  readonly settings: ClusterFactors['settings'];
+}
+
+/** A start costs as much as a round, but each check reads all earlier messages again. */
+const rounds = 6;
+/** A wait is shorter than one of these. The longest outlast the profile's timeouts, and the 10 s in which slaves copy metadata. */
+const waitBoundsMs = {
+  tuned: [50, 500, 1_500, 3_000, 6_000, 14_000],
+  other: [50, 1_000, 3_000, 6_000, 14_000, 25_000],
+};
+const usualFaults: readonly FaultName[] = [
+  'killed',
+  'killed',
+  'terminated',
+  'terminated',
+  'power-loss',
+  'paused',
+  'disconnected',
+];
+const ofHosts: readonly FaultName[] = ['killed', 'terminated', 'power-loss', 'paused'];
+
+const command = (text: string): Operation => ({ kind: 'command', command: text });
+const atOnce = (operation: Operation): Action => ({ ...operation, at: null });
+
+/** @param isPatched adds the settings that the patches rely on */
+export function spaceOf(
+  target: Target,
+  build: Pick<SimulatorBuild, 'failpoints'>,
+  given: SimulatedSpace['given'] = {},
+  isPatched = false,
+): SimulatedSpace {
+  const isPossible = (action: Action) => action.kind !== 'hold' || build.failpoints.includes(action.point);
+  const cases = enumerateCases(target, null).filter(
+    ({ isArtificial, actions }) => !isArtificial && actions.every(isPossible),
+  );
+  const { typedTopicsIssue } = chooseParts(
+    { release: 'new', versions: [target.rocketmq], brokers: [], hasProxy: false },
+    [],
+  );
+  return {
+    cases,
+    rareParts: typedTopicsIssue ? ['typed-topics'] : [],
+    failpoints: build.failpoints,
+    given,
+    settings: workaroundSettings([], isPatched),
+  };
+}
+
+export function generateSchedule(seed: number, space: SimulatedSpace): SimulatedSchedule {
+  const random = seededRandom(seed);
+  const cluster = { ...drawCluster(random), ...space.given };
+  const layout = layouts[cluster.group]!;
+  // Each cluster has only a few kinds of fault. They then meet often, and many clusters lack the trigger of any one known issue.
+  const moves = Array.from({ length: 2 + random.int(5) }, () => drawMove(random, layout, space));
+  const enumerations = [...Map.groupBy(space.cases, ({ enumeration }) => enumeration).values()];
+  const caseShare = layout.roles === 'elected' && enumerations.length > 0 ? pick(random, [0, 0.2, 0.6]) : 0;
+  const bounds = cluster.profile === 'tuned' ? waitBoundsMs.tuned : waitBoundsMs.other;
+  const actions = times(rounds, null).flatMap(() =>
+    random.next() < caseShare
+      ? pick(random, pick(random, enumerations)).actions
+      : drawSequence(random, moves, layout, bounds),
+  );
+  const hasClockJump = moves.some((move) => move.kind === 'fault' && move.fault === 'clock-jump');
+  const without = [
+    ...new Set([
+      ...cluster.workload!.without,
+      ...(hasClockJump ? dependOnClocks : []),
+      ...(random.int(10) === 0 ? [] : space.rareParts),
+    ]),
+  ];
+  return {
+    seed,
+    ...cluster,
+    settings: { ...cluster.settings, ...(layout.roles === 'elected' && space.settings) },
+    workload: { without, isAlone: true },
+    actions,
+  };
+}
+
+function drawMove(random: Random, { roles, replicas, controllers }: Layout, space: SimulatedSpace): Operation {
+  const role = pick(random, ['master', 'slave'] as const);
+  const broker =
+    role === 'master'
+      ? 'the master'
+      : pick(random, ['a slave', ...(replicas > 2 ? ['every slave', 'the third replica'] : [])]);
+  const controller = pick(random, [
+    'the leading controller',
+    ...(controllers === 3 ? ['a following controller', 'every controller'] : []),
+  ]);
+  const points = failpoints.filter(
+    ({ name, reachedBy }) => reachedBy.includes(role) && space.failpoints.includes(name),
+  );
+  const ofAll = [
+    ...times(9, faultOf([broker], pick(random, usualFaults))),
+    ...times(5, faultOf([broker], pick(random, faultNames))),
+    ...times(
+      3,
+      faultOf([broker], pick(random, ['stalled-replication', 'stalled-replication', 'small-packets'] as const)),
+    ),
+    faultOf(['every replica'], pick(random, ofHosts)),
+    faultOf(['the NameServer'], pick(random, usualFaults)),
+  ];
+  const ofElections = [
+    ...times(6, command(plannedSwitch)),
+    ...times(
+      2,
+      faultOf([controller], pick(random, [...usualFaults, 'no-brokers', 'slow-network', 'stalled-disk'] as const)),
+    ),
+    faultOf([broker], pick(random, ['no-controllers', 'no-answers'] as const)),
+    faultOf([broker, 'the leading controller'], pick(random, ofHosts)),
+    ...(points.length === 0 ? [] : [faultOf([broker], heldAt(pick(random, points).name))]),
+  ];
+  return pick(random, roles === 'elected' ? [...ofAll, ...ofElections] : ofAll);
+}
+
+/** A few faults that overlap, or that follow a recovery before it is complete, and a check. */
+function drawSequence(
+  random: Random,
+  moves: readonly Operation[],
+  { roles }: Layout,
+  boundsMs: readonly number[],
+): Action[] {
+  const oneIn = (count: number) => random.int(count) === 0;
+  const sometimes = (count: number, ...operations: Operation[]) => (oneIn(count) ? operations.map(atOnce) : []);
+  const wait = (): Operation => ({ kind: 'wait', ms: 1 + random.int(pick(random, boundsMs)) });
+  const [hasHolds, isIdle] = [oneIn(3), oneIn(3)];
+  const triggers = [...(roles === 'elected' ? roleEvents : []), ...(hasHolds ? times(4, heldThread) : [])];
+  const steps = Array.from({ length: 1 + random.int(5) }, (_, i) => [
+    ...(i > 0 ? sometimes(2, { kind: 'recovery', who: pick(random, [allFaultedServers, 'it']) }, wait()) : []),
+    ...(i > 0 && isIdle ? sometimes(4, command(burst)) : []),
+    // A message that does not fit into a file damages a DLedger log, which only the small files make possible.
+    ...(roles === 'dledger' ? [] : sometimes(80, command(largeMessage))),
+    ...(hasHolds ? [atOnce(command(randomHolds))] : []),
+    { ...pick(random, moves), at: i > 0 && oneIn(6) ? (pick(random, triggers) ?? null) : null },
+    atOnce(wait()),
+  ]);
+  return [
+    ...(isIdle ? [atOnce(command(idle))] : []),
+    ...sometimes(6, faultOf(['the master'], 'small-packets'), wait()),
+    ...steps.flat(),
+    atOnce({ kind: 'check', ends: 'overlapping faults' }),
+  ];
+}

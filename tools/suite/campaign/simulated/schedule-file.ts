@@ -1,0 +1,102 @@
+// Reads the `schedule.json` of a finding, which a user may have edited.
+import { z } from 'zod';
+import { readYaml } from '../../../base/input/yaml-file.ts';
+import { text } from '../../../base/input/settings-file.ts';
+import { type Crossing, crossings, type Situation, situations } from '../../../lab/actions/faults/hold-points.ts';
+import { storeParts } from '../../../lab/actions/faults/store-damage.ts';
+import { failpoints } from '../../../lab/faults/failpoint.ts';
+import { faultNames } from '../../../lab/faults/faults.ts';
+import type { Role } from '../../../lab/settings/role.ts';
+import { settingsSchemaOf } from '../../../lab/settings/server-keys.ts';
+import { isSimulatedSetting } from './settings.ts';
+import { heldAt } from '../../../lab/simulation/faults.ts';
+import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
+import { allFaultedServers, burst, forcedElection, idle, plannedSwitch, snapshotOf } from '../action.ts';
+import {
+  heldThread,
+  largeMessage,
+  layouts,
+  profiles,
+  randomHolds,
+  retries,
+  roleEvents,
+  type SimulatedSchedule,
+  serverPhrases,
+} from './vocabulary.ts';
+
+const points = failpoints.map(({ name }) => name);
+const who = z.enum([...serverPhrases, 'it']);
+const ms = z.int().min(0).max(600_000);
+const settingsOf = (role: Role) =>
+  settingsSchemaOf(role)
+    .superRefine((given, context) => {
+      for (const [key, value] of Object.entries(given))
+        if (!isSimulatedSetting(key, String(value)) || /[\r\n]/.test(String(value)))
+          context.addIssue({
+            code: 'custom',
+            path: [key],
+            message: 'cannot be set like this in a simulation. Remove it.',
+          });
+    })
+    .transform((given) => Object.fromEntries(Object.entries(given).map(([key, value]) => [key, String(value)])));
+
+const actionOf = <Kind extends string, Fields extends z.ZodRawShape>(kind: Kind, fields: Fields) =>
+  z.strictObject({
+    kind: z.literal(kind),
+    at: z
+      .enum([...roleEvents, heldThread])
+      .nullable()
+      .default(null),
+    ...fields,
+  });
+
+const action = z.discriminatedUnion('kind', [
+  actionOf('fault', {
+    who: z.array(who).min(1).max(2),
+    fault: z.enum([...faultNames, ...points.map(heldAt)]),
+    durationMs: ms.nullable().default(null),
+  }),
+  actionOf('recovery', { who: z.enum([...who.options, allFaultedServers]) }),
+  actionOf('damage', {
+    who,
+    damages: z.array(z.strictObject({ part: z.enum(storeParts), how: z.enum(['missing', 'older']) })),
+  }),
+  actionOf('hold', {
+    situation: z.enum(Object.keys(situations) as Situation[]),
+    point: z.enum(points),
+    crossing: z.enum(Object.keys(crossings) as Crossing[]),
+  }),
+  actionOf('command', {
+    command: z.enum([
+      plannedSwitch,
+      forcedElection,
+      burst,
+      idle,
+      randomHolds,
+      largeMessage,
+      ...storeParts.map(snapshotOf),
+    ]),
+  }),
+  actionOf('wait', { ms }),
+  actionOf('check', { ends: text.optional() }),
+]);
+
+const file = z.strictObject({
+  seed: z.int().min(0),
+  group: z.enum(Object.keys(layouts)),
+  hasLearner: z.literal(true).optional(),
+  profile: z.enum(profiles),
+  settings: settingsOf('broker'),
+  controllers: settingsOf('controller').optional(),
+  workload: z.strictObject({
+    without: z.array(z.enum(workloadParts.filter((part) => part !== 'ordinary'))),
+    isAlone: z.literal(true),
+  }),
+  pending: z.literal(retries).optional(),
+  actions: z.array(action),
+});
+
+/** Throws `SetupError`. */
+export function readSchedule(name: string): SimulatedSchedule {
+  return readYaml(name, file);
+}

@@ -1,0 +1,22 @@
+import type { FaultName } from '../../../lab/faults/faults.ts';
+import { type Action, faultOf } from '../action.ts';
+import { retries, type SimulatedSchedule } from './vocabulary.ts';
+
+/** A synchronous pair. Each step is a fault, a wait in ms, or a check. */
+export function pairWith(...steps: (readonly [who: string, fault: FaultName] | number | 'check')[]): SimulatedSchedule {
+  const actionOf = (step: (typeof steps)[number]): Action => {
+    if (step === 'check') return { kind: 'check', at: null };
+    return typeof step === 'number'
+      ? { kind: 'wait', ms: step, at: null }
+      : { ...faultOf([step[0]], step[1]), at: null };
+  };
+  return {
+    seed: 1,
+    group: '2 replicas under an embedded controller',
+    profile: 'tuned',
+    settings: { allAckInSyncStateSet: 'true', reviveQueueNum: '1' },
+    workload: { without: ['typed-topics'], isAlone: true },
+    pending: retries,
+    actions: steps.map(actionOf),
+  };
+}

@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { failpoints } from '../../../lab/faults/failpoint.ts';
+import { faultNames } from '../../../lab/faults/faults.ts';
+import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { parseOneTarget } from '../../../lab/targets/targets.ts';
+import { faultKind, isFault } from '../action.ts';
+import { pairsIn } from './factors.ts';
+import { generateSchedule, spaceOf } from './generate.ts';
+import { readSchedule } from './schedule-file.ts';
+import { schedulesOf } from './seeds.ts';
+import { layouts, missingSteps, withoutMissingSteps } from './vocabulary.ts';
+
+const space = spaceOf(parseOneTarget('apache:5.5.1'), { failpoints: failpoints.map(({ name }) => name) });
+function first(length: number, seed = 1, index = 1) {
+  const schedules = schedulesOf(seed, { index, of: 2 }, space);
+  return Array.from({ length }, () => schedules.next().value);
+}
+
+const tenMinutes = first(250);
+
+test("a schedule follows from its own seed, and no other search's seed or shard has it", () => {
+  for (const schedule of tenMinutes.slice(0, 20)) assert.deepEqual(generateSchedule(schedule.seed, space), schedule);
+  assert.equal(new Set([...first(20), ...first(20, 2), ...first(20, 1, 2)].map(({ seed }) => seed)).size, 60);
+});
+
+test('a short search has every layout and fault, and nearly all pairs of a long one', () => {
+  assert.deepEqual(new Set(tenMinutes.map(({ group }) => group)), new Set(Object.keys(layouts)));
+  const kinds = new Set(tenMinutes.flatMap(({ actions }) => actions.filter(isFault).map(faultKind)));
+  assert.deepEqual(
+    [...faultNames, 'planned-switch', 'hold-point', 'damaged-store'].filter((name) => !kinds.has(name)),
+    [],
+  );
+  const unselected = Array.from({ length: 1_000 }, (_, seed) => generateSchedule(seed, space));
+  const count = (schedules: typeof unselected) => new Set(schedules.flatMap(pairsIn)).size;
+  assert.ok(count(tenMinutes) > count(unselected.slice(0, tenMinutes.length)));
+  assert.ok(count(tenMinutes) > 0.95 * count(unselected));
+});
+
+test('a schedule can be saved and read, and a mistake in it is reported with its line', async () => {
+  await using folder = await temporaryFolder();
+  const file = `${folder.path}/schedule.json`;
+  for (const schedule of tenMinutes.slice(0, 30)) {
+    writeFileSync(file, JSON.stringify(schedule, null, 1));
+    assert.deepEqual(readSchedule(file), schedule);
+  }
+  writeFileSync(file, JSON.stringify({ ...tenMinutes[0], group: 'a pair' }, null, 1));
+  assert.throws(() => readSchedule(file), /schedule\.json:3\b/);
+  for (const setting of ['storePathEpochFile=/own', 'flushDiskTyp=SYNC_FLUSH', 'transactionCheckInterval=600000']) {
+    const [key, value] = setting.split('=');
+    writeFileSync(file, JSON.stringify({ ...tenMinutes[0], settings: { [key!]: value } }));
+    assert.throws(() => readSchedule(file), new RegExp(key!));
+  }
+});
+
+test('a schedule for controller mode can always be reduced to the steps of real processes', () => {
+  const elected = tenMinutes.filter(({ group }) => layouts[group]!.roles === 'elected');
+  assert.ok(elected.some((schedule) => missingSteps(schedule).length > 0));
+  assert.deepEqual(elected.map(withoutMissingSteps).flatMap(missingSteps), []);
+});

@@ -1,0 +1,32 @@
+// Which of a user's settings a simulated server can have.
+import { brokerFileKeys } from '../../../../reference-impl/config/broker.ts';
+import { controllerFileKeys } from '../../../../reference-impl/config/controller.ts';
+import type { KeyTable } from '../../../../reference-impl/config/key-table.ts';
+import { recoveryMs } from '../../../lab/judge/recovery.ts';
+import { simulatedSizes } from '../../../lab/simulation/layout.ts';
+import { isHarmlessKey } from '../../../lab/user-cluster/kept-settings.ts';
+
+const keys: KeyTable = { ...controllerFileKeys, ...brokerFileKeys };
+
+/** These need native code or accounts, or are assigned by the simulator. */
+const unsuitable =
+  /^(useEpollNativeSelector|aclEnable|auth\w+Enabled|controllerType|jRaft\w+|slaveReadEnable|asyncLearner)$/;
+const duration = /(Interval|Period|Timeout)(Ms|Mills|Millis)?$|NotCatchup$/i;
+
+export function needsRocksDb(key: string, value: string): boolean {
+  return /^(storeType=.*rocksdb|configManagerVersion=v2|\w*(rocksdb\w*enable|enable\w*rocksdb|KVService)\w*=true)/i.test(
+    `${key}=${value}`,
+  );
+}
+
+export function isSimulatedSetting(key: string, value: string): boolean {
+  if (key === 'brokerRole') return true;
+  // A healthy group would miss the deadline of a check.
+  if (duration.test(key) && Number(value) > recoveryMs / 3) return false;
+  return (
+    isHarmlessKey(key, keys[key]?.kind) &&
+    !unsuitable.test(key) &&
+    !(key in simulatedSizes) &&
+    !needsRocksDb(key, value)
+  );
+}

@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { JournalEntry, Rerun } from '../journal.ts';
+import { renderSimulatedSummary, simulatedExitCode } from './summary.ts';
+
+const schedule = { seed: 7, group: 'a group under one controller', settings: {}, actions: [] };
+const passed = {
+  schedule,
+  verdict: 'pass',
+  cause: null,
+  masters: [],
+  cases: [],
+  faults: 10,
+  startedMs: 0,
+  endedMs: 60_000,
+};
+const replay: Rerun = { ...passed, of: 'replay', isSame: true, startedMs: 60_000, endedMs: 120_000 };
+const results = (entries: JournalEntry[], reruns: Rerun[] = []) => ({ entries, reruns, findings: [], folder: '' });
+
+test('an error of the simulator, a seed that does not replay, and an empty search are never a pass', () => {
+  const hung = { ...passed, verdict: 'inconclusive', error: 'The simulator made no progress for 60 s.' };
+  const all = [
+    results([passed], [replay]),
+    results([passed, hung]),
+    results([passed], [{ ...replay, isSame: false }]),
+    results([]),
+  ];
+  assert.deepEqual(all.map(simulatedExitCode), [0, 2, 2, 2]);
+});
+
+test('the rate counts the time of reruns, and not their faults', () => {
+  const text = renderSimulatedSummary(results([passed], [replay]), { replay: String, confirm: String });
+  assert.match(text, /10 faults checked in 2\.0 min: 300 an hour, including the time of 1 rerun\./);
+});

@@ -1,0 +1,89 @@
+import path from 'node:path';
+import { counted } from '../../../base/text/units.ts';
+import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
+import type { CampaignFinding, CampaignJournal, JournalEntry } from '../journal.ts';
+import { campaignExitCode } from '../outcome.ts';
+import { progressLines } from '../progress.ts';
+import { type Commands, readStory } from './evidence.ts';
+
+/** A longer story is cut at its beginning. Its file has all of it. */
+const storyLines = 45;
+
+type Results = Pick<CampaignJournal, 'entries' | 'findings' | 'reruns' | 'folder'>;
+
+export function renderSimulatedSummary(results: Results, commands: Commands): string {
+  const { entries, findings, reruns } = results;
+  const replays = reruns.filter(({ of }) => of === 'replay');
+  const count = (verdict: string) => entries.filter((entry) => entry.verdict === verdict).length;
+  const checks = entries.reduce((sum, { injected = [] }) => sum + injected.length, 0);
+  const section = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
+  return [
+    `${counted(findings.length, 'new violation')} seen in simulation.`,
+    `${counted(entries.length, 'cluster')} with ${counted(checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
+    ...progressLines(entries, [], reruns),
+    `${replays.filter(({ isSame }) => isSame).length} of ${counted(replays.length, 'sampled seed')} replayed exactly.`,
+    ...section(
+      'Violations, which only real processes can prove:',
+      findings.flatMap((finding, i) => findingLines(finding, i + 1, results)),
+    ),
+    ...section(
+      'Unexplained, but the unchanged release fails in the same way:',
+      entries
+        .filter(({ simulated }) => simulated?.isInherited)
+        .map(({ cause, schedule }) => `- ${cause!.text}, at seed ${schedule.seed}`),
+    ),
+    ...section('Without a verdict:', errorLines(results)),
+    ...section(
+      'Known issues that fit a failure, which ends its cluster before the last check of deliveries:',
+      issueLines(entries),
+    ),
+    ...section('To replay a seed:', [`  ${commands.replay('SEED')}`]),
+  ].join('\n');
+}
+
+export function simulatedExitCode(results: Results): number {
+  return campaignExitCode(results) || (errorLines(results).length > 0 ? 2 : 0);
+}
+
+function findingLines(
+  { cause, folder, isExamined, shown, plays }: CampaignFinding,
+  number: number,
+  results: Results,
+): string[] {
+  const clusters = results.entries.filter((entry) => entry.cause?.text === cause).length;
+  const [cluster, ...story] = readStory(path.join(results.folder, folder));
+  const state = isExamined
+    ? `The shrunk schedule also fails with ${shown} of ${plays} other seeds.`
+    : 'Resume the campaign to shrink it further.';
+  const lines = [state, cluster, ...(story.length > storyLines ? ['…'] : []), ...story.slice(-storyLines)];
+  return ['', `${number}. ${cause} (${counted(clusters, 'cluster')})`, ...lines.map((line) => `   ${line}`)];
+}
+
+function errorLines({ entries, reruns }: Results): string[] {
+  const errors = Map.groupBy(
+    [...entries, ...reruns].filter(({ error }) => error !== undefined),
+    ({ error }) => error!.split('\n', 2).join(' '),
+  );
+  return [
+    ...Array.from(errors, ([text, same]) => `- ${text} (${casesText(same)})`),
+    ...reruns
+      .filter(({ of, isSame }) => of === 'replay' && !isSame)
+      .map(({ schedule }) => `- Seed ${schedule.seed} gave two different histories.`),
+  ];
+}
+
+function issueLines(entries: readonly JournalEntry[]): string[] {
+  return simulatedIssues()
+    .map((issue) => ({ issue, own: entries.filter(({ knownIssues }) => knownIssues?.includes(issue.id)) }))
+    .filter(({ own }) => own.length > 0)
+    .sort((a, b) => b.own.length - a.own.length)
+    .map(
+      ({ issue: { id, unconfirmed }, own }) =>
+        `- ${id}${unconfirmed ? ', seen only in simulation' : ''} (${casesText(own)})`,
+    );
+}
+
+function casesText(entries: readonly Pick<JournalEntry, 'schedule' | 'knownIssues'>[]): string {
+  const clearest = entries.find(({ knownIssues }) => knownIssues?.length === 1) ?? entries[0]!;
+  return `${counted(entries.length, 'cluster')}, such as seed ${clearest.schedule.seed}`;
+}

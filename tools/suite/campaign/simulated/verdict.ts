@@ -1,0 +1,44 @@
+import { readProcesses } from '../../../lab/audit/process-files.ts';
+import { isLoss } from '../../../lab/judge/checks.ts';
+import { creditSimulated } from '../../../lab/judge/credit/simulated.ts';
+import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
+import type { FailureCause } from '../cause.ts';
+import type { SimulatedRun } from './simulate.ts';
+import { violationText } from './story.ts';
+
+export interface SimulatedVerdict {
+  readonly verdict: 'pass' | 'deviates' | 'fail' | 'inconclusive';
+  readonly cause: FailureCause | null;
+  /** The issues whose mechanism has run, and that fit a violation. */
+  readonly knownIssues?: readonly string[];
+  /** Why there is no verdict. */
+  readonly error?: string;
+}
+
+/** Call it before the simulator's next run, which deletes the logs. */
+export function verdictOf(
+  { violations, startFailure, folder }: Pick<SimulatedRun, 'violations' | 'startFailure' | 'folder'>,
+  expected: readonly SimulatedIssue[],
+  unexpected: readonly SimulatedIssue[] = [],
+): SimulatedVerdict {
+  if (startFailure !== undefined)
+    return {
+      verdict: 'inconclusive',
+      cause: null,
+      error: `The cluster did not start: ${startFailure}. A replay saves its logs.`,
+    };
+  if (violations.length === 0) return { verdict: 'pass', cause: null };
+  const processes = readProcesses(folder);
+  const { issues, unexplained } = creditSimulated(violations, expected, processes);
+  const worst = unexplained.find(isLoss) ?? unexplained[0];
+  if (worst === undefined)
+    return { verdict: 'deviates', cause: { text: issues.join(', '), isKnown: true }, knownIssues: issues };
+  const like = creditSimulated([worst], unexpected, processes).issues.join(' or ');
+  const { check, id } = worst;
+  const key = { kind: 'violation', check, ...(id && { id }), ...(like && { fields: { like } }) } as const;
+  return {
+    verdict: 'fail',
+    cause: { text: `${violationText(worst)}${like && ` (like ${like})`}`, isKnown: false, check, key },
+    knownIssues: issues,
+  };
+}
