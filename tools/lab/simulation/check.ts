@@ -68,7 +68,8 @@ export class SimulatedCheck {
     // Compare before an idle period ends, because new messages can make a damaged slave leave the SyncStateSet.
     const replicas = await this.#poll(() => this.#readReplicas(after), isDecided);
     if (replicas === undefined) return await this.#unrecovered(after, this.#observer.lacks ?? 'response');
-    const differences = this.#record(replicas);
+    // Damage ends the wait early, so another slave that is behind has not had its time.
+    const differences = this.#record(replicas).filter(({ id }) => id !== 'behind' || damagedMs === Infinity);
     workload.isIdle = false;
     if (differences.length > 0) return [...differences, ...(await this.#remainingLosses(after))];
     if (!(await workload.awaitAcknowledged(['ordinary'], recoveryMs))) return await this.#unrecovered(after, 'writes');

@@ -40,6 +40,8 @@ final class Connection {
   private final Queue<ByteBuffer> incoming = new ArrayDeque<>(2);
   private Connection peer;
   private long busyUntil;
+  private long lastSent = -1;
+  private long latency;
   private boolean isAtEnd;
   private boolean isClosed;
 
@@ -125,7 +127,10 @@ final class Connection {
   }
 
   private void send(Kind kind, ByteBuffer data) {
-    long delay = Math.max(0, busyUntil - Scheduler.now()) + network.latencyOf(this);
+    // What a thread writes in one turn travels together.
+    if (lastSent != Scheduler.now()) latency = network.latencyOf(this);
+    lastSent = Scheduler.now();
+    long delay = Math.max(0, busyUntil - Scheduler.now()) + latency;
     outgoing.add(new Segment(kind, data, Scheduler.now() + delay));
     Scheduler.after(delay, this::deliver);
   }
