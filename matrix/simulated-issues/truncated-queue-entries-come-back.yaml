@@ -1,6 +1,6 @@
 signs:
   # A restart or a second truncation scans the queue's file again. In a busy queue, new entries have usually replaced the old ones by then.
-  - failure: [{ check: [replica-queues], id: [gap, extra, differs], fields: { topics: WorkloadQuiet } }]
+  - failure: [{ check: [replica-queues], id: [gap, extra, differs], fields: { topics: WorkloadQuiet } }, { check: [replica-queues], id: [extra] }]
     log: ['(The log is truncated|The power loss reverts \S+/commitlog/)[^]*(The log is truncated|load consume queue)']
     ofDamaged: true
   - failure: [{ check: [replica-queues, contents, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]

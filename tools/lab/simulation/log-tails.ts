@@ -7,6 +7,7 @@ import type { WorkloadReading, WorkloadSend } from '../judge/workload.ts';
 import { messageKinds } from '../traffic/workload/kinds.ts';
 import { keysInDledgerLog, segmentFiles } from '../traffic/commit-log.ts';
 import type { BrokerReader } from './broker-reader.ts';
+import { identify } from './workload.ts';
 
 /** Observes the parts of the replicas' logs that no check has found equal yet. */
 export class LogTails {
@@ -17,10 +18,11 @@ export class LogTails {
   /** The records that were about to be truncated or to lose power. */
   readonly #endangered = new Map<string, ReturnType<typeof recordsOf>[number]>();
 
+  /** A slave's last message can be incomplete, and is no copy then. */
   noteCopy(slave: BrokerReader): void {
     this.copies.push({
       broker: slave.server.name,
-      keys: new Set(recordsOf(slave, this.fromOffset).map(({ key }) => key)),
+      keys: keysOf(recordsOf(slave, this.fromOffset).filter(({ message }) => identify(message).altered === undefined)),
     });
   }
 
@@ -69,6 +71,7 @@ function recordsOf(replica: BrokerReader, fromOffset: number) {
       return {
         key,
         offset,
+        message,
         place: `${key || message.storeTimestamp} ${offset}`,
         poppedOffsets: key === '' ? poppedIn(message.body) : [],
       };
