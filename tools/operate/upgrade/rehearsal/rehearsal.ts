@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Settings } from '../../../base/input/settings-file.ts';
+import { isLoss } from '../../../lab/judge/checks.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { ConditionFailure, NotYet, SetupError } from '../../../base/errors.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
@@ -256,7 +257,8 @@ export class Rehearsal implements AsyncDisposable {
     const cases = triesFailover ? disconnectionCasesOf(site, synchronous) : [];
     if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters', 'kill');
     const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
-    const back = goesBack && lostCount(messageCheck) === 0 ? await this.#rollBack(runner, load, killed?.restart) : null;
+    const hasAll = lostCount(messageCheck) === 0 && !messageCheck?.violations.some(isLoss);
+    const back = goesBack && hasAll ? await this.#rollBack(runner, load, killed?.restart) : null;
     await traffic.disposeAsync();
     return {
       script: runner.script,

@@ -211,3 +211,12 @@ test('the first line says what a disconnected master lost, and claims no safety 
   expect(trial({ lost: 4, wasSynchronous: false }), 0, 'The steps lost no', /^.*lost 4 of 9 /);
   expect(trial({ lost: null, reason: 'No election.' }), 0, 'The steps lost no', /^.*It is unknown .*: No election\./);
 });
+
+test('messages that are skipped or unreadable after the rollback fail the rehearsal', () => {
+  const after = (own: Partial<MessageCheck>) => ({
+    wayBack: { ms: 1, failure: null, messageCheck: { ...messageCheck, ...own } },
+  });
+  expect(after({ skipped: 2 }), 1, 'Consumers did not receive 2 stored messages.');
+  const violations = [{ check: 'no-acknowledged-loss', text: '1 is missing', rows: [] }] as const;
+  expect(after({ violations }), 1, '1 check failed', /The rollback failed: 1 is missing/);
+});

@@ -1,5 +1,6 @@
 import { t, translatedCount } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
+import { isLoss } from '../../../lab/judge/checks.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import { choiceNotes } from '../../../lab/traffic/workload/choose-parts.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
@@ -31,15 +32,14 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   ];
   const startsEmpty = new Set(ownLogs.flatMap(({ of, group }) => (emptied.has(of) ? [group] : [])));
   const missing = pending.filter(({ overdue, lost, group }) => overdue + lost > 0 && !startsEmpty.has(group));
+  const skipped = Math.max(messageCheck?.skipped ?? 0, afterRollback?.skipped ?? 0);
   const losses = [
     ...(lostCount(messageCheck) === 0
       ? []
       : [
           t`${translatedCount(lostCount(messageCheck), 'acknowledged message was', 'acknowledged messages were')} lost.`,
         ]),
-    ...(messageCheck === null || messageCheck.skipped === 0
-      ? []
-      : [t`Consumers did not receive ${translatedCount(messageCheck.skipped, 'stored message')}.`]),
+    ...(skipped === 0 ? [] : [t`Consumers did not receive ${translatedCount(skipped, 'stored message')}.`]),
     ...(lostCount(afterRollback) === 0
       ? []
       : [t`The rollback lost ${translatedCount(lostCount(afterRollback), 'acknowledged message')}.`]),
@@ -136,6 +136,8 @@ function byHand({ script, run: { downtimes, refusedOnPurpose }, masters }: Rehea
 function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: number): string {
   if (failure !== null) return t`The rollback failed: ${failure}`;
   const lost = lostCount(messageCheck);
+  const unreadable = messageCheck?.violations.find(isLoss);
+  if (lost === 0 && unreadable !== undefined) return t`The rollback failed: ${unreadable.text}`;
   const kept =
     lost === 0
       ? t`no acknowledged message was lost`
