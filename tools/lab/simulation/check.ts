@@ -27,6 +27,7 @@ export class SimulatedCheck {
   readonly readings: Reading[] = [];
   readonly tails = new LogTails();
   readonly #judge = new Judge();
+  readonly #decided = new Set<string>();
   readonly #expiry = new ExpiringLogs();
   readonly #cluster: SimulatedCluster;
   readonly #observer: Observer;
@@ -46,6 +47,10 @@ export class SimulatedCheck {
     cluster.simulation.on('truncates', ({ server }) =>
       this.tails.noteEndangered(this.readerOf(cluster.named(server)!)),
     );
+  }
+
+  get unchecked(): number {
+    return this.#workload.sends.filter(({ key, outcome }) => outcome === 'SEND_OK' && !this.#decided.has(key)).length;
   }
 
   readerOf(server: SimulatedServer): BrokerReader {
@@ -130,7 +135,9 @@ export class SimulatedCheck {
 
   #record(reading: Reading): Violation[] {
     this.readings.push(reading);
-    return [...this.#judge.next(reading).violations];
+    const { fates, violations } = this.#judge.next(reading);
+    for (const [key, fate] of fates) if (fate.class !== 'unchecked') this.#decided.add(key);
+    return [...violations];
   }
 
   /** Reads until the judge has decided or the deadline has passed. Undefined if the last attempt failed. */

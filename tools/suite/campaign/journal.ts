@@ -41,6 +41,8 @@ export interface JournalEntry extends Partial<TimedProgress> {
   readonly simulated?: {
     readonly build: string;
     readonly digest?: string;
+    /** The acknowledged messages that a failure left without a verdict. */
+    readonly unchecked?: number;
     /** The unchanged release fails in the same way. */
     readonly isInherited?: true;
   };

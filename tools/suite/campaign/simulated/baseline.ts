@@ -16,8 +16,11 @@ export async function failsOnBaseline(
   if (own!.key!.fields?.like !== undefined) return false;
   const [schedule, startedMs] = [playedPart(run!), Date.now()];
   const { verdict, cause, error, run: other } = await baseline.run(schedule);
-  const harmOf = (one: JudgedRun['run']) => one?.violations.map(({ check, id, count }) => [check, id, count]);
-  const isSame = isDeepStrictEqual(harmOf(other), harmOf(run));
+  const harmOf = (one: JudgedRun['run']) => [
+    one?.played.length,
+    one?.violations.map(({ check, id, keys, fields }) => [check, id, keys, fields]),
+  ];
+  const isSame = verdict === 'fail' && isDeepStrictEqual(harmOf(other), harmOf(run));
   journal.addRerun({ of: 'baseline', schedule, verdict, cause, error, isSame, startedMs, endedMs: Date.now() });
   return isSame;
 }

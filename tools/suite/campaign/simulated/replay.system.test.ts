@@ -22,6 +22,7 @@ test('seeds replay on Apache RocketMQ, in a new JVM and after others, and leave 
   for (const seed of [1, 2, 1, 2]) {
     const { run, verdict, cause, error } = await runner.run({ ...pairWith(['a slave', 'killed'], 1_000), seed });
     assert.equal(verdict, 'pass', cause?.text ?? error);
+    assert.equal(run!.unchecked, 0);
     runs.push(run!);
   }
   const digests = runs.map(({ digest }) => digest);

@@ -11,8 +11,9 @@ export interface SimulatedSetup {
   readonly issues: readonly SimulatedIssue[];
   /** The release's other issues, which the build should not have. A finding names those that it resembles. */
   readonly ruledOut?: readonly SimulatedIssue[];
+  /** No run begins after it. One in progress finishes, because it may have seen a violation already. */
   readonly stop: AbortSignal;
-  /** The part of `stop` that comes from a signal, which may also have ended the JVM. */
+  /** The part of `stop` that comes from a signal, which ends a run at once. */
   readonly interrupted?: AbortSignal;
 }
 
@@ -32,14 +33,15 @@ export class Runner implements AsyncDisposable {
 
   /** Throws the reason of `stop`. */
   async run(schedule: SimulatedSchedule, { needsLogs = false } = {}): Promise<JudgedRun> {
-    const { build, issues, ruledOut, stop } = this.#setup;
+    const { build, issues, ruledOut, stop, interrupted } = this.#setup;
+    stop.throwIfAborted();
     this.#simulator ??= await Simulator.start(build);
     try {
-      const run = await simulate(this.#simulator, schedule, { stop, needsLogs });
+      const run = await simulate(this.#simulator, schedule, { stop: interrupted, needsLogs });
       return { ...verdictOf(run, issues, ruledOut), run };
     } catch (thrown) {
       await this[Symbol.asyncDispose]();
-      if (this.#setup.interrupted?.aborted) stop.throwIfAborted();
+      if (interrupted?.aborted) stop.throwIfAborted();
       if (!(thrown instanceof SimulatorError)) throw thrown;
       return { verdict: 'inconclusive', cause: null, error: thrown.message };
     }

@@ -31,7 +31,7 @@ const settingsOf = (role: Role) =>
   settingsSchemaOf(role)
     .superRefine((given, context) => {
       for (const [key, value] of Object.entries(given))
-        if (!isSimulatedSetting(key, String(value)) || /[\r\n]/.test(String(value)))
+        if (!isSimulatedSetting(key, String(value)))
           context.addIssue({
             code: 'custom',
             path: [key],

@@ -35,7 +35,12 @@ export async function searchInSimulation(options: SearchOptions): Promise<void> 
   const stop = AbortSignal.any([options.stop, broken.signal]);
   const search = new Search({ ...options, stop });
   const work = (_: unknown, i: number) =>
-    search.work(i === 0).catch((thrown: unknown) => thrown === stop.reason || broken.abort(thrown));
+    search
+      .work(i === 0)
+      .catch(
+        (thrown: unknown) =>
+          (stop.aborted && [stop.reason, options.interrupted?.reason].includes(thrown)) || broken.abort(thrown),
+      );
   await Promise.all(Array.from({ length: options.workers }, work));
   broken.signal.throwIfAborted();
 }
@@ -82,7 +87,7 @@ class Search {
       schedule: { ...schedule, actions: [] },
       ...verdict,
       ...(finding && { cause: { ...verdict.cause!, text: finding.cause } }),
-      simulated: { build: identity, digest, ...(isInherited && { isInherited }) },
+      simulated: { build: identity, digest, unchecked: run?.unchecked, ...(isInherited && { isInherited }) },
       masters: [],
       cases: [],
       faults: injected.flat().length,

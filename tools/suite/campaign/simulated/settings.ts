@@ -20,6 +20,7 @@ export function needsRocksDb(key: string, value: string): boolean {
 }
 
 export function isSimulatedSetting(key: string, value: string): boolean {
+  if (/[\r\n\\]/.test(value)) return false;
   if (key === 'brokerRole') return true;
   // A healthy group would miss the deadline of a check.
   if (duration.test(key) && Number(value) > recoveryMs / 3) return false;

@@ -28,6 +28,8 @@ export interface SimulatedRun {
   readonly timeline: readonly Timed[];
   readonly readings: readonly Reading[];
   readonly sends: readonly WorkloadSend[];
+  /** The number of acknowledged messages on which no check has decided. */
+  readonly unchecked: number;
   readonly endMs: number;
   readonly digest: string;
   /** Has the servers' files, and after a failure their logs, until the simulator's next run. */
@@ -57,6 +59,7 @@ export async function simulate(
     timeline: group.cluster.timeline,
     readings: group.check.readings,
     sends: group.workload.sends,
+    unchecked: group.check.unchecked,
     endMs,
     digest,
     folder,

@@ -28,6 +28,14 @@ test('an error of the simulator, a seed that does not replay, and an empty searc
   assert.deepEqual(all.map(simulatedExitCode), [0, 2, 2, 2]);
 });
 
+test('the messages that failures left unchecked are counted', () => {
+  const ended = { ...passed, verdict: 'deviates', simulated: { build: '', unchecked: 20 } };
+  assert.match(
+    renderSimulatedSummary(results([ended, ended]), { replay: String, confirm: String }),
+    /Not checked.* 40 messages/,
+  );
+});
+
 test('the rate counts the time of reruns, and not their faults', () => {
   const text = renderSimulatedSummary(results([passed], [replay]), { replay: String, confirm: String });
   assert.match(text, /10 faults checked in 2\.0 min: 300 an hour, including the time of 1 rerun\./);

@@ -16,10 +16,14 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
   const replays = reruns.filter(({ of }) => of === 'replay');
   const count = (verdict: string) => entries.filter((entry) => entry.verdict === verdict).length;
   const checks = entries.reduce((sum, { injected = [] }) => sum + injected.length, 0);
+  const unchecked = entries.reduce((sum, { simulated }) => sum + (simulated?.unchecked ?? 0), 0);
   const section = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
   return [
     `${counted(findings.length, 'new violation')} seen in simulation.`,
     `${counted(entries.length, 'cluster')} with ${counted(checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
+    ...(unchecked === 0
+      ? []
+      : [`Not checked, because a failure ended their cluster: ${counted(unchecked, 'message')}.`]),
     ...progressLines(entries, [], reruns),
     `${replays.filter(({ isSame }) => isSame).length} of ${counted(replays.length, 'sampled seed')} replayed exactly.`,
     ...section(
