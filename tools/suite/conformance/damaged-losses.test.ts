@@ -151,7 +151,7 @@ test('a message is never both allowed and lost', () => {
     [strict.messages!.lost, strict.messages!.allowed, lossOf(strict).parts[0]!.count],
     [allowed, 0, allowed],
   );
-  assert.match(reasonOf(strict), new RegExp(`but ${allowed} acknowledged messages are lost`));
+  assert.match(reasonOf(strict), new RegExp(`^${allowed} acknowledged messages are lost`));
 });
 
 test('a loss in the final audit hides neither the failed step nor what was left unchecked', () => {
