@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { decodeRecords } from '../../../reference-impl/message/record.ts';
+import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { RequestCode, ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { NotYet } from '../../base/errors.ts';
 import type { QueueEntry, ServedQueue, StoredLog } from '../judge/invariants/replica-differences.ts';
@@ -8,6 +8,7 @@ import { segmentsUpTo } from '../traffic/commit-log.ts';
 import { type MessageKind, messageKinds } from '../traffic/workload/kinds.ts';
 import type { SimulatedCluster } from './cluster.ts';
 import { addressAt, groupName, type SimulatedServer } from './layout.ts';
+import { messagesIn } from './records.ts';
 import { identify } from './workload.ts';
 
 /** `sysFlag` 4 says that the request carries its subscription. */
@@ -97,7 +98,7 @@ export class BrokerReader {
   }
 
   #entriesIn(body: Buffer): readonly QueueEntry[] {
-    const entryOf = (message: ReturnType<typeof decodeRecords>[number]): QueueEntry => {
+    const entryOf = (message: StoredMessage): QueueEntry => {
       const { topic, queueId, queueOffset, physicalOffset, storeTimestamp: storedMs } = message;
       return {
         consumer: 'verdict',
@@ -111,7 +112,7 @@ export class BrokerReader {
         ...identify(message),
       };
     };
-    if (!this.#decoded.has(body)) this.#decoded.set(body, decodeRecords(body).map(entryOf));
+    if (!this.#decoded.has(body)) this.#decoded.set(body, messagesIn(body).map(entryOf));
     return this.#decoded.get(body)!;
   }
 }

@@ -7,6 +7,7 @@ import type { WorkloadReading, WorkloadSend } from '../judge/workload.ts';
 import { messageKinds } from '../traffic/workload/kinds.ts';
 import { keysInDledgerLog, segmentFiles } from '../traffic/commit-log.ts';
 import type { BrokerReader } from './broker-reader.ts';
+import { messagesIn } from './records.ts';
 import { identify } from './workload.ts';
 
 /** Observes the parts of the replicas' logs that no check has found equal yet. */
@@ -65,7 +66,7 @@ export function filesOf({ logFolder }: BrokerReader): ReturnType<typeof segmentF
 function recordsOf(replica: BrokerReader, fromOffset: number) {
   return filesOf(replica)
     .filter(({ startOffset, size }) => startOffset + size > fromOffset)
-    .flatMap(({ file }) => decodeRecords(readFileSync(file)))
+    .flatMap(({ file }) => messagesIn(readFileSync(file)))
     .map((message) => {
       const [key, offset] = [keyOf(message), message.physicalOffset];
       return {

@@ -64,6 +64,8 @@ export interface Send {
     readonly body: string;
     readonly properties: Readonly<Record<string, string | undefined>>;
   }[];
+  /** The client never compresses a batch. */
+  readonly isCompressed: boolean;
   readonly decision?: TransactionDecision;
   /** The producer keeps its decision until the broker asks. */
   readonly awaitsCheck?: boolean;

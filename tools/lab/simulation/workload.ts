@@ -15,6 +15,7 @@ import { tickMs } from './simulation.ts';
 const pushGroup = consumerGroupFor('ordinary');
 /** A record has less than this besides its body. */
 const headerBytes = 500;
+const compressedEvery = 9;
 const born = propertyPattern('born');
 /** A client that outwaits its broker's own timeouts sees responses that others miss. */
 const patientMs = 30_000;
@@ -143,6 +144,7 @@ export class SimulatedWorkload {
       for (const server of this.#cluster.replicas)
         this.#cluster.tell(server, { do: 'note', text: `${keys[0]} is larger than a log file.` });
     const timeoutMs = random.int(4) === 0 ? patientMs : senderIntervals.sendMsgTimeout;
+    const isCompressed = bodyBytes === undefined && this.#count % compressedEvery === 0;
     this.#inFlight.push(kind);
     const {
       atMs,
@@ -150,7 +152,16 @@ export class SimulatedWorkload {
       remark = null,
       queueOffset,
       offsetMsgId,
-    } = await simulation.send({ topic, brokerName: groupName, queueId, timeoutMs, messages, decision, awaitsCheck });
+    } = await simulation.send({
+      topic,
+      brokerName: groupName,
+      queueId,
+      timeoutMs,
+      messages,
+      isCompressed,
+      decision,
+      awaitsCheck,
+    });
     this.#inFlight.splice(this.#inFlight.indexOf(kind), 1);
     for (const [i, key] of keys.entries())
       this.sends.push({

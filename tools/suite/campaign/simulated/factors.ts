@@ -66,7 +66,7 @@ export function drawCluster(random: Random): ClusterFactors {
   const leftOutShare = pick(random, [0, 0, 0, 0.3, 0.8]);
   return {
     group,
-    ...(roles === 'elected' && replicas > 2 && random.int(3) === 0 && { hasLearner: true }),
+    ...(roles === 'elected' && replicas > 2 && random.int(2) === 0 && { hasLearner: true }),
     profile: pick(random, ['documented', 'tuned', 'tuned']),
     settings,
     workload: {

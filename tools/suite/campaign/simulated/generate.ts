@@ -12,7 +12,15 @@ import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, p
 import { enumerateCases, type FaultCase } from '../enumerations.ts';
 import { workaroundSettings } from '../search-plan.ts';
 import { type ClusterFactors, drawCluster, pick, times } from './factors.ts';
-import { heldThread, largeMessage, layouts, randomHolds, roleEvents, type SimulatedSchedule } from './vocabulary.ts';
+import {
+  heldThread,
+  largeMessage,
+  layouts,
+  outsiderElection,
+  randomHolds,
+  roleEvents,
+  type SimulatedSchedule,
+} from './vocabulary.ts';
 
 export interface SimulatedSpace {
   readonly cases: readonly FaultCase[];
@@ -85,6 +93,7 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
       ? pick(random, pick(random, enumerations)).actions
       : drawSequence(random, moves, layout, bounds),
   );
+  if (random.int(2) === 0) actions.unshift(...drawLaggingFailover(random, layout, bounds));
   const hasClockJump = moves.some((move) => move.kind === 'fault' && move.fault === 'clock-jump');
   const without = [
     ...new Set([
@@ -165,4 +174,23 @@ function drawSequence(
     ...steps.flat(),
     atOnce({ kind: 'check', ends: 'overlapping faults' }),
   ];
+}
+
+/**
+ * The master changes while a slave lags. That exposes any message that was acknowledged too early, but random sequences rarely have it. It
+ * comes first in a schedule, where no known issue has ended the cluster yet.
+ */
+function drawLaggingFailover(random: Random, { roles }: Layout, boundsMs: readonly number[]): Action[] {
+  const leavesSet = roles === 'elected' && random.int(4) === 0;
+  const stops = (['killed', 'killed', 'terminated'] as const).map((fault) => faultOf(['the master'], fault));
+  const operations: Operation[] = [
+    faultOf(['a slave'], 'stalled-replication'),
+    command(burst),
+    { kind: 'wait', ms: leavesSet ? boundsMs.at(-1)! : 1 + random.int(pick(random, boundsMs)) },
+    ...(leavesSet ? [command(outsiderElection)] : []),
+    pick(random, roles === 'elected' ? [...stops, command(plannedSwitch)] : stops),
+    { kind: 'wait', ms: 1_000 + random.int(5_000) },
+    { kind: 'check', ends: 'failover with a lagging slave' },
+  ];
+  return operations.map(atOnce);
 }

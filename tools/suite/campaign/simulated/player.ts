@@ -26,7 +26,7 @@ import {
   plannedSwitch,
   snapshotOf,
 } from '../action.ts';
-import { heldThread, largeMessage, randomHolds, type serverPhrases } from './vocabulary.ts';
+import { heldThread, largeMessage, outsiderElection, randomHolds, type serverPhrases } from './vocabulary.ts';
 
 /** How long an action waits for its trigger, its server or its failpoint. It is longer than a failover. */
 const patienceMs = 20_000;
@@ -121,6 +121,7 @@ export class Player {
     const { workload, cluster, simulation } = this.#group;
     if (text === plannedSwitch) return await this.#elect();
     if (text === forcedElection) return await this.#forceElection();
+    if (text === outsiderElection) return await this.#electOutsider();
     const part = storeParts.find((one) => snapshotOf(one) === text);
     if (part !== undefined) this.#snapshot(part);
     else if (text === idle) await this.#group.makeIdle();
@@ -149,6 +150,14 @@ export class Player {
   async #elect(): Promise<boolean> {
     const next = this.#candidate;
     return next !== undefined && (await this.#group.elect(next));
+  }
+
+  /** The controller should refuse. If it does not, the next check finds what the new master lacks. */
+  async #electOutsider(): Promise<boolean> {
+    const { cluster, observer } = this.#group;
+    const outsider = cluster.electable.find(({ name }) => observer.record?.inSync.includes(name) === false);
+    if (outsider !== undefined) await this.#group.elect(outsider);
+    return outsider !== undefined;
   }
 
   async #forceElection(): Promise<boolean> {

@@ -14,10 +14,9 @@ import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
 import { allFaultedServers, burst, forcedElection, idle, plannedSwitch, snapshotOf } from '../action.ts';
 import {
   heldThread,
-  largeMessage,
   layouts,
   profiles,
-  randomHolds,
+  simulatedCommands,
   retries,
   roleEvents,
   type SimulatedSchedule,
@@ -67,15 +66,7 @@ const action = z.discriminatedUnion('kind', [
     crossing: z.enum(Object.keys(crossings) as Crossing[]),
   }),
   actionOf('command', {
-    command: z.enum([
-      plannedSwitch,
-      forcedElection,
-      burst,
-      idle,
-      randomHolds,
-      largeMessage,
-      ...storeParts.map(snapshotOf),
-    ]),
+    command: z.enum([plannedSwitch, forcedElection, burst, idle, ...simulatedCommands, ...storeParts.map(snapshotOf)]),
   }),
   actionOf('wait', { ms }),
   actionOf('check', { ends: text.optional() }),

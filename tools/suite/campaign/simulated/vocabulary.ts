@@ -13,6 +13,8 @@ export const profiles = ['documented', 'tuned'];
 
 export const randomHolds = 'threads are held at random methods';
 export const largeMessage = 'the workload sends a large message';
+export const outsiderElection = 'an operator tries to elect a replica outside the SyncStateSet';
+export const simulatedCommands = [randomHolds, largeMessage, outsiderElection];
 export const serverPhrases = [
   'the master',
   'a slave',
@@ -68,5 +70,5 @@ export function withoutMissingSteps(schedule: SimulatedSchedule): SimulatedSched
 
 function missingStepFor(action: Action): string | undefined {
   if (action.kind === 'fault' && action.fault === 'clock-jump') return "a clock jump of Apache's server";
-  return action.kind === 'command' && [randomHolds, largeMessage].includes(action.command) ? action.command : undefined;
+  return action.kind === 'command' && simulatedCommands.includes(action.command) ? action.command : undefined;
 }

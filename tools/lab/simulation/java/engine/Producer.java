@@ -26,7 +26,16 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 
 /** Sends each message once, and reports the broker's response. */
 final class Producer implements TransactionListener, SendMessageHook {
-  private final TransactionMQProducer producer = new TransactionMQProducer("PG_workload");
+  /** Simulated log files are small, so the lab chooses what to compress, whatever its size. */
+  private final ThreadLocal<Boolean> isCompressed = new ThreadLocal<>();
+
+  private final TransactionMQProducer producer =
+      new TransactionMQProducer("PG_workload") {
+        @Override
+        public int getCompressMsgBodyOverHowmuch() {
+          return isCompressed.get() ? 0 : Integer.MAX_VALUE;
+        }
+      };
   private final Map<String, LocalTransactionState> decisions = new HashMap<>();
 
   /** The result of a transaction lacks the message's offset, so results are taken from a hook. */
@@ -36,7 +45,6 @@ final class Producer implements TransactionListener, SendMessageHook {
   Producer(Consumer<ClientConfig> configure) throws MQClientException {
     configure.accept(producer);
     producer.setRetryTimesWhenSendFailed(0);
-    producer.setCompressMsgBodyOverHowmuch(Integer.MAX_VALUE);
     producer.setTransactionListener(this);
     producer.getDefaultMQProducerImpl().registerSendMessageHook(this);
     producer.start();
@@ -58,6 +66,7 @@ final class Producer implements TransactionListener, SendMessageHook {
             .toList();
     Message first = messages.getFirst();
     unreportedId.set(command.get("id"));
+    isCompressed.set(command.getBooleanValue("isCompressed"));
     try {
       if (command.containsKey("decision")) {
         decisions.put(
