@@ -2039,8 +2039,28 @@
   "要升级到哪个版本？--to 没有指定 Apache 版本，因此步骤按 {0} 编写。请加上 --to RELEASE 重新演练。"
 "Nothing was rehearsed: this is a dry run, which starts no server.":
   "未做任何演练：这是 --dry-run，不会启动任何服务。"
-"a failover":
-  "主备切换"
+"writes did not resume without the old master":
+  "但旧 Master 恢复之前写入未能恢复"
+"writes resumed after {0}":
+  "写入在 {0} 后恢复"
+"The controllers replaced a killed master of {0} without an operator, and {1}.":
+  "{0} 的 Master 被强制终止后，Controller 无需人工干预即完成切换，{1}。"
+"The controllers replaced a disconnected master of {0} without an operator, and {1}.":
+  "{0} 的 Master 断网后，Controller 无需人工干预即完成切换，{1}。"
+"Apache's clients can take up to pollNameServerInterval (30 s) longer to find a new master.":
+  "Apache 客户端最多还需要 pollNameServerInterval（30 秒）才能发现新的 Master。"
+"During the rollback, writes to a group stopped for up to {0}.":
+  "回滚期间，单个组的写入最长中断了 {0}。"
+"a killed master":
+  "Master 被强制终止"
+"an election":
+  "选主"
+"Accepted, {0} ({1}): {2}":
+  "已接受 {0}（{1}）：{2}"
+"--accept: {0} matches nothing in this upgrade. Correct or remove the entry.":
+  "--accept：{0} 与本次升级的任何事项都不匹配。请更正或删除该条目。"
+"To accept a decision or a risk, copy its entry into a YAML file, write the reason, and pass the file with --accept:":
+  "要接受某个待决事项或风险，请把对应条目复制到 YAML 文件中，写明理由，并用 --accept 传入该文件："
 "a disconnected master":
   "Master 断网"
 "the rollback":

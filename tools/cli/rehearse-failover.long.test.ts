@@ -25,6 +25,9 @@ async function rehearsed(t: TestContext, plan: string) {
   const { exitCode, all, stdout } = await rehearse(t, folder.path, cluster, { more: ['--json'], wayBack: true }).run;
   const { failover, wayBack } = JSON.parse(stdout) as RehearsalJson;
   assert.equal(wayBack?.failure, null, all);
+  assert.ok(failover!.elections![0]!.stoppedMs! > 0, all);
+  assert.ok(wayBack.stoppedMs! > 0, all);
+  assert.match(all, /\[undo .*: elect /);
   return { exitCode, all, group: failover!.groups[0]!, disconnected: failover!.disconnected![0]! };
 }
 

@@ -1,15 +1,28 @@
-// The file of `--accept` is a YAML list. Each entry has `finding` (rule/case), `reason` and optionally `file`.
+// The file of `--accept` is a YAML list. Each entry has `finding` (rule/case), `reason` and optionally `file`. Those for `rehearse`
+// have `upgrade` in place of a rule.
 import path from 'node:path';
 import { z } from 'zod';
 import { SetupError } from '../../base/errors.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { type Finding, placesOf } from './diagnose.ts';
 
-const entry = z.strictObject({
-  finding: z.string().regex(/^D\d+\/[\w.-]+$/, 'must be a rule and its case, such as D2/single; --strict prints them'),
-  file: z.string().min(1).optional(),
-  reason: z.string().trim().min(1, 'must say why the finding is acceptable'),
-});
+export const upgradePrefix = 'upgrade/';
+
+const entry = z
+  .strictObject({
+    finding: z
+      .string()
+      .regex(
+        /^(D\d+|upgrade)\/[\w.-]+$/,
+        'must be a rule and its case, such as D2/single; doctor --strict and rehearse print them',
+      ),
+    file: z.string().min(1).optional(),
+    reason: z.string().trim().min(1, 'must say why the finding is acceptable'),
+  })
+  .refine(({ finding, file }) => file === undefined || !finding.startsWith(upgradePrefix), {
+    path: ['file'],
+    error: 'must be left out, because this entry covers the whole upgrade',
+  });
 
 export type Acceptance = Readonly<z.output<typeof entry>>;
 
@@ -34,7 +47,7 @@ export function readAcceptances(file: string, base: string): Acceptance[] {
 export function triage(findings: readonly Finding[], acceptances: readonly Acceptance[], base: string): Triage {
   const open = new Map<Finding | null, Finding>();
   const accepted: AcceptedFinding[] = [];
-  const unused = new Set(acceptances);
+  const unused = new Set(acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)));
   for (const finding of findings) {
     const own = acceptances.filter((one) => one.finding === findingId(finding));
     if (own.length > 0 && finding.about.hidesFile)

@@ -5,6 +5,7 @@ import { recommendedReplicas } from '../../doctor/analysis/recommended.ts';
 import { threeReplicaCaveat, twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
+import type { OpenPoint } from './acceptance.ts';
 import { guaranteeDescriptions } from './guarantees.ts';
 import type { PlannedChange } from './planned-changes.ts';
 
@@ -17,7 +18,7 @@ type Files = Pick<PlannedFiles, 'members' | 'serverOf'> & Pick<Upgrade, 'to'>;
 export function guaranteeChangeMessages(
   changes: readonly PlannedChange[],
   files: Files,
-): { dangers: string[]; decisions: string[] } {
+): { dangers: string[]; decisions: OpenPoint[] } {
   const sizes = Map.groupBy(files.members, ({ group }) => group);
   const isDanger = ({ guarantee, after }: PlannedChange) => guarantee === 'replication' && after === 'asynchronous';
   const byText = Map.groupBy(
@@ -37,7 +38,7 @@ export function guaranteeChangeMessages(
     dangers: causes.length === 0 ? [] : [danger],
     decisions: [...byText].map(([text, own]) => {
       const groups = new Set(own.map(({ member }) => member.group));
-      return t`Decide before you begin, for ${[...groups].join(', ')}: ${text}`;
+      return { name: own[0]!.guarantee, text: t`Decide before you begin, for ${[...groups].join(', ')}: ${text}` };
     }),
   };
 }

@@ -30,7 +30,15 @@ export type Disconnection = {
   readonly groups: readonly string[];
   /** Whether their settings before the upgrade allowed no message loss. */
   readonly wasSynchronous: boolean;
-} & ({ readonly acknowledged: number; readonly lost: number } | { readonly lost: null; readonly reason: string });
+} & (
+  | {
+      readonly acknowledged: number;
+      readonly lost: number;
+      /** How long writes stopped. Null: until the old master was back. */
+      readonly stoppedMs: number | null;
+    }
+  | { readonly lost: null; readonly reason: string }
+);
 
 export interface DisconnectionCase extends Pick<Disconnection, 'groups' | 'wasSynchronous'> {
   readonly topology: Topology;
@@ -143,5 +151,9 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
   await trial.traffic.stopProducing();
   const { lost, overload } = await trial.with(LedgerCheck).checkAll(bySettings);
   if (overload !== undefined) throw overload;
-  return { acknowledged: trial.traffic.ledger.tally.count('SEND_OK'), lost: lost.length };
+  return {
+    acknowledged: trial.traffic.ledger.tally.count('SEND_OK'),
+    lost: lost.length,
+    stoppedMs: meter.resumedAfterMs,
+  };
 }

@@ -1,4 +1,5 @@
 import { t, translatedCount } from '../../../base/text/language.ts';
+import { secondsText } from '../../../base/text/units.ts';
 import type { Disconnection } from './disconnection-trial.ts';
 import type { FailoverTrial, GroupFailover } from './failover-trial.ts';
 
@@ -24,6 +25,26 @@ export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
   return [...Map.groupBy(results, ({ text }) => text)].map(
     ([text, same]) => t`Trial failover of ${same.map(({ group }) => group).join(', ')}: ${text}`,
   );
+}
+
+/** How long the groups took to recover by themselves, which is what controller mode is for. */
+export function recoveryLines({ elections = [], disconnected = [] }: FailoverTrial): string[] {
+  const stop = (ms: number | null) =>
+    ms === null ? t`writes did not resume without the old master` : t`writes resumed after ${secondsText(ms)}`;
+  const lines = [
+    ...elections.map(
+      ({ group, stoppedMs }) =>
+        t`The controllers replaced a killed master of ${group} without an operator, and ${stop(stoppedMs)}.`,
+    ),
+    ...disconnected.flatMap((one) =>
+      one.lost === null
+        ? []
+        : t`The controllers replaced a disconnected master of ${one.groups.join(', ')} without an operator, and ${stop(one.stoppedMs)}.`,
+    ),
+  ];
+  return lines.length === 0
+    ? []
+    : [...lines, t`Apache's clients can take up to pollNameServerInterval (30 s) longer to find a new master.`];
 }
 
 export function disconnectionText(result: Disconnection): string {

@@ -10,6 +10,7 @@ import { isRunning, processOf, roleModeOf, type Site, type SiteMember, nextMaste
 import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
 import type { Disconnection } from './disconnection-trial.ts';
+import type { Election } from './election-trial.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
 export interface GroupFailover {
@@ -28,6 +29,8 @@ export interface FailoverTrial {
   readonly skipped: readonly { readonly group: string; readonly reason: string }[];
   /** One entry for each kind of group in controller mode that has a slave. */
   readonly disconnected?: readonly Disconnection[];
+  /** One entry for each such group, if the rollback is rehearsed. */
+  readonly elections?: readonly Election[];
 }
 
 interface Replicas {

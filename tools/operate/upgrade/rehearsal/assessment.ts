@@ -8,6 +8,7 @@ import { generalRunbookNotes, notRehearsedNotes } from './notes.ts';
 import { type ReleaseAdvice, releaseAdviceFor } from './release-advice.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { writeNewConf } from '../plan/new-conf/new-conf.ts';
+import { settlementNotes } from '../guarantees/acceptance.ts';
 import { hostLossNotes } from '../guarantees/host-losses.ts';
 import { busySlaveNotes } from '../runbook/busy-slaves.ts';
 
@@ -21,16 +22,17 @@ export interface Assessment extends RunbookSections, ReleaseAdvice {
 /** Assesses the upgrade, and writes the final versions of the user's files to `new-conf`. */
 export function assessUpgrade(
   { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
-  { settings, leftOut, proxies, releaseQuestions }: Omit<ResolvedRequest, 'introduction'>,
+  { settings, leftOut, proxies, releaseQuestions, acceptances }: Omit<ResolvedRequest, 'introduction'>,
   argv: readonly string[],
 ): Assessment {
   const { plan, from, to, access, evidenceFolder, shown } = settings;
   const found = doctorNotes(files);
   const doctors = (time: DoctorNote['when'], wanted: DoctorNote['severity']) =>
     found.flatMap(({ when, severity, text }) => (when === time && severity === wanted ? [text] : []));
-  const sections = runbookSectionsOf({ ...files, proxies, releaseQuestions });
+  const sections = runbookSectionsOf({ ...files, proxies, releaseQuestions, acceptances });
   const newConf = path.join(evidenceFolder, 'new-conf');
   const notes = [
+    ...settlementNotes(sections.settlement),
     ...busySlaveNotes(files),
     ...planScopeText(plan, from, to),
     ...leftOut,

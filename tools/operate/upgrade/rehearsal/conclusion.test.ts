@@ -1,10 +1,15 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { dryRunOf } from '../testing/dry-run.fixture.ts';
+import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { triage } from '../../doctor/accepted.ts';
+import { settle } from '../guarantees/acceptance.ts';
+import { writeFiles } from '../testing/containers.fixture.ts';
+import { dryRun, dryRunOf } from '../testing/dry-run.fixture.ts';
 import { nightSite } from '../testing/night-site.fixture.ts';
 import { conclusionOf } from './conclusion.ts';
 
-const clean = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: null };
+const clean = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: null, settlement: settle([], []) };
 
 test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ahead', () => {
   assert.equal(conclusionOf(clean, 'passed').kind, 'go ahead');
@@ -24,4 +29,35 @@ test('a verdict begins with its conclusion, and follow gets the advice against a
   const { written, printed } = await dryRunOf(nightSite(), { to: '5.5.1', language: 'zh-CN' });
   assert.match(printed, /"conclusion": "do not"/);
   assert.match(String(written.get('steps.json')), /不要.*升级到 5\.5\.1/);
+});
+
+test('the offered entries settle the decisions and risks, each only its own, and stay in the runbook', async () => {
+  await using folder = await temporaryFolder();
+  const accept = `${folder.path}/accepted.yaml`;
+  writeFiles(folder.path, nightSite());
+  const host = ['ns1', 'ns2'].map((name) => `${folder.path}/${name}/namesrv.conf=${name}`);
+  const rehearsedWith = (entries: readonly string[]) => {
+    writeFileSync(accept, entries.join('\n'));
+    return dryRun([folder.path], { to: '5.3.3', accept, host });
+  };
+  const offerIn = ({ printed }: { readonly printed: string }) => printed.match(/^- \{ finding: .*/gm) ?? [];
+  const offered = offerIn(await rehearsedWith([]));
+  await assert.rejects(rehearsedWith(offered), /accepted\.yaml:1\b.*must say why/s);
+
+  const entries = offered.map((entry) => entry.replace('""', 'ticket 7'));
+  const all = await rehearsedWith(entries);
+  assert.match(all.printed, /after these changes:\n- Rehearse all steps on Apache RocketMQ\.\n\n/);
+  assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/idle-failover-mixes-epochs \(ticket 7\)/);
+
+  const most = await rehearsedWith([...entries.slice(1, -1), '- { finding: upgrade/typo, reason: none }']);
+  assert.deepEqual(offerIn(most), [offered[0], offered.at(-1)]);
+  assert.match(most.printed, /upgrade\/typo matches nothing[^]*- Settle the open decisions\.\n- Apply the workarounds/);
+});
+
+test('an accepted loss in a trial excuses no failure, and the doctor leaves such entries to rehearse', () => {
+  const entries = [{ finding: 'upgrade/trial-loss', reason: 'only logs' }];
+  const facts = { ...clean, settlement: settle([], entries) };
+  assert.equal(conclusionOf(facts, 'lossy').kind, 'go ahead');
+  assert.equal(conclusionOf(facts, 'failed').kind, 'do not');
+  assert.deepEqual(triage([], entries, '/').unused, []);
 });

@@ -12,10 +12,13 @@ export interface Conclusion {
 /** `lossy`: the steps passed, but the failover or the disconnection after them lost messages. */
 export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'lossy' | 'passed';
 
-type Facts = Pick<Assessment, 'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'isAdvisedAgainst' | 'ownServer'>;
+type Facts = Pick<
+  Assessment,
+  'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'isAdvisedAgainst' | 'ownServer' | 'settlement'
+>;
 
 export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusion {
-  const { dangers, risks, fixFirst, decisions, isAdvisedAgainst, ownServer } = facts;
+  const { dangers, risks, fixFirst, decisions, isAdvisedAgainst, ownServer, settlement } = facts;
   const doNot = (text: string): Conclusion => ({ kind: 'do not', text, changes: [] });
   if (outcome === 'failed') return doNot(t`Do not go ahead: the rehearsal failed.`);
   if (isAdvisedAgainst) return doNot(t`Do not go ahead with this release: see the release advice.`);
@@ -25,7 +28,9 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
     fixFirst.length > 0 && t`Fix the errors that your files already have.`,
     decisions.length > 0 && t`Settle the open decisions.`,
     risks.length > 0 && t`Apply the workarounds for the known issues that this upgrade adds, or accept those risks.`,
-    outcome === 'lossy' && t`Prevent the loss that the trial failover showed, or accept it.`,
+    outcome === 'lossy' &&
+      !settlement.acceptsTrialLoss &&
+      t`Prevent the loss that the trial failover showed, or accept it.`,
     isUnproven && t`Rehearse all steps on Apache RocketMQ.`,
   ].filter((change) => change !== false);
   return changes.length === 0

@@ -42,7 +42,7 @@ test('the estimate includes only the trials and the rollback that will run', () 
       .flatMap(([phase, seconds]) => (seconds > 0 ? phase : []))
       .join(', ');
   const all = { failover: true, wayBack: true, hasControllers: true };
-  assert.equal(timed(all), 'start, step 1, check, kill, undo 1, last check, disconnect');
+  assert.equal(timed(all), 'start, step 1, check, kill, elect, undo 1, last check, disconnect');
   assert.equal(timed({ ...all, hasControllers: false }, 'The log is gone.'), 'start, step 1, check, kill');
   assert.equal(timed({ hasControllers: true }), 'start, step 1, check');
 });

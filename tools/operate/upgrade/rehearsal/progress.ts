@@ -8,6 +8,7 @@ export type RehearsalPhase =
   | `step ${number}`
   | 'check'
   | 'kill'
+  | 'elect'
   | `undo ${number}`
   | 'last check'
   | 'disconnect';
@@ -34,6 +35,7 @@ export function phasesOf(script: readonly ScriptStep[], extent: Extent, recorded
     ...script.map((step) => [`step ${step.number}`, secondsOf(step, step.action)] as const),
     ['check', recorded.checkMessages],
     ['kill', extent.failover ? recorded.killTrial : 0],
+    ['elect', extent.failover && extent.hasControllers && goesBack ? recorded.killTrial : 0],
     ...undone.map((step) => [`undo ${step.number}`, secondsOf(step, step.rollback?.action)] as const),
     ['last check', goesBack ? recorded.checkMessages : 0],
     ['disconnect', extent.failover && extent.hasControllers ? recorded.disconnectionTrial : 0],

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
-import { ConditionFailure, NotYet, SetupError } from '../../../base/errors.ts';
+import { SetupError } from '../../../base/errors.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
@@ -39,6 +39,7 @@ import { prepareUserSite, type UserSite } from '../site/user-site.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { type FailoverTrial, runFailoverTrial, synchronousGroups } from '../guarantees/failover-trial.ts';
 import { createScratch, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
+import { rehearseRollback, type RollbackResult, seedMessages } from './rollback.ts';
 import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 
 export interface RehearsalOptions {
@@ -86,16 +87,6 @@ export interface RehearsalResult {
   readonly wayBack: RollbackResult | null;
 }
 
-export interface RollbackResult {
-  readonly ms: number;
-  /** Why the rollback failed; null if the cluster is back in its original state. */
-  readonly failure: string | null;
-  /** Covers both the upgrade and the rollback; null if the rollback failed. */
-  readonly messageCheck: MessageCheck | null;
-}
-
-/** The number of messages that must be acknowledged and delivered in each group before the first step. */
-const seedMessages = 50;
 const messagesPerSecond = 100;
 
 /** Prepares, runs and verifies a user's upgrade on copies of their stores. The original stores are only read. */
@@ -258,7 +249,9 @@ export class Rehearsal implements AsyncDisposable {
     if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters', 'kill');
     const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
     const hasAll = lostCount(messageCheck) === 0 && !messageCheck?.violations.some(isLoss);
-    const back = goesBack && hasAll ? await this.#rollBack(runner, load, killed?.restart) : null;
+    const trial = killed && { restart: killed.restart, electable: cases.flatMap((one) => one.groups) };
+    const context = { userSite: this.#userSite, runner, load, profile: readProfile(profile), onProgress, signal };
+    const back = goesBack && hasAll ? await rehearseRollback(context, trial) : null;
     await traffic.disposeAsync();
     return {
       script: runner.script,
@@ -267,8 +260,12 @@ export class Rehearsal implements AsyncDisposable {
       messageCheck,
       ownLogs,
       pending,
-      failover: killed && { ...killed.trial, disconnected: await this.#disconnectMasters(cases) },
-      wayBack: back,
+      failover: killed && {
+        ...killed.trial,
+        elections: back?.elections,
+        disconnected: await this.#disconnectMasters(cases),
+      },
+      wayBack: back?.result ?? null,
     };
   }
 
@@ -286,33 +283,6 @@ export class Rehearsal implements AsyncDisposable {
       results.push(await runDisconnectionTrial(one, { ...this.#options, evidenceFolder }, this.#resources));
     }
     return results;
-  }
-
-  /** @param restart starts the brokers that the trial failover has killed */
-  async #rollBack(runner: PlanRunner, load: UpgradeLoad, restart?: () => Promise<void>): Promise<RollbackResult> {
-    const { onProgress } = this.#options;
-    const { site, withUserPaths } = this.#userSite;
-    const groups = site.groups(false);
-    try {
-      await restart?.();
-    } catch (thrown) {
-      if (this.#ending.signal.aborted) throw thrown;
-      const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips the trial. ${withUserPaths(errorText(thrown))}`;
-      return { ms: 0, failure, messageCheck: null };
-    }
-    onProgress('rolling back every step, in reverse order');
-    await load.awaitFlow(groups, seedMessages);
-    const startedMs = performance.now();
-    const ms = () => performance.now() - startedMs;
-    try {
-      await runner.rollBack();
-      await load.awaitFlow(groups, seedMessages);
-    } catch (thrown) {
-      if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) throw thrown;
-      return { ms: ms(), failure: withUserPaths(thrown.message), messageCheck: null };
-    }
-    onProgress('comparing the messages again after the rollback', 'last check');
-    return { ms: ms(), failure: null, messageCheck: await load.checkMessages() };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -9,6 +9,7 @@ import { estimateText } from '../../../base/text/estimates.ts';
 import { readWorkDurations } from '../../../lab/targets/work-durations.ts';
 import { phasesOf, RehearsalProgress } from './progress.ts';
 import { assessUpgrade } from './assessment.ts';
+import { settlementOffer } from '../guarantees/acceptance.ts';
 import { conclusionOf } from './conclusion.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
@@ -68,7 +69,7 @@ async function runRehearsal(
   const resolved = await resolveRequest(request, held, () => {
     reached.kept = path.relative(userFolder(), evidenceFolder);
   });
-  const { settings, introduction, proxies, releaseQuestions } = resolved;
+  const { settings, introduction, proxies, releaseQuestions, acceptances } = resolved;
   const { plan, from, to, folder, shown } = settings;
   await reapOrphans();
   createScratch(folder);
@@ -121,7 +122,7 @@ async function runRehearsal(
     const final =
       result === null
         ? assessment
-        : { ...assessment, ...runbookSectionsOf({ ...files, proxies, releaseQuestions }), dangers };
+        : { ...assessment, ...runbookSectionsOf({ ...files, proxies, releaseQuestions, acceptances }), dangers };
     const rehearsed = result && {
       steps: result.run.steps,
       outcome: rehearsalOutcomeOf(result),
@@ -131,7 +132,9 @@ async function runRehearsal(
     const masters = result?.masters ?? rehearsal.expectedMasters;
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
     writeSteps(evidenceFolder, settings, files.script, result, { ...final, outages: runbook.outages });
-    const { text, changes } = runbook.conclusion;
+    const { kind, text, changes } = runbook.conclusion;
+    const offer = settlementOffer(final.settlement, rehearsed?.outcome === 'lossy');
+    if (kind === 'after changes' && offer.length > 0) say(['', ...offer].join('\n'));
     say(['', text, ...changes.map((change) => `- ${change}`)].join('\n'));
     say(`\n${writeRunbooks(runbook, evidenceFolder, shown)}`);
   };
@@ -206,7 +209,8 @@ function resultFields({ run, pending, failover, wayBack }: RehearsalResult): obj
     ),
     pending,
     failover,
-    wayBack: wayBack === null ? null : { ms: Math.round(wayBack.ms), failure: wayBack.failure },
+    wayBack:
+      wayBack === null ? null : { ms: Math.round(wayBack.ms), failure: wayBack.failure, stoppedMs: wayBack.stoppedMs },
   };
 }
 

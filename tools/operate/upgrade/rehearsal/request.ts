@@ -36,6 +36,7 @@ import { siteAccessOf } from '../site/access/site-access.ts';
 import { withNewImages } from '../platforms/images.ts';
 import { releaseQuestionsOf } from './release-questions.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
+import { type Acceptance, readAcceptances } from '../../doctor/accepted.ts';
 import { parseLeftOut } from '../../../lab/traffic/workload/kinds.ts';
 
 export interface RehearseArguments {
@@ -55,6 +56,7 @@ export interface RehearseArguments {
   readonly set?: string[];
   readonly configure?: string[];
   readonly without?: string[];
+  readonly accept?: string;
   readonly profile: string;
   readonly seed: number;
   readonly folder?: string;
@@ -87,6 +89,7 @@ export interface ResolvedRequest {
   /** Proxy configurations. Proxies are not rehearsed, but one may run inside a broker. */
   readonly proxies: readonly ConfFile[];
   readonly releaseQuestions: readonly string[];
+  readonly acceptances: readonly Acceptance[];
 }
 
 /**
@@ -100,6 +103,7 @@ export async function resolveRequest(
   onEmptied: () => void,
 ): Promise<ResolvedRequest> {
   const base = userFolder();
+  const acceptances = options.accept === undefined ? [] : readAcceptances(options.accept, base);
   const without = (options.without ?? []).flatMap((list) => parseLeftOut(list));
   // `tools.yml` is not a server configuration: it contains the account for `mqadmin`.
   const [tools, paths] = [given.filter(isToolsFile), given.filter((name) => !isToolsFile(name))];
@@ -114,6 +118,7 @@ export async function resolveRequest(
       hosts: options.host ?? [],
       sample,
       versions,
+      excluded: options.accept,
     });
   const resolve = options.dryRun ? resolveNamedTargets : resolveTargets;
   const targetOf = async (name: string) => parseOneTarget(await resolve(name));
@@ -197,6 +202,7 @@ export async function resolveRequest(
     leftOut: leftOutNotes(read),
     proxies,
     releaseQuestions: releaseQuestionsOf(plan, upgrade),
+    acceptances,
   };
 }
 
@@ -221,10 +227,10 @@ const readFiles: typeof readDeployment = (request) => {
 
 function namedInputs(
   paths: readonly string[],
-  { namesrv, controller, broker, add, store, from, to }: RehearseArguments,
+  { namesrv, controller, broker, add, store, accept, from, to }: RehearseArguments,
 ): string[] {
   const stores = store?.map((text) => text.slice(text.indexOf('=') + 1));
-  const named = [paths, namesrv, controller, broker, add, stores].flatMap((list) => list ?? []);
+  const named = [paths, namesrv, controller, broker, add, stores, accept].flatMap((list) => list ?? []);
   return [...named.map(resolveUserPath), ...[from ?? [], to].flat().flatMap(pathsOfTargets)];
 }
 

@@ -16,7 +16,8 @@ export function rehearsalScopeOf(
   const [reached, total] = [run.steps.filter(({ outcome }) => outcome !== 'refused').length, script.length];
   const disconnected = failover?.disconnected ?? [];
   const parts: readonly (readonly [what: string, isRehearsed: boolean])[] = [
-    [t`a failover`, failover !== null && failover.groups.length > 0],
+    [t`a killed master`, failover !== null && failover.groups.length > 0],
+    [t`an election`, (failover?.elections ?? []).length > 0 || disconnected.some(({ lost }) => lost !== null)],
     [t`a disconnected master`, disconnected.length > 0 && disconnected.every(({ lost }) => lost !== null)],
     [t`the rollback`, wayBack !== null],
     [t`your own messages (--store)`, stores.size > 0],

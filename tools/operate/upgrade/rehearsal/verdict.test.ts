@@ -203,10 +203,12 @@ test('the first line says what a disconnected master lost, and claims no safety 
     failover: {
       groups: [],
       skipped: [],
-      disconnected: [{ groups: ['g'], wasSynchronous: true, acknowledged: 9, lost: 0, ...own }],
+      disconnected: [{ groups: ['g'], wasSynchronous: true, acknowledged: 9, lost: 0, stoppedMs: 12_000, ...own }],
     },
   });
   expect(trial({}), 0, 'No acknowledged message was lost.', /^.*disconnected master lost 0 of 9 /);
+  expect(trial({}), 0, 'No', /without an operator, and writes resumed after 12\.0 s/);
+  expect(trial({ stoppedMs: null }), 0, 'No', /writes did not resume without the old master/);
   expect(trial({ lost: 4 }), 1, 'Do not upgrade this way', /^.*disconnected master lost 4 of 9 /);
   expect(trial({ lost: 4, wasSynchronous: false }), 0, 'The steps lost no', /^.*lost 4 of 9 /);
   expect(trial({ lost: null, reason: 'No election.' }), 0, 'The steps lost no', /^.*It is unknown .*: No election\./);

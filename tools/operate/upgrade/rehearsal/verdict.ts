@@ -6,9 +6,10 @@ import { choiceNotes } from '../../../lab/traffic/workload/choose-parts.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
 import { outagesOf } from '../runbook/outages.ts';
 import { durationRangeText } from '../runbook/manual-duration.ts';
-import { failoverLines, weakenedGroups, disconnectionText } from '../guarantees/failover-text.ts';
+import { failoverLines, recoveryLines, weakenedGroups, disconnectionText } from '../guarantees/failover-text.ts';
 import type { RehearsalOutcome } from './conclusion.ts';
-import type { RehearsalResult, RollbackResult } from './rehearsal.ts';
+import type { RehearsalResult } from './rehearsal.ts';
+import type { RollbackResult } from './rollback.ts';
 import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 
 export interface RehearsalVerdict {
@@ -67,8 +68,11 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     answer.join(' '),
     ...(run.outcome === 'completed' ? [t`All ${script.length} steps succeeded.`] : []),
     ...byHand(result),
-    ...(failover === null ? [] : failoverLines(failover)),
+    ...(failover === null ? [] : [...recoveryLines(failover), ...failoverLines(failover)]),
     ...(wayBack === null ? [] : [wayBackText(wayBack, script.length)]),
+    ...(wayBack?.stoppedMs === undefined
+      ? []
+      : [t`During the rollback, writes to a group stopped for up to ${secondsText(wayBack.stoppedMs)}.`]),
     ...(messageCheck === null ? [] : figuresOf(messageCheck, run.refusedOnPurpose)),
     ...run.harms.map(({ what }) => t`Deliberate data loss: ${what}`),
     ...ownLogs.map(({ of, group, bytes, kept }) =>

@@ -1,4 +1,4 @@
-import { t } from '../../../base/text/language.ts';
+import { t, translated } from '../../../base/text/language.ts';
 import { preparedCopiesOf } from '../../../lab/upgrade/instructions/prepared-files.ts';
 import { fileCommands } from './file-commands.ts';
 import { type RollbackWarning, rollbackWarningsOf } from './rollback-warnings.ts';
@@ -24,6 +24,8 @@ import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 import { leftoverChecks } from './leftover-checks.ts';
 import { plannedFailoverMessages } from './planned-failovers.ts';
+import { type Acceptance, upgradePrefix } from '../../doctor/accepted.ts';
+import { settle, type Settlement } from '../guarantees/acceptance.ts';
 import { hostLossDecisions } from '../guarantees/host-losses.ts';
 
 /** The parts of a runbook other than the numbered steps. */
@@ -34,6 +36,8 @@ export interface RunbookSections {
   readonly risks: readonly string[];
   /** What the user has to decide or answer before the first step. */
   readonly decisions: readonly string[];
+  /** What `--accept` has taken out of `risks` and `decisions`, and what it can still take. */
+  readonly settlement: Settlement;
   /** The serious known issues that the cluster has only after the upgrade, with their workarounds. */
   readonly addedIssues: readonly string[];
   /** The guarantees that the plan changes. `dangers` and `decisions` announce all of them. */
@@ -50,6 +54,7 @@ interface SectionsInput extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
   readonly proxies?: readonly ConfFile[];
   /** Open decisions about the releases before and after the upgrade. */
   readonly releaseQuestions?: readonly string[];
+  readonly acceptances?: readonly Acceptance[];
 }
 
 export function runbookSectionsOf(files: SectionsInput): RunbookSections {
@@ -94,8 +99,26 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const announced = guaranteeChangeMessages(changes, files);
   const ofFailovers = plannedFailoverMessages(files);
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
+  const named = (name: string, texts: Iterable<string>) => Array.from(texts, (text) => ({ name, text }));
+  // Questions about releases and unread commands are not among these, because the steps depend on their answers.
+  const decisions = [
+    ...announced.decisions,
+    ...ofFailovers.decisions,
+    ...named('spare-replicas', spareReplicaDecisions(files)),
+    ...named('host-loss', hostLossDecisions(files)),
+    ...named('platform', new Set(touched.flatMap(({ platform }) => platform.questions))),
+    ...named('early-switch', earlySwitchDecisions(files)),
+    ...named('stores', storeQuestions(files)),
+  ];
+  const losses = issues
+    .filter(({ harm }) => harm === 'lost')
+    .map(({ id, title }) => ({ name: id, text: translated(title) }));
+  const settlement = settle([...decisions, ...losses], files.acceptances ?? []);
   return {
-    risks: addedLossDangers(issues, files.to.rocketmq),
+    risks: addedLossDangers(
+      issues.filter(({ id }) => settlement.open.includes(id)),
+      files.to.rocketmq,
+    ),
     dangers: [
       ...new Set(ofPlatforms),
       ...dataLossDangers(files),
@@ -108,15 +131,12 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ],
     decisions: [
       ...releaseQuestions,
-      ...announced.decisions,
-      ...ofFailovers.decisions,
-      ...spareReplicaDecisions(files),
-      ...hostLossDecisions(files),
+      ...decisions
+        .filter(({ name }) => settlement.open.includes(name))
+        .map(({ name, text }) => `${text} (${upgradePrefix}${name})`),
       ...new Set(unread.map(({ question }) => question)),
-      ...new Set(touched.flatMap(({ platform }) => platform.questions)),
-      ...earlySwitchDecisions(files),
-      ...storeQuestions(files),
     ],
+    settlement,
     addedIssues: addedIssueTexts(issues),
     changes,
     preparation: sections(preparation),

@@ -7,19 +7,27 @@ import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { failoverTrigger } from '../../../model/known-issues/known-issue.ts';
 import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
+import type { OpenPoint } from '../guarantees/acceptance.ts';
 import { comparedDeploymentsOf, type UserFiles } from './planned-deployments.ts';
 
 /** Warns about the issues that the steps trigger. Slaves are upgraded first, so an issue that the upgrade fixes is not among them. */
-export function plannedFailoverMessages(files: UserFiles): Record<'dangers' | 'decisions', string[]> {
+export function plannedFailoverMessages(files: UserFiles): { dangers: string[]; decisions: OpenPoint[] } {
   const { before, after } = comparedDeploymentsOf(files);
   const present = new Set(triggeredIssues(files, before).map(({ issue }) => issue));
-  const messages = { dangers: [] as string[], decisions: [] as string[] };
+  const messages = { dangers: [] as string[], decisions: [] as OpenPoint[] };
   for (const { issue, isConditional, step, release } of triggeredIssues(files, after)) {
     if (!present.has(issue)) continue;
     const text = t`Step ${step.number} replaces a master on ${release}. ${titleWithEvidence(issue)}`;
-    if (isConditional) messages.decisions.push(t`${text} Do not begin if ${translated(issue.usage!.condition)}.`);
+    if (isConditional)
+      messages.decisions.push({
+        name: issue.id,
+        text: t`${text} Do not begin if ${translated(issue.usage!.condition)}.`,
+      });
     else if (issue.fixed === null)
-      messages.decisions.push(t`${text} No release has a fix. Begin only if you accept that.`);
+      messages.decisions.push({
+        name: issue.id,
+        text: t`${text} No release has a fix. Begin only if you accept that.`,
+      });
     else
       messages.dangers.push(
         t`Do not begin yet: ${text} First move to a release without this issue: the releases command compares them.`,

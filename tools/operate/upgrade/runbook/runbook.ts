@@ -25,7 +25,7 @@ import { skipText } from './task-triggers.ts';
  * The document that an operator follows by hand: a plan's steps with the user's hosts and files, and how long each took
  * in the rehearsal.
  */
-export interface Runbook extends Assessment {
+export interface Runbook extends Omit<Assessment, 'settlement'> {
   readonly title: string;
   readonly about: string;
   readonly conclusion: Conclusion;

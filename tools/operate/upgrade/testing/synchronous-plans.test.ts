@@ -63,7 +63,11 @@ async function planOn(plan: UpgradePlan, { replicas, to, isAsynchronous, more = 
   );
   const changes = plannedChanges(files).filter(({ guarantee }) => ['replication', 'copies'].includes(guarantee));
   const { dangers, decisions } = guaranteeChangeMessages(changes, files);
-  return { files, settings: [...new Set(settings)], warnings: [...dangers, ...decisions].join('\n') };
+  return {
+    files,
+    settings: [...new Set(settings)],
+    warnings: [...dangers, ...decisions.map(({ text }) => text)].join('\n'),
+  };
 }
 
 const plans = planNames()

@@ -1,0 +1,61 @@
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Profile } from '../../../lab/settings/profile.ts';
+import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
+import type { Load } from '../../../lab/upgrade/load/load.ts';
+import { nextMaster, processOf, type Site } from '../../../lab/upgrade/site.ts';
+
+/** The result of letting the controllers replace a killed master. These fields appear in the JSON output. */
+export interface Election {
+  readonly group: string;
+  /** From the kill to the next acknowledgement. Null: the new master acknowledged nothing without the old one. */
+  readonly stoppedMs: number | null;
+}
+
+/**
+ * Kills the master of each group, waits for its successor, and restarts it as a slave. The logs are equal at the kill, so even an
+ * asynchronous group must keep every message. Throws `ConditionFailure` if a group does not recover.
+ */
+export async function runElectionTrial(
+  site: Site,
+  load: Load,
+  groups: readonly string[],
+  profile: Profile,
+): Promise<Election[]> {
+  const { deadlines } = profile;
+  await load.off();
+  await awaitCondition('aligned', site, groups, profile);
+  const masters = await Promise.all(groups.map((group) => nextMaster(site, group, { deadlineMs: deadlines.online })));
+  const [earlier, killedMs] = [load.attempts.length, Date.now()];
+  await Promise.all(masters.map((master) => processOf(master).kill()));
+  await load.on();
+  for (const group of groups)
+    await until(
+      `another replica of ${group} is master`,
+      () => site.servingMaster(group),
+      (now) => !masters.includes(now),
+      { deadlineMs: deadlines.switch },
+    );
+  const measure = () =>
+    groups.map((group) => {
+      const first = load.attempts
+        .slice(earlier)
+        .find(({ brokerName, outcome }) => brokerName === group && outcome === 'SEND_OK');
+      return { group, stoppedMs: first === undefined ? null : first.answeredMs - killedMs };
+    });
+  const elections = await until(
+    'the new masters acknowledge messages',
+    measure,
+    (all) => all.every(({ stoppedMs }) => stoppedMs !== null),
+    { deadlineMs: deadlines.quiet },
+  ).catch((thrown: unknown) => {
+    // Settings that require two copies stop the writes of a pair, which is a result and no failure.
+    if (thrown instanceof ConditionFailure) return measure();
+    throw thrown;
+  });
+  await load.off();
+  await Promise.all(masters.map((master) => processOf(master).start()));
+  await Promise.all(masters.map((master) => processOf(master).waitReady(deadlines.ready)));
+  for (const condition of ['online', 'aligned'] as const) await awaitCondition(condition, site, groups, profile);
+  return elections;
+}

@@ -1,0 +1,85 @@
+import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { ConditionFailure, NotYet } from '../../../base/errors.ts';
+import type { Profile } from '../../../lab/settings/profile.ts';
+import { downtimes } from '../../../lab/upgrade/load/load.ts';
+import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
+import type { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
+import type { PlanRunner } from '../../../lab/upgrade/plan-runner.ts';
+import { type Election, runElectionTrial } from '../guarantees/election-trial.ts';
+import type { UserSite } from '../site/user-site.ts';
+import type { RehearsalPhase } from './progress.ts';
+
+export interface RollbackResult {
+  readonly ms: number;
+  /** Why the rollback failed; null if the cluster is back in its original state. */
+  readonly failure: string | null;
+  /** The longest time without an acknowledgement in any group. Absent if the rollback failed. */
+  readonly stoppedMs?: number;
+  /** Covers both the upgrade and the rollback; null if the rollback failed. */
+  readonly messageCheck: MessageCheck | null;
+}
+
+interface RollbackContext {
+  readonly userSite: UserSite;
+  readonly runner: PlanRunner;
+  readonly load: UpgradeLoad;
+  readonly profile: Profile;
+  readonly onProgress: (text: string, phase?: RehearsalPhase) => void;
+  readonly signal: AbortSignal;
+}
+
+interface OpenTrial {
+  /** Starts the brokers that the trial failover has killed. */
+  readonly restart: () => Promise<void>;
+  /** The groups whose master the controllers can replace. */
+  readonly electable: readonly string[];
+}
+
+/** A group serves once it has acknowledged and delivered this many messages. */
+export const seedMessages = 50;
+
+/** Undoes every step. A rollback has more to do after a failover, so the trial ends with an election first. */
+export async function rehearseRollback(
+  context: RollbackContext,
+  trial: OpenTrial | null,
+): Promise<{ readonly result: RollbackResult; readonly elections?: readonly Election[] }> {
+  let elections: Election[];
+  try {
+    elections = trial === null ? [] : await endTrial(context, trial);
+  } catch (thrown) {
+    if (context.signal.aborted) throw thrown;
+    const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips the trial. ${context.userSite.withUserPaths(errorText(thrown))}`;
+    return { result: { ms: 0, failure, messageCheck: null } };
+  }
+  return { result: await rollBack(context), elections };
+}
+
+async function endTrial(
+  { userSite, load, profile, onProgress }: RollbackContext,
+  { restart, electable }: OpenTrial,
+): Promise<Election[]> {
+  await restart();
+  if (electable.length === 0) return [];
+  onProgress('trial failover: killing the masters, and waiting for an election', 'elect');
+  // Apache's brokers mix up their epochs if a master is replaced before it has written anything.
+  await load.awaitFlow(electable, seedMessages);
+  return await runElectionTrial(userSite.site, load, electable, profile);
+}
+
+async function rollBack({ userSite, runner, load, onProgress }: RollbackContext): Promise<RollbackResult> {
+  const groups = userSite.site.groups(false);
+  onProgress('rolling back every step, in reverse order');
+  await load.awaitFlow(groups, seedMessages);
+  const fromMs = Date.now();
+  try {
+    await runner.rollBack();
+    await load.awaitFlow(groups, seedMessages);
+  } catch (thrown) {
+    if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) throw thrown;
+    return { ms: Date.now() - fromMs, failure: userSite.withUserPaths(thrown.message), messageCheck: null };
+  }
+  onProgress('comparing the messages again after the rollback', 'last check');
+  const untilMs = Date.now();
+  const stoppedMs = Math.max(0, ...downtimes(load.attempts, fromMs, untilMs).map(({ ms }) => ms));
+  return { ms: untilMs - fromMs, failure: null, stoppedMs, messageCheck: await load.checkMessages() };
+}
