@@ -79,16 +79,28 @@
   "不符合规则 {0}“{1}”。诊断详情（英文）：{2}"
 " These steps are for {0}, because --to names no Apache release.":
   "由于 --to 没有指定 Apache 版本，以下步骤针对的是 {0}。"
-"Recommended release: {0}. Of the releases that this plan can reach, it ranks best for your configuration.{1}{2}":
-  "推荐版本：{0}。在本方案能升级到的版本中，它最适合你的配置。{1}{2}"
 "{0} A failover can lose messages unless masters wait for their slaves: --configure allAckInSyncStateSet=true has the runbook set that.":
   "{0}除非 Master 等待 Slave，否则主备切换可能丢消息：加上 --configure allAckInSyncStateSet=true，操作手册就会设置它。"
 "Switchlab has no data on the known issues of {0}.":
   "Switchlab 没有 {0} 的已知问题数据。"
-" Use {0}.":
-  "请使用 {0}。"
-"No later release ranks better for this configuration than {0}.{1}{2}":
-  "对于此配置，没有比 {0} 更好的后续版本。{1}{2}"
+"{0} does not fix this: {1}{2} {3}":
+  "{0} 没有修复此问题：{1}{2}{3}"
+"Use {0} for controller mode.":
+  "Controller 模式请使用 {0}。"
+"It can still lose messages.":
+  "它仍可能丢消息。"
+"Switchlab has no published results for it.":
+  "Switchlab 没有发布该版本的测试结果。"
+"Move the accounts to users and rules: aclEnable no longer protects.":
+  "请把账号迁移为用户和规则：aclEnable 不再起保护作用。"
+"Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.":
+  "请设置 inSyncReplicas = 2 和 totalReplicas，否则 SYNC_MASTER 不再等待 Slave。"
+"Set {0}.":
+  "请设置 {0}。"
+"A downgrade of stores that {0} created is untested.":
+  "{0} 所建存储目录的降级未经测试。"
+"{0} {1}":
+  "{0}{1}"
 "Stay with {0}.":
   "请继续使用 {0}。"
 "Use {0}.":
@@ -97,22 +109,14 @@
   "{0} 可以接受，但 {1} 更适合此配置。"
 " {0}, which you run now, has this issue too.":
   "你现在运行的 {0} 也有此问题。"
-"{0} does not fix this: {1}{2} To avoid it, {3}":
-  "{0} 没有修复此问题：{1}{2}要避免它，{3}"
 "Do not upgrade to {0} with these files: {1}{2} {3}":
   "不要用这些文件升级到 {0}：{1}{2}{3}"
-"It is older than {0}, and Switchlab has not tested a downgrade of stores that {1} created.":
-  "它比 {0} 旧，而 Switchlab 没有测试过 {1} 所建存储目录的降级。"
 "{0} still loses data when {1}: {2}":
   "{1}时，{0} 仍会丢数据：{2}"
 "Compared with {0}, {1} adds {2} and removes {3}.":
   "与 {0} 相比，{1} 引入 {2}，消除 {3}。"
-"{0} The worst new one: {1}":
-  "{0}新问题中最严重的是：{1}"
 " ({0} with data loss)":
   "（其中 {0} 个会丢数据）"
-"No measured release is safe for this configuration. ":
-  "对于此配置，实测过的版本都不安全。"
 "{0} has":
   "{0} 有"
 "{0} have":
@@ -135,8 +139,6 @@
   "实测最好的选择是 {0}：它{1}。"
 "The least harmful stock choice is {0}: it {1}.":
   "官方版本中危害最小的选择是 {0}：它{1}。"
-"For comparison, {0} {1}.":
-  "作为对比，{0}{1}。"
 "{0}; {1} of {2} observed causes remain":
   "{0}；该版本已观察到的 {2} 个丢数据原因中，还有 {1} 个没有补丁"
 "{0} with patches {1} (docs/patches.md; not an Apache release)":

@@ -1,50 +1,59 @@
-import { valid } from 'semver';
+import { major, valid } from 'semver';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
-import { comparedReleases, entersControllerMode, otherModeText } from '../operate/doctor/releases/better-release.ts';
-import { changesOf } from '../operate/doctor/releases/caveats.ts';
-import { leastHarmful, measurementOf } from '../operate/doctor/releases/ranking.ts';
+import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../operate/doctor/releases/advice.ts';
+import { adviceText, changesOf } from '../operate/doctor/releases/advice-text.ts';
+import { measurementOf } from '../operate/doctor/releases/ranking.ts';
+import { renderRanking } from '../operate/doctor/output/render-ranking.ts';
 import { incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
 import { renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
-import { asControllerModeDeployment } from '../operate/upgrade/plan/in-controller-mode.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 
 interface Options {
-  readonly from: string;
-  readonly goal?: string;
+  readonly from?: string;
+  readonly goal?: Goal;
   readonly hostsByFolder?: boolean;
   readonly all?: boolean;
   readonly json?: boolean;
 }
 
-const goals = ['controller-mode', 'new-release'];
-const movingText =
-  'This assumes that the cluster moves to controller mode. To keep its current mode, use --goal new-release.';
-const stayingText = `This assumes that the cluster keeps its mode. ${otherModeText}`;
-
-function releases(paths: readonly string[], { from, goal, hostsByFolder = false, all, json }: Options): string {
-  if (valid(from) === null) throw new SetupError(`--from takes a release such as 5.3.3, not "${from}".`);
+function releases(given: readonly string[], { from: named, goal, hostsByFolder = false, all, json }: Options): string {
+  if (named !== undefined && valid(named) === null)
+    throw new SetupError(`--from takes a release such as 5.3.3, not "${named}".`);
   if (goal !== undefined && !goals.includes(goal))
     throw new SetupError(`--goal takes ${goals.join(' or ')}, not "${goal}".`);
+  const standIn = given.length > 0 ? undefined : standIns[major(named ?? defaultVersion) < 5 ? 'old' : 'new'];
+  const paths = standIn === undefined ? given : [samplePath(standIn.sample) || '.'];
   const nothing = { byRole: {}, stores: [], controllerStores: [], hosts: [], probes: [] };
   const sample = switchlabCommand('releases', samplePath('production'));
-  const request = { base: userFolder(), paths, versions: [from], hostsByFolder, sample, ...nothing };
+  const request = { base: userFolder(), paths, versions: [named ?? []].flat(), hostsByFolder, sample, ...nothing };
   const { deployment, leftOut } = withUnresolved(readDeployment(request));
-  const migrates = goal === undefined ? entersControllerMode(deployment) : goal === 'controller-mode';
-  const compared = comparedReleases(migrates ? asControllerModeDeployment(deployment) : deployment, from, deployment);
-  if (compared.every(({ isOlder }) => isOlder === true))
-    throw new SetupError(`Switchlab knows no release from ${from} on.`);
+  const running = named ?? runningRelease(deployment);
+  const from = running ?? defaultVersion;
+  const advice = adviceFor(deployment, from, goal ?? (standIn && 'controller-mode'));
+  if (advice === null) throw new SetupError(`Switchlab knows no release from ${from} on.`);
+  const assumed = [standIn?.text ?? [], running === null ? `You run ${from} (--from).` : []].flat();
+  if (json) return JSON.stringify({ ...jsonOf(advice), assumed, leftOut }, null, 1);
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
-  const skipped = leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)];
-  const staysOutside = goal === undefined && deployment.controllerModeBrokers.length === 0;
-  const mode = migrates ? ['', movingText] : staysOutside ? ['', stayingText] : [];
-  if (!json) return [renderReleases(compared, from, columns, all), ...mode, ...skipped].join('\n');
-  const best = leastHarmful(compared)!;
-  const listed = compared.map((release) => {
+  return [
+    renderReleases(deployment, advice, columns, assumed),
+    ...(all ? ['', renderRanking(advice, columns)] : []),
+    ...(leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)]),
+  ].join('\n');
+}
+
+/** The samples that stand in for the user's files. */
+const standIns = {
+  old: { sample: 'production-4.9', text: 'Pairs with fixed roles, as in configs/samples/production-4.9.' },
+  new: { sample: 'production', text: 'Pairs in controller mode, as in configs/samples/production.' },
+} as const;
+
+function jsonOf(advice: Advice) {
+  const listed = advice.releases.map((release) => {
     const { version, hits, settings, layout } = release;
     const issues = hits.map(({ issue, isConditional }) => ({
       id: issue.id,
@@ -64,15 +73,16 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
       failovers: layout === undefined ? null : (measurementOf(release) ?? null),
     };
   });
-  return JSON.stringify({ take: best.version, settings: best.settings, releases: listed, leftOut }, null, 1);
+  const { version: take, settings, migrations } = advice.best;
+  return { take, settings, migrations, advice: adviceText(advice), releases: listed };
 }
 
 await createProgram('releases')
   .description(
     'Recommends a RocketMQ release for your configuration files, based on measured failovers and known issues.',
   )
-  .argument('<paths...>', 'configuration files or folders, as for doctor')
-  .option('--from <version>', 'the current release', defaultVersion)
+  .argument('[paths...]', 'configuration files or folders, as for doctor (default: a sample with pairs)')
+  .option('--from <version>', `the current release (default: that of the files' image or folder, or ${defaultVersion})`)
   .option(
     '--goal <name>',
     `${goals.join(' or ')} (default: controller-mode if the files have controllers that no broker uses yet)`,

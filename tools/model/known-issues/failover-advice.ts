@@ -30,22 +30,6 @@ export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): st
   );
 }
 
-/**
- * For a configuration that rules out the release that did best: the results of the next one and of the patched build. It recommends
- * neither, because the configuration may rule them out too.
- * @param cited a release whose results the caller gives
- */
-export function measuredAlternative(cited: string, all = recordedFailovers()): string[] {
-  const choices = measuredChoices(all);
-  const next = choices.find(({ release }) => release !== choices[0]!.release);
-  if (next === undefined) return [];
-  const choice = next.release + t` with ${settingsText(next)}`;
-  return [
-    ...(next.release === cited ? [] : [t`For comparison, ${choice} ${outcomeText(next)}.`]),
-    ...patchedOutcome(all, next),
-  ];
-}
-
 function patchedOutcome(all: ReturnType<typeof recordedFailovers>, stock: MeasuredChoice): string[] {
   const [best] = patchedChoices(all);
   if (!best?.isComplete) return [];

@@ -32,11 +32,11 @@ come first, and open issues precede fixed ones. To find those that affect your f
 npm run releases -- configs/samples/production --from 5.3.3
 \`\`\`
 
-The command names the issue that decided, and what the choice costs. Issues that always occur weigh most, and then a loss through one
+The command judges your files as the upgrade would leave them. Issues that always occur weigh most, and then a loss through one
 ordinary failure, whatever its timing. Only these two can make an older release than yours the better one. Next, a release with
 [published results](apache-results.md) is preferred, because few issues have been observed on the others. Then come the
 [measured failovers](failovers.md), and the confirmed issues by their harm. Suspected ones break ties, and \`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows
-that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` use the same ranking.
+that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` give the same advice.
 
 "Releases" lists the releases whose code has the issue. The issue's file has its cause and its location in the source. The
 [track record](track-record.md) lists the issues that you can reproduce with a command.

@@ -49,10 +49,14 @@ export function placesOf({ file, line, places }: Finding): FileLocation[] {
 }
 
 /** The finding's remedy. For a consequence it points to the cause, since fixing the symptom would make things worse. */
-export function remedyOf({ about, follows }: Finding): string {
-  if (follows === null) return about.remedy;
-  return `Correct ${placeText({ path: follows.file, line: follows.line })}, which causes this.`;
+export function remedyOf(finding: Finding): string {
+  if (hasOwnRemedy(finding)) return finding.about.remedy;
+  const { file, line } = finding.follows!;
+  return `Correct ${placeText({ path: file, line })}, which causes this.`;
 }
+
+/** A summary lists its details, but does not cause them. */
+export const hasOwnRemedy = ({ follows }: Finding) => follows === null || follows.about.summarizes === true;
 
 /** Runs every rule on each cluster. Returns root causes, most severe first, each followed by its consequences. */
 export function diagnose(...clusters: readonly Deployment[]): Finding[] {

@@ -1,20 +1,24 @@
 import { printable } from '../../../base/text/printable.ts';
 import { originsOf } from '../../../model/deployment/assumptions.ts';
 import type { ConfFile, FactOrigin } from '../../../model/deployment/conf-file.ts';
-import { type Finding, placesOf, remedyOf } from '../diagnose.ts';
+import { type Finding, hasOwnRemedy, placesOf, remedyOf } from '../diagnose.ts';
 import { liveOffer, notCheckedText } from './not-checked.ts';
 import { isServerAddress } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { basisOf, type References } from '../references.ts';
+import { inReportOrder } from './report-order.ts';
+import { adviceOn } from '../releases/advice.ts';
+import { adviceText } from '../releases/advice-text.ts';
 import { severities } from '../rule.ts';
 import type { AcceptedFinding } from '../accepted.ts';
 
 export function renderJson(
   { clusters, leftOut, sources = [], ignored = [] }: Omit<DeploymentReading, 'deployment'>,
-  findings: readonly Finding[],
+  found: readonly Finding[],
   references: References,
   accepted: readonly AcceptedFinding[] = [],
 ): string {
+  const findings = inReportOrder(found);
   const report = {
     schema: 1,
     files: clusters.flatMap((cluster, i) =>
@@ -37,6 +41,12 @@ export function renderJson(
     leftOut,
     ignored,
     advice: liveOffer({ clusters, leftOut }) ?? undefined,
+    releaseAdvice: clusters.flatMap((cluster, i) => {
+      const advice = adviceOn(cluster);
+      return advice === null
+        ? []
+        : { cluster: i + 1, from: advice.from, take: advice.best.version, text: adviceText(advice) };
+    }),
     findings: findings.map((finding) => {
       const { rule, caseName, severity, file, line, text, about, follows } = finding;
       const { requirement, text: reason, url } = basisOf(about, references);
@@ -52,7 +62,7 @@ export function renderJson(
         assumption: finding.assumption ?? undefined,
         consequence: about.consequence,
         remedy: remedyOf(finding),
-        procedures: follows === null && finding.procedures.length > 0 ? finding.procedures : undefined,
+        procedures: hasOwnRemedy(finding) && finding.procedures.length > 0 ? finding.procedures : undefined,
         requirement: requirement ?? undefined,
         because: requirement === null ? { text: reason, url } : undefined,
         follows: follows === null ? undefined : findings.indexOf(follows),
@@ -89,7 +99,7 @@ const commands = { error: 'error', warning: 'warning', note: 'notice' } as const
 /** Findings as workflow commands of GitHub Actions, which become annotations at their lines. */
 export function renderGithub(findings: readonly Finding[], leftOut: DeploymentReading['leftOut'] = []): string {
   const skipped = leftOut.map((one) => `::warning title=The check is incomplete::${data(notCheckedText(one))}`);
-  return findings
+  return inReportOrder(findings)
     .flatMap((finding) => {
       const { rule, severity, text, about } = finding;
       const basis = about.requirement === undefined ? '' : ` [${about.requirement}]`;

@@ -5,6 +5,7 @@ import { type Finding, placesOf, remedyOf } from '../diagnose.ts';
 import { notCheckedText } from './not-checked.ts';
 import { isServerAddress } from '../place-text.ts';
 import { basisOf, proofText, type References } from '../references.ts';
+import { inReportOrder } from './report-order.ts';
 import { rules } from '../rules/index.ts';
 import type { LeftOut, FileLocation } from '../../../model/deployment/platforms/workload.ts';
 
@@ -49,7 +50,7 @@ export function renderSarif(
             })),
           },
         ],
-        results: findings.map((finding): Result => {
+        results: inReportOrder(findings).map((finding): Result => {
           const ruleId = `${finding.rule.id}/${finding.caseName}`;
           return {
             ruleId,

@@ -14,6 +14,9 @@ import { type Severity, severities } from '../rule.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
 import type { AcceptedFinding } from '../accepted.ts';
+import { inReportOrder } from './report-order.ts';
+import { adviceOn } from '../releases/advice.ts';
+import { adviceText } from '../releases/advice-text.ts';
 import { acceptedText } from './acceptance.ts';
 
 const colours = { error: 'red', warning: 'yellow', note: 'cyan' } as const;
@@ -37,10 +40,8 @@ export function renderText(
   accepted: readonly AcceptedFinding[] = [],
 ): string {
   const explained = new Set<string>();
-  const byCause = Map.groupBy(findings, printedBelow);
-  const rank = (finding: Finding) =>
-    finding.about.harm === 'now' ? -1 : Math.min(...[finding, ...(byCause.get(finding) ?? [])].map(severityRank));
-  const roots = (byCause.get(null) ?? []).toSorted((a, b) => rank(a) - rank(b));
+  const byCause = Map.groupBy(inReportOrder(findings), ({ follows }) => follows);
+  const roots = byCause.get(null) ?? [];
   const lines = roots.flatMap((finding) =>
     renderFinding(finding, byCause.get(finding) ?? [], explained, references, style).concat(''),
   );
@@ -51,7 +52,9 @@ export function renderText(
   const notRehearsed = lacks.map((setting) => {
     return wrap(`Switchlab's own server ignores ${oneLine(setting)}.`, style.columns, '  ');
   });
-  const known = findings.some(({ caseName }) => caseName === 'release') ? [] : clusters.flatMap(issuesOf);
+  const known = findings.some(({ caseName }) => caseName === 'release')
+    ? []
+    : clusters.flatMap((cluster) => issuesOf(cluster, style.columns));
   return [
     ...lines,
     ...proceduresText(procedures, style.columns).flatMap((text) => [text, '']),
@@ -66,23 +69,19 @@ export function renderText(
   ].join('\n');
 }
 
-const severityRank = ({ severity }: Finding) => severities.indexOf(severity);
-
-/** The remedy of a summary does not resolve its details, so one that is more severe is printed as a finding of its own. */
-function printedBelow(finding: Finding): Finding | null {
-  const { follows } = finding;
-  return follows?.about.summarizes === true && severityRank(finding) < severityRank(follows) ? null : follows;
-}
-
-/** A line about the release's known issues, which are not findings about the files. */
-function issuesOf(cluster: Deployment): string[] {
+/** The release advice and a count of the known issues, which are not findings about the files. */
+function issuesOf(cluster: Deployment, columns: number): string[] {
   const count = issueCount(cluster);
   if (count === null) return [];
   const command = releasesCommand(cluster, count.version);
   const first = cluster.files.some(({ path }) => isServerAddress(path))
     ? `--save ${unsavedFolder} writes the files, and `
     : '';
-  return [oneLine(`${count.text}: ${first}${command} --all lists them.`)];
+  const advice = adviceOn(cluster);
+  return [
+    ...(advice === null ? [] : [wrap(adviceText(advice), columns, '  ')]),
+    oneLine(`${count.text}: ${first}${command} --all lists them.`),
+  ];
 }
 
 const demoText = (scenario: string) =>

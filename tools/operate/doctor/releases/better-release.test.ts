@@ -5,9 +5,14 @@ import { measuredChoices } from '../../../model/known-issues/failovers.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
-import { broker, fixedBroker } from '../testing/cluster.fixture.ts';
+import { broker, dledgerGroup, file, fixedBroker } from '../testing/cluster.fixture.ts';
 import { leastHarmful, scoresOf } from './ranking.ts';
-import { comparedReleases, laterReleases, releaseAdvice, upgradeVerdict } from './better-release.ts';
+import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
+import { adviceFor } from './advice.ts';
+import { adviceWithCommand, changeTexts } from './advice-text.ts';
+import { renderRanking } from '../output/render-ranking.ts';
+import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
+import { comparedReleases, laterReleases } from './better-release.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
 const cost = /refuses writes after a failover until its second replica is back/;
@@ -19,20 +24,12 @@ function groupOf(size: number, learners = 0, more = {}): Deployment {
   return new Deployment(Array.from({ length: size + learners }, (_, i) => broker(i, keys(i), { version: '5.3.3' })));
 }
 
-function recommendations(cluster: Deployment): string[] {
-  const [headline] = renderReleases(laterReleases(cluster, '5.4.0'), '5.4.0', 1000).split('\n');
-  const texts = [headline!, upgradeVerdict(cluster, '5.5.1').text];
-  for (const text of texts)
-    assert.match(
-      text,
-      /5\.5\.1 (lost messages in|were not measured) .* (best measured|least harmful stock) choice is 5\.3\.3 /,
-    );
-  return texts.flatMap(sentencesOf).filter((sentence) => !sentence.includes('measured failovers'));
-}
+const recommendations = (cluster: Deployment) => changeTexts(laterReleases(cluster, '5.5.1')[0]!).flatMap(sentencesOf);
+const ranking = (cluster: Deployment, from: string) => renderRanking(adviceFor(cluster, from)!, 1000);
 
 test('minInSyncReplicas=2 is recommended only to a group with a spare replica', () => {
   assert.deepEqual([groupOf(1), groupOf(2), groupOf(2, 1)].flatMap(recommendations), []);
-  assert.equal(recommendations(groupOf(3)).length, 2);
+  assert.equal(recommendations(groupOf(3)).length, 1);
 });
 
 test('every workaround and remedy that sets minInSyncReplicas=2 states the cost for a pair', () => {
@@ -47,21 +44,41 @@ test('every workaround and remedy that sets minInSyncReplicas=2 states the cost 
 
 const withAccounts = new Deployment([0, 1].map((i) => fixedBroker(i, { aclEnable: true }, { version: '4.9.7' })));
 
-test('the answer fits on a screen of 80 by 24, and names the deciding issue and the risk', () => {
-  for (const [cluster, from] of [
-    [groupOf(2), '5.3.3'],
-    [withAccounts, '4.9.7'],
-  ] as const) {
-    const text = renderReleases(laterReleases(cluster, from), from, 80);
-    const lines = text.split('\n');
-    assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80), text);
-    assert.match(text, /\nWhy not \d[^]*\nRisk: /);
+test('the answer fits on a screen of 80 by 24 from every release, and states the risk', () => {
+  const withProxy = new Deployment([...groupOf(2).files, file('rmq-proxy.json', 'proxy', {})]);
+  for (const [cluster, goal] of [
+    [groupOf(2)],
+    [withProxy],
+    [withAccounts, 'controller-mode'],
+    [new Deployment(dledgerGroup())],
+  ] as const)
+    for (const from of listedReleases().filter((one) => /^5|4\.9\.7/.test(one))) {
+      const text = renderReleases(cluster, adviceFor(cluster, from, goal)!, 80, ['One line.']);
+      const lines = text.split('\n');
+      assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80), text);
+      assert.match(text, /still\slose\smessages/);
+    }
+});
+
+test('the table compares staying, a new release and controller mode, with only the failovers that were measured', () => {
+  const { release, total, losing, diverging, unchecked } = measuredChoices()[0]!;
+  const rows = screenOf(withAccounts, '4.9.7').replaceAll(/ +/g, ' ');
+  assert.match(rows, /^stay on 4\.9\.7 \d+ - - - -\nmove to 5\.5\.1 \d+ - - - -$/m);
+  assert.match(
+    rows,
+    new RegExp(String.raw`^controller mode on ${release} \d+ ${total} ${losing} ${diverging} ${unchecked}$`, 'm'),
+  );
+});
+
+test('following the advice does not change it', () => {
+  for (const from of ['5.1.4', '5.4.0', '5.5.1']) {
+    const { version, settings } = adviceFor(groupOf(2, 0, { allAckInSyncStateSet: false }), from)!.best;
+    assert.equal(adviceFor(groupOf(2, 0, settings), version)!.best.version, version);
   }
-  assert.match(renderReleases(laterReleases(withAccounts, '4.9.7'), '4.9.7', 1000), /Why not 5\.5\.1: .*aclEnable/);
 });
 
 test('the legend explains only the columns and marks that the table has', () => {
-  const text = renderReleases(laterReleases(groupOf(2), '4.9.7'), '4.9.7', 1000);
+  const text = ranking(groupOf(2), '4.9.7');
   const [headings] = /^release .*/m.exec(text)!;
   const [legend] = /^.*The leftmost column.*/m.exec(text)!;
   for (const heading of ['always', '1 fault', 'tested', 'lossy', 'unseen'])
@@ -74,28 +91,27 @@ test('the share of harmful failovers includes diverged replicas, and names the m
     (one) => one.release === '5.3.3' && one.layout === 'pair',
   )!;
   assert.ok(diverging > 0);
-  const text = renderReleases(comparedReleases(groupOf(2), '5.3.3'), '5.3.3', 1000);
+  const text = ranking(groupOf(2), '5.3.3');
   assert.equal(/^5\.3\.3\* .* (\d+\/\d+) /m.exec(text)![1], `${losing + diverging}/${total}`);
   // The advice for 5.5.1 adds a replica, but three replicas have not had every event.
   assert.match(text, /lossy: failovers of pairs with/);
 });
 
 test('issues that were only read in the source are listed only on request', () => {
-  const text = (listsAll: boolean) => renderReleases(laterReleases(groupOf(3), '5.3.3'), '5.3.3', 1000, listsAll);
-  assert.doesNotMatch(text(false), /found in the source code/);
-  assert.match(text(true), /only read in the source:\n- .*found in the source code/);
+  assert.doesNotMatch(screenOf(groupOf(3), '5.3.3'), /found in the source code/);
+  assert.match(ranking(groupOf(3), '5.3.3'), /only read in the source:\n- .*found in the source code/);
 });
 
 test('each listed issue names the column that counts it', () => {
-  const text = renderReleases(comparedReleases(groupOf(2), '5.3.3'), '5.3.3', 1000, true);
-  const [headings, best] = text.slice(text.indexOf('\nrelease  ') + 1).split('\n', 2) as [string, string];
+  const text = ranking(groupOf(2), '5.3.3');
+  const [headings, best] = text.split('\n', 2) as [string, string];
   const counted = Number.parseInt(best.slice(headings.indexOf('data loss')));
   assert.equal(text.match(/^- \[data loss\] /gm)!.length, counted);
 });
 
 test('advice for fixed roles says that it does not hold for controller mode', () => {
-  assert.match(releaseAdvice(withAccounts, '4.9.7'), /add --goal controller-mode\.$/);
-  assert.doesNotMatch(releaseAdvice(groupOf(2), '5.3.3'), /--goal/);
+  assert.match(adviceWithCommand(withAccounts)!, /add --goal controller-mode\.$/);
+  assert.doesNotMatch(adviceWithCommand(groupOf(2))!, /--goal/);
 });
 
 test('no release is better than the recommended one in a column without being worse in an earlier one', () => {
@@ -111,13 +127,13 @@ test('no release is better than the recommended one in a column without being wo
 
 test('a loss through one failure outweighs rarer ones, even with a workaround that reduces it', () => {
   for (const cluster of [groupOf(2), groupOf(3, 0, { minInSyncReplicas: 2 })]) {
-    const text = renderReleases(comparedReleases(cluster, '5.3.3'), '5.3.3', 1000);
+    const text = screenOf(cluster, '5.3.3');
     assert.match(
       text,
-      /^Stay with 5\.3\.3 with timerEnableRetryUntilSuccess = true: [^]*\nWhy not 5\.5\.1: A master that loses its last slave/,
+      /^Stay with 5\.3\.3\. [^]*Set timerEnableRetryUntilSuccess = true[^]*\nWhy not +5\.5\.1: A master that loses its last slave/,
     );
-    assert.match(releaseAdvice(cluster, '5.3.3'), /^No later release ranks better/);
-    assert.match(upgradeVerdict(cluster, '5.3.3').text, /^No later release ranks better/);
+    assert.match(releaseAdvice(cluster, '5.3.3'), /^Stay with 5\.3\.3\./);
+    assert.match(verdictOn(cluster, '5.3.3', '5.3.3').text, /^Stay with 5\.3\.3\./);
   }
 });
 
@@ -125,7 +141,7 @@ test('an older release is recommended only if it avoids a grave issue, and has e
   const best = (cluster: Deployment, from: string) => leastHarmful(comparedReleases(cluster, from))!.version;
   assert.match(
     releaseAdvice(groupOf(2), '5.5.1'),
-    /^Use 5\.3\.3 with timerEnableRetryUntilSuccess = true: .* It is older than 5\.5\.1/,
+    /^Use 5\.3\.3\. .*Set timerEnableRetryUntilSuccess = true\. A downgrade of stores that 5\.5\.1/,
   );
   assert.equal(best(groupOf(2), '5.3.4'), '5.3.4');
   const withNewKey = groupOf(3, 0, { commitLogRecoverMaxNum: 99, minInSyncReplicas: 2 });

@@ -3,8 +3,9 @@ import { test } from 'node:test';
 import { compare, satisfies } from 'semver';
 import { type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
-import { laterReleases, releaseAdvice, releasesCommand } from './better-release.ts';
-import { changesOf } from './caveats.ts';
+import { releaseAdvice } from './advice.fixture.ts';
+import { laterReleases, releasesCommand } from './better-release.ts';
+import { changesOf } from './advice-text.ts';
 import { compareHarm, leastHarmful } from './ranking.ts';
 import {
   broker,
@@ -106,7 +107,7 @@ for (const sample of ['production', 'production-4.9']) {
     const { deployment } = readDeployment({ base, paths: ['.'] });
     for (const from of releases) {
       const later = laterReleases(deployment, from);
-      const named = /^Use (\S+?):? /.exec(releaseAdvice(deployment, from))?.[1] ?? from;
+      const named = /^Use ([\d.]+\d)/.exec(releaseAdvice(deployment, from))?.[1] ?? from;
       const taken = later.find(({ version }) => version === named);
       // Skip releases without controller mode if the files use it.
       if (taken === undefined) continue;

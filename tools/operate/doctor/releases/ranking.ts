@@ -1,4 +1,4 @@
-// The order in which releases are recommended. The table of `releases` shows exactly these scores, so the best ranked
+// The order in which releases are recommended. `releases --all` shows exactly these scores, so the best ranked
 // release has the better score in the first column that differs.
 import { memoized } from '../../../base/memoized.ts';
 import { isConfirmed, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
@@ -117,11 +117,6 @@ export function leastHarmful<R extends Ranked>(releases: readonly R[]): R | unde
   const removesNone = issuesOnlyIn(present, best).every((issue) => classOf(issue, present) === 'unseen');
   const addsLoss = issuesOnlyIn(best, present).some((issue) => classOf(issue, best) === 'data loss');
   return removesNone && addsLoss ? present : best;
-}
-
-/** Whether `leastHarmful` chose this release although another ranks better. */
-export function isKeptDespiteRank(chosen: Ranked, releases: readonly Ranked[]): boolean {
-  return chosen !== bestRanked(releases);
 }
 
 /**

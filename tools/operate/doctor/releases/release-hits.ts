@@ -4,6 +4,9 @@ import type { IssueHit } from './known-issues.ts';
 
 export type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
 
+/** A change without which a new release would read the files differently. */
+export type Migration = 'accounts' | 'synchronous-master';
+
 /** The known issues that one release has with the user's files. */
 export interface ReleaseHits {
   readonly version: string;
@@ -16,6 +19,5 @@ export interface ReleaseHits {
   readonly layout?: Layout | null;
   /** What the user runs now. */
   readonly current: Pick<ReleaseHits, 'version' | 'hits'>;
-  /** The releases with measured failovers that have a grave issue with these files. */
-  readonly unsafeMeasured: readonly string[];
+  readonly migrations: readonly Migration[];
 }

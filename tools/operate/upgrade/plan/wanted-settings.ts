@@ -9,7 +9,7 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { laterReleases } from '../../doctor/releases/better-release.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
 import type { Upgrade } from './fit.ts';
-import { asControllerModeDeployment } from './in-controller-mode.ts';
+import { asControllerModeDeployment } from '../../doctor/releases/upgraded-files.ts';
 import { hazardTexts, unsafeChangesOf } from './store-changes.ts';
 
 /**

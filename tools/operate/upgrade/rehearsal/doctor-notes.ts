@@ -1,8 +1,4 @@
-import { gt, major } from 'semver';
 import { currentLanguage, t, translated, translatedCount } from '../../../base/text/language.ts';
-import { laterReleases, type UpgradeVerdict, upgradeVerdict } from '../../doctor/releases/better-release.ts';
-import type { ReleaseHits } from '../../doctor/releases/release-hits.ts';
-import { leastHarmful } from '../../doctor/releases/ranking.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { rangeText } from '../../../model/known-issues/known-issue.ts';
 import { issueHitsOf, issueCount } from '../../doctor/releases/known-issues.ts';
@@ -20,38 +16,6 @@ export interface DoctorNote {
 }
 
 export type { UserFiles };
-
-/**
- * Returns advice on whether to upgrade to the new release with these files, based on its known issues; null if the
- * release is unknown or unchanged.
- */
-export function releaseVerdict(files: UserFiles, fits: (version: string) => boolean): UpgradeVerdict | null {
-  const { from, to } = files;
-  if (to.rocketmq === null || from.rocketmq === to.rocketmq) return null;
-  const reachable = reachableReleases(files, (version) => version === to.rocketmq || fits(version));
-  return upgradeVerdict(comparedDeploymentsOf(files).after, to.rocketmq, reachable);
-}
-
-/**
- * Among the releases that the plan can reach, returns the one whose known issues are least harmful to the upgraded
- * cluster.
- */
-export function recommendedRelease(files: UserFiles, fits: (version: string) => boolean): ReleaseHits | null {
-  const { from, to } = files;
-  if (to.rocketmq === null || from.rocketmq === to.rocketmq) return null;
-  return leastHarmful(reachableReleases(files, fits)) ?? null;
-}
-
-/** The releases that `releases` compares, as far as the plan can reach them. A plan is written for one major release. */
-function reachableReleases(files: UserFiles, fits: (version: string) => boolean): ReleaseHits[] {
-  const to = files.to.rocketmq!;
-  const from = files.from.rocketmq;
-  const oldest = from === null || gt(from, to) ? to : from;
-  const { before, after } = comparedDeploymentsOf(files);
-  return laterReleases(after, oldest, before).filter(
-    ({ version }) => version !== from && major(version) === major(to) && fits(version),
-  );
-}
 
 /**
  * Returns notes on the real release's known issues, which a rehearsal on Switchlab's own server cannot show. The most

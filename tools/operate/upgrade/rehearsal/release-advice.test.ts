@@ -3,9 +3,6 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
-import { renderReleases } from '../../doctor/output/render-releases.ts';
-import { laterReleases, releaseAdvice } from '../../doctor/releases/better-release.ts';
 import { withoutLaunching } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
@@ -23,7 +20,7 @@ test('if no release is named, one is recommended for the upgraded cluster, with 
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
   assert.match(
     advice!,
-    /^Recommended release: 5\.3\.3 with timerEnableRetryUntilSuccess = true\. .*Compared with 4\.9\.7, .* measured failovers.* docs\/reference\/failovers\.md/,
+    /^Use 5\.3\.3 for controller mode\. Compared with 4\.9\.7, .*timerEnableRetryUntilSuccess = true.* measured failovers.* docs\/reference\/failovers\.md/,
   );
   assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.3\.3$/);
 });
@@ -32,20 +29,6 @@ test('a named release is assessed for its known issues', async () => {
   assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^5\.3\.3 is acceptable, but 5\.5\.1 ranks better/);
   const migration = await adviceFor('cluster-to-controller-mode', '5.5.0', sampleControllers);
   assert.match(migration.advice!, /^Do not upgrade to 5\.5\.0 .*consumer offsets.* Use 5\.3\.3/);
-});
-
-test('a rehearsal, the doctor and the releases command recommend the same release for the same files', async () => {
-  const { deployment } = readDeployment({
-    base: `${projectRoot}/configs/samples`,
-    paths: ['production-4.9'],
-    versions: ['4.9.7'],
-  });
-  const answers = [
-    (await adviceFor('fixed-roles', 'reference:new')).advice!,
-    releaseAdvice(deployment, '4.9.7'),
-    renderReleases(laterReleases(deployment, '4.9.7'), '4.9.7', 120),
-  ].map((text) => /^(?:Recommended release:|Use) ([\d.]+\d)/.exec(text)![1]);
-  assert.equal(new Set(answers).size, 1, answers.join());
 });
 
 test('a group in controller mode that does not wait for its slaves is told the option that makes it wait', async () => {

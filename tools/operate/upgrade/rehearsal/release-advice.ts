@@ -1,10 +1,11 @@
 import { t } from '../../../base/text/language.ts';
-import { releaseText } from '../../doctor/releases/better-release.ts';
-import { caveatsOf } from '../../doctor/releases/caveats.ts';
+import { measuredOutcome } from '../../../model/known-issues/failover-advice.ts';
+import { failoversPagePath } from '../../../model/known-issues/failovers.ts';
+import { adviceText, upgradeVerdict } from '../../doctor/releases/advice-text.ts';
+import { type Advice, adviceFor } from '../../doctor/releases/advice.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { planFitOf, type Upgrade } from '../plan/fit.ts';
-import { deploymentsOf } from '../runbook/planned-deployments.ts';
-import { recommendedRelease, releaseVerdict, type UserFiles } from './doctor-notes.ts';
+import { comparedDeploymentsOf, deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
 import { type OwnServerNotice, ownServerNoticeOf } from './own-server.ts';
 
 export interface ReleaseAdvice {
@@ -27,25 +28,35 @@ export function releaseAdviceFor(
   argv: readonly string[],
 ): ReleaseAdvice {
   const { plan, from, to } = upgrade;
-  const as = (rocketmq: string) => ({ ...to, rocketmq });
-  const fits = (version: string) => planFitOf(plan, { ...upgrade, to: as(version) }).reason === null;
-  if (!to.isReference) {
-    const { text = null, isAdvisedAgainst = false } = releaseVerdict(files, fits) ?? {};
-    return { advice: withAckHint(text, files), isAdvisedAgainst, ownServer: ownServerNoticeOf(from, to, argv) };
+  const ownServer = ownServerNoticeOf(from, to, argv);
+  if (to.rocketmq === null || from.rocketmq === to.rocketmq)
+    return { advice: null, isAdvisedAgainst: false, ownServer };
+  const { before, after } = comparedDeploymentsOf(files);
+  const found = adviceFor(before, from.rocketmq ?? to.rocketmq, after);
+  const advice = found && { ...found, isFromUnknown: from.rocketmq === null };
+  if (advice === null || !to.isReference) {
+    const { text, isAdvisedAgainst } = upgradeVerdict(advice, to.rocketmq);
+    return { advice: withAckHint(withMeasurement(text, advice), files), isAdvisedAgainst, ownServer };
   }
-  const best = recommendedRelease(files, fits);
-  const ownServer = ownServerNoticeOf(from, best === null ? to : as(best.version), argv)!;
-  if (best === null) return { advice: null, ownServer };
+  const best = { ...to, rocketmq: advice.best.version };
+  const isReachable = planFitOf(plan, { ...upgrade, to: best }).reason === null;
   const instead =
-    best.version === to.rocketmq ? '' : t` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
-  const advice = t`Recommended release: ${releaseText(best)}. Of the releases that this plan can reach, it ranks best for your configuration.${caveatsOf(best)}${instead}`;
-  return { advice: withAckHint(advice, files), ownServer };
+    best.rocketmq === to.rocketmq ? '' : t` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
+  return {
+    advice: withAckHint(withMeasurement(adviceText(advice), advice) + instead, files),
+    ownServer: isReachable ? ownServerNoticeOf(from, best, argv) : ownServer,
+  };
+}
+
+function withMeasurement(text: string, advice: Advice | null): string {
+  if (advice?.best.layout === undefined) return text;
+  return t`${[text, measuredOutcome(advice.best.version, advice.best.layout)].join(' ')} See ${failoversPagePath}.`;
 }
 
 /** Waiting for slaves costs latency, so a plan leaves an asynchronous group asynchronous unless the user asks. */
-function withAckHint(advice: string | null, files: UserFiles): string | null {
+function withAckHint(advice: string, files: UserFiles): string {
   const { controllerModeBrokers } = deploymentsOf(files).after;
   const waits = controllerModeBrokers.every((one) => one.flag('asyncLearner') || one.flag('allAckInSyncStateSet'));
-  if (advice === null || waits) return advice;
+  if (waits) return advice;
   return t`${advice} A failover can lose messages unless masters wait for their slaves: --configure allAckInSyncStateSet=true has the runbook set that.`;
 }

@@ -33,7 +33,7 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay with 5\.3\.3 with timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/,
+      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay with 5\.3\.3.* Set timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/,
     );
   }
 });
@@ -48,7 +48,7 @@ test('a move into controller mode is warned of its rare losses, but not advised 
   assert.ok(bad.includes(warning));
   assert.match(
     bad,
-    /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3 with timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/m,
+    /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3.* Set timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/m,
   );
 });
 
@@ -67,7 +67,7 @@ test('the runbook lists every loss that its verdict counts, and the outages that
 test('an upgrade that keeps a loss adds none, and names the older release without it', async () => {
   const { printed } = await dryRunOf(elected(''), { from: '5.5.0', to: '5.5.1' });
   assert.doesNotMatch(printed, /Do not upgrade|This upgrade adds/);
-  assert.match(printed, /^5\.5\.1 does not fix this: .* use 5\.3\.3 .* It is older than 5\.5\.0/m);
+  assert.match(printed, /^5\.5\.1 does not fix this: .* Use 5\.3\.3\. .* A downgrade of stores that 5\.5\.0/m);
 });
 
 test('a Proxy among the files turns the advice against a release that loses typed topics', async () => {

@@ -8,13 +8,12 @@ import {
   rangeText,
 } from '../../../../model/known-issues/known-issue.ts';
 import { evidenceOf, evidenceText, isConfirmed } from '../../../../model/known-issues/evidence.ts';
-import { comparedReleases, releaseAdvice, releaseCautions } from '../../releases/better-release.ts';
-import type { ReleaseHits } from '../../releases/release-hits.ts';
+import { adviceOn } from '../../releases/advice.ts';
+import { adviceWithCommand, cautionsAbout } from '../../releases/advice-text.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isPredictable, issueHitsOf, issueCount } from '../../releases/known-issues.ts';
 import { diagnosticAt, type RuleCase, type Harm, type Severity, type Diagnostic } from '../../rule.ts';
-import { leastHarmful } from '../../releases/ranking.ts';
 
 const harms: Readonly<Record<HarmLevel, Harm>> = {
   lost: 'data',
@@ -96,16 +95,20 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
   const reported =
     deployment.running === null ? named : named.filter(({ issue }) => standsAlone(issue) || isTriggered(issue));
   if (reported.length === 0) return [];
-  const releases = comparedReleases(deployment, issueCount(deployment)!.version);
-  const ofBest = new Set(leastHarmful(releases)?.hits.map(({ issue }) => issue));
+  const advice = adviceOn(deployment);
+  const ofBest = new Set(advice?.best.hits.map(({ issue }) => issue));
   const diagnostics = reported.map(({ issue, files }) => {
     const { remedy, procedures } = cases[caseOf(issue)]!;
-    const cautions = issue.fixed === null ? '' : releaseCautions(deployment, issue.fixed, releases);
+    const cautions = issue.fixed === null || advice === null ? [] : cautionsAbout(issue.fixed, advice);
     const isUnavoidable = !standsAlone(issue) && !isTriggered(issue) && ofBest.has(issue);
-    return Object.assign(observationOf(issue, files), { remedy: remedy + cautions, procedures, isUnavoidable });
+    return Object.assign(observationOf(issue, files), {
+      remedy: [remedy, ...cautions].join(' '),
+      procedures,
+      isUnavoidable,
+    });
   });
   const folded = reported.filter(({ issue }) => !standsAlone(issue)).flatMap(({ files }) => files);
-  return folded.length === 0 ? diagnostics : [summary(deployment, folded, releases), ...diagnostics];
+  return folded.length === 0 ? diagnostics : [summary(deployment, folded), ...diagnostics];
 }
 
 /** Locates a standalone issue at its setting's line. All others share one location per file. */
@@ -120,9 +123,9 @@ function observationOf(issue: KnownIssue, files: readonly ConfFile[]): Diagnosti
   );
 }
 
-function summary(deployment: Deployment, files: readonly ConfFile[], releases: ReleaseHits[]): Diagnostic {
-  const { text, worst, version } = issueCount(deployment)!;
-  const remedy = releaseAdvice(deployment, version, releases);
+function summary(deployment: Deployment, files: readonly ConfFile[]): Diagnostic {
+  const { text, worst } = issueCount(deployment)!;
+  const remedy = adviceWithCommand(deployment) ?? issueCases.release!.remedy;
   return { ...diagnosticAt('release', files[0]!, usualKeys.broker, text), consequence: `At worst, ${worst}.`, remedy };
 }
 
@@ -152,8 +155,10 @@ function affectsDefaults(issue: KnownIssue): boolean {
 }
 
 function remedyOf(issue: KnownIssue): string {
-  const { always, avoid } = issue;
-  const workaround = avoid?.text ?? 'There is no workaround; only another release can help.';
+  const { always, avoid, fixed } = issue;
+  const workaround =
+    avoid?.text ??
+    `There is no workaround, ${fixed === null ? 'and no release has a fix' : `but ${fixed} has the fix`}.`;
   const key = always || avoid?.settings !== undefined ? undefined : enablingKey(issue);
   return key === undefined ? workaround : `Check whether this applies to your use of ${key}. ${workaround}`;
 }

@@ -10,31 +10,31 @@ import { hasTopicAttributes } from '../../../model/deployment/store/store-tables
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { adviceAfterDledger } from '../../../model/known-issues/failover-advice.ts';
 import { diagnose } from '../diagnose.ts';
-import { renderReleases } from '../output/render-releases.ts';
 import { broker, type Facts, file, fixedBroker, type Keys, store } from '../testing/cluster.fixture.ts';
-import { comparedReleases, releaseAdvice, upgradeVerdict } from './better-release.ts';
-import { changesOf } from './caveats.ts';
+import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
+import { adviceFor } from './advice.ts';
+import { comparedReleases } from './better-release.ts';
+import { changesOf, upgradeVerdict } from './advice-text.ts';
 import { leastHarmful } from './ranking.ts';
 
 const pair = (facts: Facts) => [0, 1].map((i) => broker(i, { allAckInSyncStateSet: true }, facts));
 const withProxy = (facts: Facts, keys: Keys = {}) =>
   new Deployment([...pair(facts), file('rmq-proxy.json', 'proxy', keys, facts)]);
-const answer = (cluster: Deployment, from: string) => renderReleases(comparedReleases(cluster, from), from, 10_000);
 const chosen = (cluster: Deployment, from: string) => leastHarmful(comparedReleases(cluster, from))!.version;
 const startingPoints = listedReleases().filter((version) => gte(version, '4.9.7'));
 const condition = /Avoid 5\.3\.3 if a topic has a message type.* 5\.3\.4 has the fix, but is unmeasured/;
 
-test('with a Proxy, the answer says what 5.3.3 would add, and that the release with the fix is unmeasured', () => {
-  const text = answer(withProxy({ version: '5.3.1' }), '5.3.1');
-  assert.match(text, /^Use 5\.3\.4.*No measured release is safe.*Failovers of 5\.3\.4 were not measured/);
-  assert.match(text, /For comparison, 5\.5\.1 .*patches \w+ .*unknown.* \d+ observed causes remain/);
-  assert.match(text, /Why not 5\.3\.3: .*message type.*Compared with 5\.3\.1, 5\.3\.3 adds [^.]*\(2 with data loss\)/);
+test('with a Proxy, the answer says what rules out 5.3.3, and that the release with the fix is unmeasured', () => {
+  const text = screenOf(withProxy({ version: '5.3.1' }), '5.3.1');
+  assert.match(text, /^Use 5\.3\.4.*no published results[^]*\nmove to 5\.3\.4 +\d+ +- /);
+  assert.match(text, /Unknown +Unexplained[^]*\nmove to 5\.5\.1( +\d+){6}\n5\.5\.1 patched[^]* \d+ observed causes/);
+  assert.match(text, /Why not +5\.3\.3: .*message type/);
 });
 
 test('with a Proxy, no starting point leads to a release that loses typed topics', () => {
   for (const version of startingPoints)
-    assert.doesNotMatch(answer(withProxy({ version }), version), /(Use|Stay with|choice is) 5\.3\.[23]/);
-  assert.equal(upgradeVerdict(withProxy({ version: '5.3.3', from: '5.1.4' }), '5.3.3').isAdvisedAgainst, true);
+    assert.doesNotMatch(screenOf(withProxy({ version }), version), /(Use|Stay with|choice is) 5\.3\.[23]/);
+  assert.equal(verdictOn(withProxy({}), '5.1.4', '5.3.3').isAdvisedAgainst, true);
 });
 
 test('an embedded Proxy or a typed topic in a store changes the advice, and a Proxy that checks no types does not', () => {
@@ -46,7 +46,7 @@ test('an embedded Proxy or a typed topic in a store changes the advice, and a Pr
   );
   assert.equal(chosen(new Deployment(embedding), version), '5.3.4');
   assert.equal(chosen(new Deployment(pair({ version, store: store({ hasTopicAttributes: true }) })), version), '5.3.4');
-  assert.match(answer(withProxy({ version }, { enableTopicMessageTypeCheck: false }), version), condition);
+  assert.match(screenOf(withProxy({ version }, { enableTopicMessageTypeCheck: false }), version), condition);
 });
 
 test('a store has typed topics only if its table lists an attribute', async () => {
@@ -63,10 +63,10 @@ test('a store has typed topics only if its table lists an attribute', async () =
 
 test("every recommended move is first compared with the user's release, and 5.3.3 comes with its condition", () => {
   for (const version of startingPoints) {
-    const [headline] = answer(new Deployment(pair({ version })), version).split('\n') as [string];
+    const headline = releaseAdvice(new Deployment(pair({ version })), version);
     if (headline.startsWith('Use'))
       assert.ok(headline.split('. ')[1]!.startsWith(`Compared with ${version}, `), headline);
-    assert.match(headline, condition, version);
+    if (/^\D*5\.3\.3/.test(headline)) assert.match(headline, condition, version);
   }
   for (const release of [undefined, '5.3.3', '5.5.1']) assert.match(adviceAfterDledger(release), condition);
 });
@@ -76,9 +76,9 @@ test('a move that removes no confirmed issue and adds data loss is not recommend
   const withoutTimers = (facts: Facts) =>
     new Deployment([0, 1].map((i) => broker(i, { timerWheelEnable: false }, facts)));
   const cluster = withoutTimers({ version: '5.3.1' });
-  assert.match(answer(cluster, '5.3.1'), /^Stay with 5\.3\.1[^]*Why not 5\.3\.3: Compared with 5\.3\.1/);
+  assert.match(screenOf(cluster, '5.3.1'), /^Stay with 5\.3\.1[^]*Why not +5\.3\.3: Compared with 5\.3\.1/);
   assert.match(releaseAdvice(cluster, '5.3.1'), /^Stay with 5\.3\.1/);
-  const { text } = upgradeVerdict(withoutTimers({ version: '5.3.3', from: '5.3.1' }), '5.3.3');
+  const { text } = verdictOn(cluster, '5.3.1', '5.3.3');
   assert.match(text, /^Do not upgrade to 5\.3\.3.* Stay with 5\.3\.1/);
 });
 
@@ -100,8 +100,12 @@ test('a finding that names a fixed release says so if that release is not the re
     });
     assert.ok(naming.length > 0, version);
     for (const { fixed, remedy } of naming) {
-      assert.match(remedy, new RegExp(`advises against ${fixed}|${fixed} is .*not the release`));
-      if (gte(fixed, '5.4.0')) assert.match(remedy, /a master that loses its last slave/);
+      assert.match(remedy, new RegExp(`The recommended release is ${best}`));
+      // An issue that the user already has is no reason against a fix.
+      assert.equal(
+        /advises against .*a master that loses its last slave/.test(remedy),
+        gte(fixed, '5.4.0') && version !== '5.4.0',
+      );
     }
   }
 });
@@ -109,5 +113,13 @@ test('a finding that names a fixed release says so if that release is not the re
 test('a pair that requires both replicas does not get the measurements of three', () => {
   const keys = { allAckInSyncStateSet: true, minInSyncReplicas: 2 };
   const cluster = new Deployment([0, 1].map((i) => broker(i, keys, { version: '5.3.3' })));
-  assert.match(releaseAdvice(cluster, '5.3.3'), /5\.3\.3 were not measured with these settings/);
+  assert.equal(adviceFor(cluster, '5.3.3')!.best.layout, null);
+  assert.match(screenOf(cluster, '5.3.3'), /of synchronous pairs, unlike your files/);
+});
+
+test('nobody is told to stay with a release, or that it has an issue, unless it is known to run', () => {
+  const verdict = (to: string) =>
+    upgradeVerdict({ ...adviceFor(new Deployment(pair({})), to)!, isFromUnknown: true }, to).text;
+  assert.match(verdict('5.3.3'), /^Use 5\.3\.3/);
+  assert.match(verdict('5.5.1'), /^Do not upgrade to 5\.5\.1(?!.*which you run now)/);
 });

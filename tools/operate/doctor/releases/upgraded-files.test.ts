@@ -3,9 +3,10 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
-import { entersControllerMode, laterReleases, releaseAdvice } from '../../doctor/releases/better-release.ts';
-import { sampleControllers } from '../testing/samples.fixture.ts';
-import { asControllerModeDeployment } from './in-controller-mode.ts';
+import { releaseAdvice } from './advice.fixture.ts';
+import { laterReleases } from './better-release.ts';
+import { sampleControllers } from '../../upgrade/testing/samples.fixture.ts';
+import { asControllerModeDeployment, entersControllerMode } from './upgraded-files.ts';
 
 const base = path.join(projectRoot, 'configs/samples');
 const read = (paths: string[], version = '4.9.7') => readDeployment({ base, paths, versions: [version] }).deployment;
@@ -16,9 +17,9 @@ test('controllers that no broker uses yet indicate a migration to controller mod
   assert.ok(!entersControllerMode(read(['production'], '5.3.3')));
 });
 
-test('before a migration, the doctor leaves the choice of a release to the releases command', () => {
+test('before a migration, the advice is for controller mode', () => {
   const advice = releaseAdvice(read(['production-4.9', ...sampleControllers]), '4.9.7');
-  assert.match(advice, /releases .* --from 4\.9\.7 recommends a release for controller mode\.$/);
+  assert.match(advice, /^Use 5\.3\.3 for controller mode\./);
 });
 
 test('later releases are evaluated for the mode that the cluster will have after the migration', () => {

@@ -1,0 +1,158 @@
+// The sentences in which every command states an `Advice`.
+import { lt } from 'semver';
+import { t, translated, translatedCount } from '../../../base/text/language.ts';
+import type { Deployment } from '../../../model/deployment/deployment.ts';
+import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { usageWarning } from '../../../model/known-issues/usages.ts';
+import { type Advice, adviceOn } from './advice.ts';
+import { releasesCommand } from './better-release.ts';
+import { bySeverity, classOf, graveIssues, issuesOnlyIn, isTested, remainingIssues } from './ranking.ts';
+import type { Migration, ReleaseHits } from './release-hits.ts';
+
+/** The answer, what to change, and its conditions. */
+export function adviceText(advice: Advice): string {
+  return [answerText(advice), ...changeTexts(advice.best), ...cautionTexts(advice.best)].reduce(followedBy);
+}
+
+/** `adviceText` with the command that explains it; null if the running release is unknown. */
+export function adviceWithCommand(deployment: Deployment): string | null {
+  const advice = adviceOn(deployment);
+  if (advice === null) return null;
+  const otherMode =
+    advice.controllerMode === 'unused' ? ' Controller mode can need another release: add --goal controller-mode.' : '';
+  return `${adviceText(advice)} ${releasesCommand(deployment, advice.from)} compares the releases.${otherMode}`;
+}
+
+export function answerText({ best, from, isFromUnknown, controllerMode }: Advice): string {
+  const { version } = best;
+  const sameMode = version === from && !isFromUnknown ? t`Stay with ${version}.` : t`Use ${version}.`;
+  return [
+    controllerMode === 'entered' ? t`Use ${version} for controller mode.` : sameMode,
+    moveText(best) ?? [],
+    confirmedLosses(best).length > 0 ? t`It can still lose messages.` : [],
+    isTested(best) ? [] : t`Switchlab has no published results for it.`,
+  ]
+    .flat()
+    .reduce(followedBy);
+}
+
+export function changeTexts({ settings, migrations }: ReleaseHits): string[] {
+  const texts: Record<Migration, string> = {
+    accounts: t`Move the accounts to users and rules: aclEnable no longer protects.`,
+    'synchronous-master': t`Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.`,
+  };
+  const set = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);
+  return [...migrations.map((name) => texts[name]), ...(set.length === 0 ? [] : [t`Set ${set.join(t` and `)}.`])];
+}
+
+/** What a reader who is told to use this release must also know. */
+export function cautionTexts(release: ReleaseHits): string[] {
+  const { version, current } = release;
+  const grave = graveIssues(release).filter(({ always, avoid }) => always !== true || avoid?.settings === undefined);
+  return [
+    ...(lt(version, current.version) ? [t`A downgrade of stores that ${current.version} created is untested.`] : []),
+    ...grave
+      .slice(0, 1)
+      .map((issue) =>
+        issue.trigger === undefined
+          ? titleWithEvidence(issue)
+          : t`${version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
+      ),
+    ...usageWarningsOf(release),
+  ];
+}
+
+export function confirmedLosses(release: ReleaseHits['current']): KnownIssue[] {
+  return remainingIssues(release).filter((issue) => issue.harm === 'lost' && classOf(issue, release) !== 'unseen');
+}
+
+/** The confirmed issues that a move from the user's release adds and removes, the most serious first. */
+export function changesOf(release: ReleaseHits): Record<'added' | 'removed', KnownIssue[]> {
+  const onlyIn = (one: ReleaseHits['current'], other: ReleaseHits['current']) =>
+    bySeverity(one).filter(
+      (issue) => classOf(issue, one) !== 'unseen' && !other.hits.some((hit) => hit.issue === issue),
+    );
+  return { added: onlyIn(release, release.current), removed: onlyIn(release.current, release) };
+}
+
+/** Compares a release with the user's own; null if it is that one. */
+export function moveText(release: ReleaseHits): string | null {
+  const { version, current } = release;
+  if (version === current.version) return null;
+  const { added, removed } = changesOf(release);
+  return t`Compared with ${current.version}, ${version} adds ${countText(added)} and removes ${countText(removed)}.`;
+}
+
+function countText(issues: readonly KnownIssue[]): string {
+  const losing = issues.filter(({ harm }) => harm === 'lost').length;
+  return `${translatedCount(issues.length, 'confirmed issue')}${losing === 0 ? '' : t` (${losing} with data loss)`}`;
+}
+
+/** The sentences that must follow the statement that `version` fixes an issue. */
+export function cautionsAbout(version: string, advice: Advice): string[] {
+  const release = advice.releases.find((one) => one.version === version);
+  const usages = release === undefined ? [] : usageWarningsOf(release);
+  if (release === advice.best) return usages;
+  const reasons =
+    release === undefined ? [] : objectionsTo(release, advice).filter((issue) => !isPresent(issue, release));
+  const instead = `The recommended release is ${advice.best.version}.`;
+  if (reasons.length === 0) return [...usages, instead];
+  return [`Switchlab advises against ${version} for these files: ${reasons.map(issueClause).join(' Also, ')}`, instead];
+}
+
+export interface UpgradeVerdict {
+  readonly text: string;
+  readonly isAdvisedAgainst: boolean;
+}
+
+/**
+ * Judges an upgrade to `version`, and states the advice. It advises against if the recommended release avoids a grave issue, or a
+ * new confirmed one that loses messages or grants unauthorized access.
+ */
+export function upgradeVerdict(advice: Advice | null, version: string): UpgradeVerdict {
+  const unknown = t`Switchlab has no data on the known issues of ${version}.`;
+  if (advice === null) return noObjection(unknown);
+  const { best, from } = advice;
+  const answer = adviceText(advice);
+  const wanted = advice.releases.find((one) => one.version === version);
+  if (wanted === undefined) return noObjection(`${unknown} ${answer}`);
+  if (wanted === best) return noObjection(answer);
+  const harmful = issuesOnlyIn(wanted, best).filter((issue) =>
+    ['data loss', 'security'].includes(classOf(issue, wanted)),
+  );
+  const grave = objectionsTo(wanted, advice);
+  const isNew = (issue: KnownIssue) => advice.isFromUnknown === true || !isPresent(issue, wanted);
+  const worst = grave.find(isNew) ?? grave[0] ?? harmful.find(isNew);
+  if (worst === undefined) {
+    const acceptable = t`${version} is acceptable, but ${best.version} ranks better for this configuration.`;
+    return noObjection([acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), answer].flat().reduce(followedBy));
+  }
+  const already = isNew(worst) ? '' : t` ${from}, which you run now, has this issue too.`;
+  // Where only a downgrade avoids the issue, the upgrade is still better than staying.
+  if (!isNew(worst) && lt(best.version, from))
+    return noObjection(t`${version} does not fix this: ${issueClause(worst)}${already} ${answer}`);
+  return {
+    text: t`Do not upgrade to ${version} with these files: ${issueClause(worst)}${already} ${answer}`,
+    isAdvisedAgainst: true,
+  };
+}
+
+/** The grave issues of a release that the recommended one lacks. An issue of both is no reason against either. */
+export function objectionsTo(release: ReleaseHits, { best }: Advice): KnownIssue[] {
+  return graveIssues(release).filter((issue) => !remainingIssues(best).includes(issue));
+}
+
+/** Chinese has no space between sentences. */
+const followedBy = (text: string, sentence: string) => t`${text} ${sentence}`;
+
+const noObjection = (text: string): UpgradeVerdict => ({ text, isAdvisedAgainst: false });
+
+const isPresent = (issue: KnownIssue, { current }: ReleaseHits) => current.hits.some((hit) => hit.issue === issue);
+
+const usageWarningsOf = ({ version, hits }: ReleaseHits) =>
+  hits.filter(({ isConditional }) => isConditional).map(({ issue }) => usageWarning(version, issue));
+
+/** The title of an issue, for use after a colon. */
+const issueClause = (issue: KnownIssue) =>
+  titleWithEvidence(issue).replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());

@@ -1,0 +1,51 @@
+// The one place that chooses a release. `releases`, the doctor and `rehearse` only print its result.
+import { compare } from 'semver';
+import { memoized } from '../../../base/memoized.ts';
+import type { Deployment } from '../../../model/deployment/deployment.ts';
+import { comparedReleases } from './better-release.ts';
+import { asRelease } from './known-issues.ts';
+import { leastHarmful } from './ranking.ts';
+import type { ReleaseHits } from './release-hits.ts';
+import { asControllerModeDeployment, entersControllerMode } from './upgraded-files.ts';
+
+export const goals = ['controller-mode', 'new-release'] as const;
+export type Goal = (typeof goals)[number];
+
+export interface Advice {
+  /** The release that runs now. */
+  readonly from: string;
+  /** True if the running release is unknown, and `from` is only the basis of the comparison. */
+  readonly isFromUnknown?: boolean;
+  readonly best: ReleaseHits;
+  /** The compared releases, newest first. */
+  readonly releases: readonly ReleaseHits[];
+  /** Whether the brokers use controller mode now, will after the upgrade, or stay outside it. */
+  readonly controllerMode: 'kept' | 'entered' | 'unused';
+}
+
+/**
+ * Recommends a release for the files as the upgrade would leave them. Null if no release from `from` on is known.
+ * @param goal the kind of upgrade or, if it has been planned, the files after it
+ */
+export function adviceFor(present: Deployment, from: string, goal?: Goal | Deployment): Advice | null {
+  const migrates = goal === undefined ? entersControllerMode(present) : goal === 'controller-mode';
+  const planned =
+    typeof goal === 'object' ? goal : migrates ? asControllerModeDeployment(asRelease(present, from)) : present;
+  const releases = comparedReleases(planned, from, present);
+  if (releases.every(({ isOlder }) => isOlder === true)) return null;
+  const [before, after] = [present, planned].map(({ controllerModeBrokers }) => controllerModeBrokers.length > 0);
+  const controllerMode = after ? (before ? 'kept' : 'entered') : 'unused';
+  return { from, best: leastHarmful(releases)!, releases, controllerMode };
+}
+
+/** The oldest release that the input names as running; null if it names none. */
+export function runningRelease({ files }: Deployment): string | null {
+  const named = files.flatMap(({ facts }) => facts.from ?? (facts.versionGiven ? facts.version : []));
+  return named.sort(compare)[0] ?? null;
+}
+
+/** `adviceFor` the release that the input names; null if it names none. */
+export const adviceOn = memoized((deployment: Deployment): Advice | null => {
+  const from = runningRelease(deployment);
+  return from === null ? null : adviceFor(deployment, from);
+});

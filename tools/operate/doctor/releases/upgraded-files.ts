@@ -1,0 +1,96 @@
+// The changes that the plans in matrix/plans make to brokers' files, as far as they decide which known issues apply.
+import { gte, major } from 'semver';
+import { firstReleaseWithoutAcl1 } from '../../../model/deployment/access-control.ts';
+import { acknowledgementsOf } from '../../../model/deployment/acknowledgements.ts';
+import { ConfFile } from '../../../model/deployment/conf-file.ts';
+import { type Deployment, inControllerMode, isLearner } from '../../../model/deployment/deployment.ts';
+import { inDLedgerMode } from '../../../model/deployment/dledger-groups.ts';
+import { defaultVersion } from '../../../model/deployment/read/read-deployment.ts';
+import { asRelease } from './known-issues.ts';
+import type { Migration, Settings } from './release-hits.ts';
+
+interface MigrationRule {
+  /** @param broker as the new release reads it */
+  readonly isNeeded: (broker: ConfFile, from: string, deployment: Deployment) => boolean;
+  readonly settings: Settings;
+}
+
+const migrationRules: Readonly<Record<Migration, MigrationRule>> = {
+  accounts: {
+    isNeeded: (broker) =>
+      gte(broker.version, firstReleaseWithoutAcl1) && broker.flag('aclEnable') && !broker.flag('authenticationEnabled'),
+    settings: { aclEnable: false, authenticationEnabled: true, authorizationEnabled: true },
+  },
+  'synchronous-master': {
+    isNeeded: (broker, from, { groups }) =>
+      major(from) < 5 &&
+      broker.release === 'new' &&
+      broker.text('brokerRole') === 'SYNC_MASTER' &&
+      broker.given('inSyncReplicas') === undefined &&
+      !inControllerMode(broker) &&
+      !inDLedgerMode(broker) &&
+      groups.some(({ replicas }) => replicas.length > 1 && replicas.includes(broker)),
+    settings: { inSyncReplicas: 2 },
+  },
+};
+
+/** The deployment as an upgrade from `from` to `version` leaves it, and the migrations that this takes. */
+export function upgradedTo(deployment: Deployment, version: string, from: string) {
+  let upgraded = asRelease(deployment, version, from);
+  const migrations: Migration[] = [];
+  for (const [name, { isNeeded, settings }] of Object.entries(migrationRules)) {
+    const before = upgraded;
+    const brokers = before.brokers.filter((broker) => isNeeded(broker, from, before));
+    if (brokers.length === 0) continue;
+    upgraded = configured(before, brokers, settings);
+    migrations.push(name as Migration);
+  }
+  return { upgraded, migrations };
+}
+
+export function configured(deployment: Deployment, changed: readonly ConfFile[], settings: Settings): Deployment {
+  return deployment.with(
+    deployment.files.map((file) =>
+      changed.includes(file)
+        ? new ConfFile({ ...file.facts, pairs: [...file.facts.pairs, ...pairsOf(settings)] })
+        : file,
+    ),
+  );
+}
+
+/** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
+export function entersControllerMode({ controllers, brokers, controllerModeBrokers }: Deployment): boolean {
+  return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
+}
+
+/** The deployment after a migration to controller mode, before a release is chosen: synchronous groups stay synchronous. */
+export function asControllerModeDeployment(deployment: Deployment): Deployment {
+  const migrated = new Map(
+    deployment.groups
+      .filter(({ replicas }) => !replicas.every(inControllerMode))
+      .flatMap(({ replicas }) => replicas.map((file) => [file, elected(file, waitingSettings(replicas))] as const)),
+  );
+  return deployment.with(deployment.files.map((file) => migrated.get(file) ?? file));
+}
+
+function waitingSettings(replicas: readonly ConfFile[]): Settings {
+  const size = replicas.filter((one) => !isLearner(one)).length;
+  const awaited = Math.max(...replicas.map((one) => acknowledgementsOf(one, size).awaited));
+  if (size < 2 || awaited < 2) return {};
+  return {
+    allAckInSyncStateSet: true,
+    ...(size > 2 && replicas.some(inDLedgerMode) && { minInSyncReplicas: awaited }),
+  };
+}
+
+const replacedKeys = new Set(['brokerRole', 'brokerId', 'enableDLegerCommitLog', 'enableControllerMode']);
+
+/** Adds `defaults` before the user's own settings, so that the user's values take precedence. */
+function elected({ facts }: ConfFile, defaults: Settings): ConfFile {
+  const own = facts.pairs.filter(({ key }) => !replacedKeys.has(key));
+  const pairs = [...pairsOf({ enableControllerMode: true, ...defaults }), ...own];
+  return new ConfFile({ ...facts, pairs, version: gte(facts.version, '5.0.0') ? facts.version : defaultVersion });
+}
+
+const pairsOf = (settings: Settings) =>
+  Object.entries(settings).map(([key, value]) => ({ key, value: String(value), line: 1 }));
