@@ -11,7 +11,7 @@ source:
 avoid:
   text: Check that the last file in store/commitlog has length 0.
   procedures:
-    remove-empty-log-file: If it has
+    remove-empty-log-file: If that file is empty
     resync-replica: If another replica is master
 cause: >-
   A new file is created first and sized afterwards. After a crash in between, the broker rejects the file because of its length.

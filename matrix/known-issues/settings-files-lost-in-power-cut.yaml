@@ -10,7 +10,7 @@ source:
   - org.apache.rocketmq.common.ConfigManager#persist (forces the file to disk since 5.3.4)
   - org.apache.rocketmq.common.MixAll#string2File
 avoid:
-  text: Back up the folder store/config to another machine every few minutes.
+  text: Check that store/config is backed up to another machine every few minutes.
   procedures:
     restore-file: For each damaged table, before the first start after a power loss
 cause: >-

@@ -310,7 +310,7 @@
     resync-replica: If a majority of the group is healthy
   mode: dledger
   confirm: The files in dledger-*/data must be consecutive and of the same size.
-  follows: [store-file-size]
+  follows: [store-file-size, empty-log-file]
 
 - id: dledger-role-not-applied
   impact: outage
@@ -359,3 +359,22 @@
     - { text: 'DupInfo in properties check failed', class: [CommitLog], releases: '5.2.0' }
   issue: dledger-queues-emptied-after-kill
   confirm: The line follows an unclean stop, and `mqadmin topicStatus` shows lower maximum offsets than before it.
+
+- id: dledger-timer-skipped
+  impact: data
+  mode: dledger
+  fragments:
+    - { text: 'Fail to read msg from commitlog', class: [TimerMessageStore], releases: '>=5.0.0 <=5.1.0' }
+  issue: dledger-timer-messages-skipped
+  confirm: The broker has enableDLegerCommitLog=true, and logs the line for every timer message.
+
+- id: dledger-file-not-unmapped
+  impact: outage
+  mode: dledger
+  fragments:
+    - text: 'destroy mapped file[REF:'
+      class: [DefaultMmapFile]
+      releases: '>=4.9.3 <=5.5.1'
+      pattern: 'REF:(0|-\d+)\] .*[\\/](data|index)[\\/]\d'
+  issue: dledger-files-never-deleted
+  confirm: '`java -version` shows 9 or later, and the file stays although nothing reads it (REF:0).'

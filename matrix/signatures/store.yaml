@@ -84,6 +84,16 @@
   issue: version-counter-stops-start
   confirm: A file in store/config has a "counter" above 2147483647.
 
+- id: empty-log-file
+  impact: start
+  fragments:
+    - text: 'length not matched message store config value'
+      class: [MappedFileQueue]
+      releases: '>=4.9.3 <=5.5.1'
+      pattern: 'commitlog[\\/]\d+\s+0 length'
+  issue: empty-log-file-stops-start
+  confirm: The file is the last one in its folder, and the broker had crashed.
+
 - id: empty-queue-file
   impact: start
   fragments:
@@ -131,6 +141,7 @@
   follows:
     - queue-file-size
     - store-file-size
+    - empty-log-file
     - store-table-damaged
     - version-counter
     - empty-queue-file
@@ -179,7 +190,7 @@
         - entry: 'getMessageStore\(\)" is null|configFilePath'
           because: the broker stopped before it had a store
   rules: [D33/unwritable]
-  follows: [permission-denied, store-table-damaged, store-not-loaded, queue-file-size, store-file-size, delay-levels]
+  follows: [permission-denied, store-table-damaged, store-not-loaded, queue-file-size, store-file-size, empty-log-file, delay-levels]
   see: [broker.log, store.log]
 
 - id: disk-has-no-space
@@ -761,6 +772,24 @@
   cause: An expired store file is still in use, usually by a slow read, so its deletion is postponed.
   remedy: No action is needed unless the disk fills up. In that case, look for a consumer or slave that hangs, or restart the broker.
   confirm: The file is gone some minutes later.
+  follows: [dledger-file-not-unmapped, file-not-unmapped]
+
+- id: file-not-unmapped
+  impact: outage
+  fragments:
+    - { text: 'destroy mapped file[REF:', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.1', pattern: 'REF:(0|-\d+)\]' }
+  cause: Nothing reads an expired store file, but the broker cannot unmap it. Such files stay until the disk is full.
+  remedy: >-
+    Use Java 8, or open the package that the first exception names. On Java 17, DLedger in 5.5.1 needs
+    --add-exports=java.base/sun.nio.ch=ALL-UNNAMED in JAVA_OPT_EXT.
+  confirm: '`java -version` shows 9 or later, and the file stays.'
+
+- id: dispatcher-ended
+  impact: outage
+  fragments:
+    - { text: 'in thread "ReputMessageService"', origin: java }
+  issue: error-ends-dispatching
+  confirm: '`jstack <pid>` shows no ReputMessageService, and dispatchBehindBytes in `mqadmin brokerStatus` grows.'
 
 - id: table-not-saved
   impact: data

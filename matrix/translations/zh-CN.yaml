@@ -299,8 +299,8 @@
   "即使使用同步复制，消费者发回重试的消息也可能在主备切换中丢失。"
 "After a power loss, a broker can lose its topics, groups or consumer offsets, or refuse to start.":
   "断电之后，Broker 可能丢失 Topic、消费者组或消费位点，或者拒绝启动。"
-"Back up the folder store/config to another machine every few minutes.":
-  "每隔几分钟把 store/config 目录备份到另一台机器。"
+"Check that store/config is backed up to another machine every few minutes.":
+  "请确认 store/config 每隔几分钟就备份到另一台机器。"
 "If the slaves' logs are more than 2 GiB apart, the slave with the shorter log can become master.":
   "如果各 Slave 的 CommitLog 相差超过 2 GiB，CommitLog 较短的 Slave 可能成为 Master。"
 "Set enableElectUncleanMaster=false on the controllers. Members of the SyncStateSet are never that far apart.":
@@ -457,8 +457,14 @@
   "网络恢复后，重启仍被 Controller 判为宕机的 Broker。"
 "On Java 9 and later, a DLedger broker never deletes old messages, and stops accepting new ones when its disk is full.":
   "在 Java 9 及更高版本上，DLedger Broker 从不删除旧消息，磁盘写满后便不再接收新消息。"
-"Run brokers in DLedger mode on Java 8.":
-  "请用 Java 8 运行 DLedger 模式的 Broker。"
+"Use Java 8, or put --add-opens=java.base/java.nio=ALL-UNNAMED and --add-opens=java.base/jdk.internal.ref=ALL-UNNAMED into JAVA_OPT_EXT. With the fix, Java 17 still needs --add-exports=java.base/sun.nio.ch=ALL-UNNAMED.":
+  "请使用 Java 8，或在 JAVA_OPT_EXT 中加入 --add-opens=java.base/java.nio=ALL-UNNAMED 和 --add-opens=java.base/jdk.internal.ref=ALL-UNNAMED。修复后的版本在 Java 17 上仍需要 --add-exports=java.base/sun.nio.ch=ALL-UNNAMED。"
+"A DLedger broker acknowledges timer messages, but never delivers them.":
+  "DLedger Broker 会确认定时消息，但永远不会投递。"
+"a timer message is sent":
+  "发送定时消息"
+"After a power loss, the consume queues of a DLedger broker can lack their last messages.":
+  "断电后，DLedger Broker 的消费队列可能缺少最后的消息。"
 "A DLedger broker exits at start with an ArrayIndexOutOfBoundsException when a host in dLegerPeers contains a dash.":
   "dLegerPeers 中的主机名含有连字符时，DLedger Broker 会在启动时因 ArrayIndexOutOfBoundsException 退出。"
 "Use IP addresses or host names without dashes.":
@@ -581,7 +587,7 @@
   "设置 timerSkipUnknownError=true，让定时器跳过该条目。但此后发生任何其他意外错误时，它也会跳过有效的消息。"
 "The whole broker process can crash when a topic is deleted while messages for it arrive.":
   "在仍有消息写入时删除 Topic，可能使整个 Broker 进程崩溃。"
-"Stop the producers of a topic before you delete it.":
+"Check that the producers of a topic have stopped before you delete it.":
   "删除 Topic 之前，先停止它的生产者。"
 "As soon as one topic has a message type, slaves lose topics and consumer groups, and a failover makes the loss permanent.":
   "只要有一个 Topic 设置了消息类型，Slave 就会丢失 Topic 和消费者组，主备切换后这种丢失将是永久的。"
@@ -905,8 +911,8 @@
   "断电后首次启动之前，对每个损坏的表"
 "If it is":
   "如果完好"
-"If it has":
-  "如果确实如此"
+"If that file is empty":
+  "如果该文件为空"
 "For a slave that was left behind":
   "对于已经落后的 Slave"
 "For a slave that was offline for longer":

@@ -1,4 +1,4 @@
-# What a cause of loss leaves in the logs of one broker. The format is in tools/model/known-issues/traces.ts.
+# What a known issue leaves in the logs of one broker, or what to check instead. The format is in tools/model/known-issues/traces.ts.
 
 - issue: acting-master-drops-timers
   text: A broker could not forward a due timer message, and gave it up. The last line names the lost message.
@@ -162,3 +162,48 @@
 
 - issue: transaction-check-blocks-demotion
   text: 'If `transaction.log` has "PutBackToHalfQueueReturnResult write failed", this issue is listed as a possible cause.'
+
+- issue: acl-enable-protects-nothing
+  text: The broker refuses nobody, so it logs no refusal. Check whether a client without an account can send.
+
+- issue: acl-refuses-replicas
+  text: Compare config/topics.json in the stores of the replicas.
+
+- issue: broker-serves-before-its-role
+  text: Check whether the missing messages were sent to a broker just after its start, and whether it then truncated its log.
+
+- issue: compressed-registration-unreadable
+  text: Check whether `mqadmin clusterList` lacks the broker, and read the log of a NameServer.
+
+- issue: cut-off-master-gives-out-too-much
+  text: Check whether consumers received messages during a partition that the new master lacks.
+
+- issue: dledger-peer-cut-at-dash
+  text: Look for that exception in the broker's console output.
+
+- issue: dledger-topics-become-read-only
+  text: Check whether `mqadmin topicRoute` shows the permission 4.
+
+- issue: grpc-consumers-get-nothing-with-authorization
+  text: Check whether the lag of those groups grows while their consumers are connected.
+
+- issue: light-queue-offsets-not-copied
+  text: Compare the offsets of the %LMQ% groups on the master and its slaves.
+
+- issue: nameserver-rejects-compressed-registration
+  text: Check whether `mqadmin clusterList` lacks the 4.x brokers, and read the log of a NameServer.
+
+- issue: older-master-takes-over-routes
+  text: Check whether `mqadmin clusterList` and `mqadmin getSyncStateSet` name different masters.
+
+- issue: proxy-checks-no-access
+  text: The proxy refuses nobody, so it logs no refusal. Check whether a gRPC client without an account can send.
+
+- issue: proxy-exits-on-metrics-exporter
+  text: Check whether the proxy starts without that key.
+
+- issue: store-pool-refuses-sends
+  text: Check whether the master had started as a slave.
+
+- issue: write-cache-never-reaches-disk
+  text: Check whether the maximum offsets in `mqadmin topicStatus` stay the same while sends succeed.

@@ -226,6 +226,12 @@ export function knownIssues(): readonly KnownIssue[] {
   return read;
 }
 
+/** Whether the issue needs no coincidence. */
+export const isGrave = ({ always, trigger }: KnownIssue): boolean => always === true || trigger !== undefined;
+
+/** Whether the harm does not end by itself. */
+export const hasLastingHarm = ({ harm }: KnownIssue): boolean => costOrder(harm) <= costOrder('stopped');
+
 /** Whether a release has an issue. An unfixed issue is presumed to continue after the last release that was checked. */
 export function releaseMayHaveIssue(
   release: string,

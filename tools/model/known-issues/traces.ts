@@ -21,7 +21,7 @@ const trace = z.strictObject({
   issue: text,
   /** What the lines show, and when that means a loss. Without steps: what to check instead. */
   text,
-  /** Lines that one process logs in this order. Empty if the issue leaves no trace of its own. */
+  /** Lines that one process logs in this order. Empty if no line is known to identify the issue. */
   steps: z.array(step).default([]),
   /** The setting that limits the time from the first step to the last, and its value if the logs do not show it. */
   within: z.strictObject({ setting: text, defaultMs: z.number().positive() }).optional(),

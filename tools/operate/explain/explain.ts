@@ -10,6 +10,7 @@ import { rankCauses, type RootCause } from './diagnosis/causes.ts';
 import { type Unchecked, uncheckedInput } from './diagnosis/coverage.ts';
 import { Matcher } from './diagnosis/matcher.ts';
 import { missingLogs, whereLogsAre } from './diagnosis/missing-logs.ts';
+import { type PossibleIssue, possibleIssues } from './diagnosis/possible-issues.ts';
 import { issueOf, type LogLineSignature, marks, signatures } from './diagnosis/signatures.ts';
 import { findTraces, type FoundTrace } from './diagnosis/traces.ts';
 import type { LogEvidence } from './input/evidence.ts';
@@ -29,6 +30,8 @@ export interface Incident
   readonly causes: readonly Diagnosis[];
   readonly notices: readonly RootCause[];
   readonly traces: readonly FoundTrace[];
+  /** The known issues of the release and the settings that no line shows. */
+  readonly possibleIssues: readonly PossibleIssue[];
   /** Errors in the configuration files and logged settings that belong to none of the causes. */
   readonly otherFindings: readonly Finding[];
   /** Warnings about the settings that belong to none of the causes. */
@@ -63,11 +66,15 @@ export async function explain(paths: readonly string[], version: string | null =
   const used = new Set(causes.flatMap((cause) => cause.findings));
   const unused = state.findings.filter((one) => one.follows === null && !used.has(one));
   const [errors, warnings] = [unexplained.ERROR.ranked(), unexplained.WARN.ranked()];
+  const traces = findTraces(evidence, timeline, state.scope.release);
+  const symptoms = [...causes, ...ranking.notices].flatMap((root) => root.consequences.concat(root));
+  const shown = new Set([...symptoms.map(({ signature }) => issueOf(signature)), ...traces.map(({ issue }) => issue)]);
   return {
     ...timeline,
     causes,
     notices: ranking.notices,
-    traces: findTraces(evidence, timeline, state.scope.release),
+    traces,
+    possibleIssues: possibleIssues(state.issues.filter((issue) => !shown.has(issue))),
     otherFindings: unused.filter(({ severity }) => severity === 'error'),
     otherWarnings: unused.filter(({ severity }) => severity === 'warning'),
     isVersionGiven: version !== null,

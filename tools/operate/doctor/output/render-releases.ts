@@ -139,7 +139,7 @@ function limitsOf(choices: readonly Choice[], { controllerMode, best }: Advice):
   return [
     controllerMode === 'kept'
       ? `Our unofficial patches leave ${observedCauses().patched} of ${observedCauses().stock} observed causes.`
-      : 'Controller mode (--goal) was tested most, so its count does not compare.',
+      : 'Controller mode (--goal) was tested most; whether it is safer is unmeasured.',
     ...(layouts.size === 0
       ? []
       : [

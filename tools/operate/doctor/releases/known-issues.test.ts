@@ -1,21 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compare, satisfies } from 'semver';
-import { type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
+import { knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { releaseAdvice } from './advice.fixture.ts';
 import { laterReleases, releasesCommand } from './better-release.ts';
 import { changesOf } from './advice-text.ts';
 import { compareHarm, leastHarmful } from './ranking.ts';
-import {
-  broker,
-  controller,
-  dledgerBroker,
-  file,
-  fixedBroker,
-  type Keys,
-  namesrv,
-} from '../testing/cluster.fixture.ts';
+import { broker, fixedBroker, type Keys, namesrv } from '../testing/cluster.fixture.ts';
+import { clusterFor } from './affected-cluster.fixture.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { issueHitsOf } from './known-issues.ts';
@@ -25,42 +18,6 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import { diagnose } from '../diagnose.ts';
 
 const releases = listedReleases().toSorted(compare);
-
-function keysFor({ hits }: KnownIssue): Keys {
-  const wanted = Object.entries(hits.settings).filter(([, value]) => value !== 'unset');
-  if (hits.beside === 'small-log-files') wanted.push(['mappedFileSizeCommitLog', 262_144]);
-  return Object.fromEntries(wanted.map(([key, value]) => [key, value === 'set' ? 'PROM' : value]));
-}
-
-function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment {
-  const { role, hits } = issue;
-  const own = keysFor(issue);
-  const facts = { version };
-  const ofBroker = role === 'broker' ? own : {};
-  const learner: Keys = hits.beside === 'learner' ? { asyncLearner: true } : {};
-  const slaves = Array.from({ length: (hits.replicas ?? 2) - 1 }, (_, i) => i + 1);
-  const waiting: Keys = hits.awaited === undefined ? {} : { brokerRole: 'SYNC_MASTER', inSyncReplicas: hits.awaited };
-  const brokers: Readonly<Record<Mode, () => ConfFile[]>> = {
-    controller: () => [broker(0, { ...ofBroker, ...learner }, facts), ...slaves.map((i) => broker(i, ofBroker, facts))],
-    'fixed-roles': () => [
-      fixedBroker(0, { ...waiting, ...ofBroker }, facts),
-      ...slaves.map((i) => fixedBroker(i, ofBroker, facts)),
-    ],
-    dledger: () => [0, 1, 2].map((i) => dledgerBroker(i, ofBroker, facts)),
-    single: () => [fixedBroker(0, ofBroker, facts)],
-  };
-  const others = [
-    ...(hits.beside === 'old-compressing-broker'
-      ? [fixedBroker(2, { compressedRegister: true }, { version: '4.9.7' })]
-      : []),
-    ...(role === 'controller' || mode === 'controller' ? [controller(0, role === 'controller' ? own : {}, facts)] : []),
-    namesrv(role === 'namesrv' ? own : {}, facts),
-    ...(role === 'proxy' || hits.beside === 'proxy'
-      ? [file('rmq-proxy.json', 'proxy', role === 'proxy' ? own : {}, facts)]
-      : []),
-  ];
-  return new Deployment([...brokers[mode](), ...others], hits.beside === 'ha-probe' ? ['10912'] : []);
-}
 
 for (const issue of knownIssues().filter(({ hits }) => hits.during === undefined)) {
   test(`${issue.id} is reported for exactly the affected releases`, () => {

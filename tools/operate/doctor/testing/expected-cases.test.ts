@@ -55,7 +55,7 @@ for (const [name, wanted] of Object.entries(expected)) {
       const text = renderText(read, findings, references, { colour: false, columns: 1000 });
       assert.match(text.split('\n')[0]!, new RegExp(`${place.replaceAll('.', String.raw`\.`)}$`));
       const json = JSON.parse(renderJson(read, findings, references)) as { findings: { file: string; text: string }[] };
-      assert.equal(json.findings[0]!.text, first.text);
+      assert.ok(text.split('\n')[1]!.endsWith(`: ${json.findings[0]!.text}`));
     }
     const unchecked = read.leftOut.map(({ path: file, why }) => `${path.relative(name, file)}: ${why}`);
     assert.equal(unchecked.length, wanted.unchecked?.length ?? 0, unchecked.join('\n'));

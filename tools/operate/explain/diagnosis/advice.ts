@@ -38,7 +38,7 @@ const answered = {
 };
 
 const contradicted = (setting: string) => ({
-  remedy: `The server started with ${setting}, so this bug does not apply.`,
+  remedy: `The server has ${setting}, so this bug does not apply.`,
   confirm: 'Check that the setting was not changed in a period that these logs lack.',
 });
 

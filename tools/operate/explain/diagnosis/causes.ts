@@ -6,7 +6,7 @@ import type { LogTimeline } from '../timeline/timeline.ts';
 import { verdictOn } from './candidates.ts';
 import { uncheckedMatch } from './coverage.ts';
 import { Courses } from './course.ts';
-import { settingAgainst } from './issue-settings.ts';
+import { modeAgainst, settingAgainst } from './issue-settings.ts';
 import { impacts } from './signatures.ts';
 import { isOverruledByResponse, type Symptom, tableSymptom } from './symptom.ts';
 
@@ -68,7 +68,8 @@ function symptomsOf(evidence: LogEvidence, timeline: LogTimeline, { servers, sco
       const match = courses.matchOf(signature, all);
       const verdict = verdictOn(signature, match, { marks, servers, scope });
       const unchecked = uncheckedMatch(signature, match, verdict, scope.release);
-      return { signature, match, verdict, unchecked, contradictedBy: settingAgainst(signature, all, evidence) };
+      const contradictedBy = settingAgainst(signature, all, evidence) ?? modeAgainst(signature, scope.mode);
+      return { signature, match, verdict, unchecked, contradictedBy };
     });
 }
 
@@ -161,7 +162,7 @@ function certaintyOf(symptom: Symptom, findings: readonly Finding[]): Certainty 
   return hasOneReason && match.course === 'open' ? 'likely' : 'possible';
 }
 
-/** Current before ended, confirmed before others, specific before vague; then by impact, consequences, recency and frequency. */
+/** Current before ended, confirmed before others, specific before vague; then by impact, known issues first, consequences, recency and frequency. */
 function byLikelihood(a: RootCause, b: RootCause): number {
   const keysOf = (root: RootCause) => [
     Number(root.certainty === 'ended'),
@@ -171,6 +172,7 @@ function byLikelihood(a: RootCause, b: RootCause): number {
     Number(root.signature.impact === 'notice'),
     Number(root.signature.vague === true && root.verdict.shown === null),
     Math.min(...[root, ...root.consequences].map(({ signature }) => impacts.indexOf(signature.impact))),
+    Number(root.signature.issue === undefined),
     -root.consequences.length,
     -(root.match.lastMs ?? 0),
     -root.match.count,

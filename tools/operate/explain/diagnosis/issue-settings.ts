@@ -1,3 +1,4 @@
+import type { BrokerMode } from '../../../model/procedures/procedure.ts';
 import type { Episode } from '../input/episodes.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import { issueOf, type LogLineSignature } from './signatures.ts';
@@ -27,4 +28,10 @@ export function settingAgainst(
     if (typeof needed === 'boolean' && episodes.every((one) => valueIn(one, key) === String(!needed)))
       return `${key}=${!needed}`;
   return null;
+}
+
+/** The same for an issue of DLedger, if no broker of the input uses it: the ordinary store logs the same lines for other reasons. */
+export function modeAgainst(signature: LogLineSignature, mode: BrokerMode | null): string | null {
+  const needsDledger = signature.issue !== undefined && signature.mode === 'dledger';
+  return needsDledger && mode !== null && mode !== 'dledger' ? 'enableDLegerCommitLog=false' : null;
 }

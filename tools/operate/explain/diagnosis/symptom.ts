@@ -11,7 +11,7 @@ export interface Symptom {
   readonly verdict: Verdict;
   /** Set if the signature was not checked on the release or client that wrote the line. */
   readonly unchecked: Unchecked | null;
-  /** A logged setting with which the signature's known issue does not apply. */
+  /** A setting with which the signature's known issue does not apply. */
   readonly contradictedBy: string | null;
 }
 

@@ -66,6 +66,12 @@ export function incidentJson(incident: Incident) {
         lines: places,
       };
     }),
+    possibleIssues: incident.possibleIssues.map(({ issue: { id, title, fixed }, check }) => ({
+      id,
+      title,
+      fixed,
+      check,
+    })),
     clocks: clocks.map(({ source, aheadMs }) => ({ logs: source, aheadMs })),
     unchecked: incident.unchecked,
     missingLogs: incident.missingLogs,

@@ -49,6 +49,7 @@ export function incidentText(incident: Incident): string {
     isSummaryFirst ? '' : summary,
     section('Traces of known causes of message loss', traces.map(traceText)),
     settingsSection(incident),
+    possibleIssuesSection(incident),
     ...timelineSections(incident),
     noticesSection('Harmless, or side effects of restarts and failovers', false),
     noticesSection('Probably harmless', true),
@@ -70,6 +71,20 @@ function settingsSection({ causes, groups, otherFindings, otherWarnings, isVersi
   );
   const hint = isVersionGiven ? '' : ' (give your release as --version)';
   return section(`The doctor found in the settings${hint}`, lines);
+}
+
+function possibleIssuesSection({ causes, traces, possibleIssues }: Incident): string {
+  if (traces.length > 0 || causes.some(({ certainty }) => certainty === 'likely')) return '';
+  const lines = possibleIssues
+    .slice(0, frequentMax)
+    .map(({ issue: { id, title, fixed }, check }) =>
+      wrap(`${title} ${check} (${id}; ${fixed === null ? 'no fix' : `fixed in ${fixed}`})`, width, '    '),
+    );
+  const more = possibleIssues.length - lines.length;
+  return section(
+    'Known issues that the logs neither show nor rule out',
+    more === 0 ? lines : [...lines, `and ${more} more: --json lists them`],
+  );
 }
 
 function traceText({ issue, text, atMs, places }: FoundTrace): string {

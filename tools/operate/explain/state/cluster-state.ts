@@ -1,4 +1,5 @@
 import type { Role } from '../../../model/deployment/role.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import type { RepairScope } from '../../../model/procedures/instructions.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { LogEvidence } from '../input/evidence.ts';
@@ -9,6 +10,8 @@ import type { FoundFiles } from '../input/log-files.ts';
 export interface ClusterState {
   /** The doctor's findings in the configuration files and in the logged settings. */
   readonly findings: readonly Finding[];
+  /** The confirmed issues that can affect these settings. Empty if the release is unknown. */
+  readonly issues: readonly KnownIssue[];
   readonly inTables: readonly TableFinding[];
   readonly servers: readonly ServerSettings[];
   readonly scope: RepairScope;
@@ -32,7 +35,7 @@ export async function clusterState(
   version: string | null,
 ): Promise<ClusterState> {
   if (found.configuration.length === 0 && evidence.settings.size === 0 && evidence.tables.isEmpty)
-    return { findings: [], inTables: [], servers: [], scope: { mode: null, release: version } };
+    return { findings: [], issues: [], inTables: [], servers: [], scope: { mode: null, release: version } };
   const { examine } = await import('./examine.ts');
   return examine(found, evidence, version);
 }

@@ -5,6 +5,8 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { diagnose, type Finding } from '../../doctor/diagnose.ts';
+import { isConfirmed } from '../../../model/known-issues/evidence.ts';
+import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
 import { scopeOf } from '../../doctor/procedure-scope.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import type { FoundFiles } from '../input/log-files.ts';
@@ -26,10 +28,16 @@ export function examine(found: FoundFiles, evidence: LogEvidence, version: strin
   const kinds = new Set(ofFiles.map(kindOf));
   return {
     findings: [...ofFiles, ...loggedFindings(logged, evidence.settings).filter((one) => !kinds.has(kindOf(one)))],
+    issues: issuesOf(clusters.length > 0 ? clusters : [new Deployment(logged.filter(({ role }) => role === 'broker'))]),
     inTables: tableFindings(printed),
     servers: [...files.map(settingsOfFile), ...[...evidence.settings.values()].flatMap(settingsOfLog)],
     scope: { mode: scope.mode, release: release ?? scope.release },
   };
+}
+
+function issuesOf(clusters: readonly Deployment[]): ClusterState['issues'] {
+  const hits = clusters.flatMap(issueHitsOf).filter(({ files }) => files.some(({ facts }) => facts.versionGiven));
+  return [...new Set(hits.map(({ issue }) => issue))].filter(isConfirmed);
 }
 
 const kindOf = ({ rule, caseName }: Finding) => `${rule.id}/${caseName}`;

@@ -34,7 +34,7 @@ test('a known issue is not likely if the broker that wrote the line last started
   const earlierChange = logOf('09:00:00 INFO Replace, key: timerSkipUnknownError, value: false -> true');
   const skipping = await beside('a/broker.log', earlierChange + start);
   assert.deepEqual(verdicts(skipping), ['timer-stuck: possible']);
-  assert.match(skipping.causes[0]!.remedy, /^The server started with timerSkipUnknownError=true/);
+  assert.match(skipping.causes[0]!.remedy, /^The server has timerSkipUnknownError=true/);
   for (const [file, text] of [
     ['b/broker.log', start],
     ['broker-b.conf', 'brokerName=b\ntimerSkipUnknownError=true\n'],

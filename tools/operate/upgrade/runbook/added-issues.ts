@@ -1,6 +1,6 @@
 import { t, translated, translatedCount } from '../../../base/text/language.ts';
 import { isConfirmed, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
+import { isGrave, type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
 import { comparedDeploymentsOf, type UserFiles } from './planned-deployments.ts';
 
@@ -20,7 +20,7 @@ export function addedIssueTexts(issues: readonly KnownIssue[]): string[] {
     ...issues.filter(({ harm }) => harm === 'lost'),
     ...issues.filter(({ harm, avoid }) => harm === 'stopped' && avoid !== null),
   ]
-    .sort((a, b) => Number(isEasy(b)) - Number(isEasy(a)))
+    .sort((a, b) => Number(isGrave(b)) - Number(isGrave(a)))
     .map(withWorkaround);
 }
 
@@ -30,8 +30,8 @@ const withWorkaround = (issue: KnownIssue) =>
 /** Warns about the issues that lose messages. A rehearsal triggers few of them, so passing it does not rule them out. */
 export function addedLossDangers(issues: readonly KnownIssue[], rocketmq: string | null): string[] {
   const added = issues.filter(({ harm }) => harm === 'lost');
-  const rare = added.filter((issue) => !isEasy(issue));
-  const easy = added.filter(isEasy).map((issue) => {
+  const rare = added.filter((issue) => !isGrave(issue));
+  const easy = added.filter(isGrave).map((issue) => {
     const when = issue.trigger === undefined ? t`in normal operation` : t`when ${translated(issue.trigger)}`;
     return t`This upgrade adds a way to lose messages on ${rocketmq}, ${when}. ${withWorkaround(issue)}`;
   });
@@ -40,5 +40,3 @@ export function addedLossDangers(issues: readonly KnownIssue[], rocketmq: string
   const example = rare.length === 1 ? '.' : t`, which the runbook lists under "Verification". For example:`;
   return [...easy, `${ways}${example} ${titleWithEvidence(rare[0]!)}`];
 }
-
-const isEasy = ({ always, trigger }: KnownIssue) => always === true || trigger !== undefined;

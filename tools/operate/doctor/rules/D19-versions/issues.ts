@@ -3,6 +3,7 @@ import { specOf } from '../../../../../reference-impl/config/keys-at.ts';
 import {
   type HarmLevel,
   harmLevels,
+  hasLastingHarm,
   type KnownIssue,
   knownIssues,
   rangeText,
@@ -25,8 +26,6 @@ const harms: Readonly<Record<HarmLevel, Harm>> = {
   untidy: 'advice',
 };
 
-const lastingHarms = new Set<HarmLevel>(['lost', 'exposed', 'damaged', 'stopped']);
-
 /** By role, the key whose line is reported if the issue involves no setting. */
 const usualKeys = {
   broker: 'enableControllerMode',
@@ -38,13 +37,13 @@ const usualKeys = {
 /** Settings that make a cluster safer. An issue that needs one is a gap in that protection, and removing the line is worse. */
 const safeguards = new Set(['allAckInSyncStateSet', 'flushDiskType']);
 
-/** The issues that the doctor lists. `releases` lists the others, which a healthy deployment has too. */
+/** The issues that the doctor lists. `releases --all` adds the suspected ones, and lesser ones that no choice of the operator causes. */
 const told = knownIssues()
   .filter(isPredictable)
   .filter(
     (issue) =>
       standsAlone(issue) ||
-      (isConfirmed(issue) && !isLimitation(issue) && (!affectsDefaults(issue) || isFixedBreach(issue))),
+      (isConfirmed(issue) && (hasLastingHarm(issue) || (issue.fixed !== null && !affectsDefaults(issue)))),
   );
 
 const cases = Object.fromEntries(
@@ -84,16 +83,23 @@ export const issueCases: Readonly<Record<string, RuleCase>> = {
 
 /** One diagnostic per known issue, and a summary. Only files whose release was given are considered. */
 export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
-  const hits = issueHitsOf(deployment);
+  // The text shows only the first notes, which should be those of this layout.
+  const hits = issueHitsOf(deployment).sort(
+    (a, b) => Number(affectsDefaults(a.issue)) - Number(affectsDefaults(b.issue)),
+  );
   const isTriggered = (issue: KnownIssue) =>
     issue.trigger !== undefined && hits.some((hit) => hit.issue === issue && !hit.isConditional);
   const named = hits.flatMap(({ issue, files }) => {
     const own = files.filter(({ facts }) => facts.versionGiven);
     return own.length === 0 || !told.includes(issue) ? [] : [{ issue, files: own }];
   });
+  // The rare accidents of every broker say nothing about these files, so they only complete a summary of other issues.
+  const isCommonplace = (issue: KnownIssue) => affectsDefaults(issue) && severityOf(issue) === 'note';
+  const hasSummary = named.some(({ issue }) => !standsAlone(issue) && !isCommonplace(issue));
   // For a running cluster, report only the issues that need no coincidence or that depend on a setting.
-  const reported =
-    deployment.running === null ? named : named.filter(({ issue }) => standsAlone(issue) || isTriggered(issue));
+  const reported = named.filter(
+    ({ issue }) => standsAlone(issue) || (deployment.running === null ? hasSummary : isTriggered(issue)),
+  );
   if (reported.length === 0) return [];
   const advice = adviceOn(deployment);
   const ofBest = new Set(advice?.best.hits.map(({ issue }) => issue));
@@ -163,24 +169,19 @@ function remedyOf(issue: KnownIssue): string {
   return key === undefined ? workaround : `Check whether this applies to your use of ${key}. ${workaround}`;
 }
 
-/** Whether a later release closes a security hole. Unlike a rare loss, that needs no coincidence. */
-function isFixedBreach({ fixed, harm }: KnownIssue): boolean {
-  return fixed !== null && harm === 'exposed';
-}
-
-function isLimitation({ fixed, harm }: KnownIssue): boolean {
-  return fixed === null && harms[harm] !== 'data';
-}
-
 function caseOf({ id, requirement }: KnownIssue): string {
   return requirement?.replace('CTL-', '').toLowerCase() ?? id;
 }
 
-/** An issue is a warning if a setting or one failure causes it, or if it does lasting harm and a release fixes it. */
+/**
+ * An issue is a warning if a setting or one failure causes it, or if it does lasting harm and a release fixes it. A rare accident that
+ * any broker can have is only a note; a security hole needs no accident.
+ */
 function severityOf(issue: KnownIssue): Severity {
   const { always, trigger, harm, fixed } = issue;
   if (always) return 'error';
-  return standsAlone(issue) || trigger !== undefined || (lastingHarms.has(harm) && fixed !== null) ? 'warning' : 'note';
+  const isAvoidable = hasLastingHarm(issue) && fixed !== null && (harm === 'exposed' || !affectsDefaults(issue));
+  return standsAlone(issue) || trigger !== undefined || isAvoidable ? 'warning' : 'note';
 }
 
 function capital(text: string): string {

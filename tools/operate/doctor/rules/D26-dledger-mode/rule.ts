@@ -74,7 +74,7 @@ export const rule: Rule = {
       severity: 'note',
       harm: 'advice',
       finds: 'DLedger mode up to 5.5.0',
-      consequence: 'It works in this release. RocketMQ 5.5.1 deprecates it in favour of controller mode.',
+      consequence: 'This release supports it. RocketMQ 5.5.1 deprecates it in favour of controller mode.',
       remedy: wayOut,
       link: 'https://github.com/apache/rocketmq/issues/10641',
       proof: noScenario,

@@ -255,7 +255,7 @@
   arguments: [--version, 4.5.0]
   at: ['broker-n0.conf:8']
   cause: 'refuses its replicas'
-  do: 'another release'
+  do: '4\.5\.1 has the fix'
   also: ['fixed in 4\.5\.1']
   never: [dash]
 
