@@ -24,6 +24,7 @@ import { classOf, compareHarm, decidingCriterion, issuesOnlyIn, measurementOf } 
 import type { ReleaseHits } from '../releases/release-hits.ts';
 
 const labelWidth = 9;
+const reasonsMax = 2;
 
 /**
  * The answer, what to change, why another release lost, and a table that compares staying, a new release and controller mode.
@@ -46,7 +47,9 @@ export function renderReleases(
     ...row('Assumed', assumed),
     ...row('Change', changeTexts(advice.best)),
     ...row('Caution', cautionTexts(advice.best)),
-    ...rivalsOf(advice).flatMap((rival) => row('Why not', [`${rival.version}:`, reasonAgainst(rival, advice)])),
+    ...rivalsOf(advice)
+      .slice(0, reasonsMax)
+      .flatMap((rival) => row('Why not', [`${rival.version}:`, reasonAgainst(rival, advice)])),
     '',
     ...tableOf(choices),
     wrap(limitsOf(choices, advice), columns, ''),
@@ -55,13 +58,14 @@ export function renderReleases(
     .replace('\n\n\n', '\n\n');
 }
 
-/** The releases that a reader expects instead: the one that the manual names, unless it is merely older, and the newest. */
+/** The releases that a reader expects instead: their own if it has a grave issue, the one that the manual names, and the newest. */
 function rivalsOf(advice: Advice): ReleaseHits[] {
-  const { releases, best } = advice;
+  const { releases, best, from } = advice;
+  const own = releases.filter((one) => one.version === from && objectionsTo(one, advice).length > 0);
   const measured = releases
     .filter(({ version, layout }) => layout !== undefined && version === measuredChoices()[0]?.release)
     .filter((one) => one.isOlder !== true || objectionsTo(one, advice).length > 0);
-  return [...new Set([...measured, releases[0]!])].filter((one) => one !== best);
+  return [...new Set([...own, ...measured, releases[0]!])].filter((one) => one !== best);
 }
 
 function reasonAgainst(rival: ReleaseHits, advice: Advice): string {

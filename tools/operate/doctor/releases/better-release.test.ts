@@ -51,7 +51,7 @@ test('the answer fits on a screen of 80 by 24, and states the risk', () => {
     [withAccounts, 'controller-mode'],
     [new Deployment(dledgerGroup())],
   ] as const)
-    for (const from of ['4.9.7', '5.1.4', '5.3.3', '5.5.1']) {
+    for (const from of ['4.9.7', '5.1.0', '5.3.3', '5.5.0']) {
       const text = renderReleases(cluster, adviceFor(cluster, from, goal)!, 80, ['One line.']);
       const lines = text.split('\n');
       assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80), text);
@@ -146,4 +146,8 @@ test('an older release is recommended only if it avoids a grave issue, and has e
   const withNewKey = groupOf(3, 0, { commitLogRecoverMaxNum: 99, minInSyncReplicas: 2 });
   assert.equal(best(withNewKey, '5.5.1'), '5.5.1');
   assert.match(releaseAdvice(withNewKey, '5.5.1'), /5\.5\.1 still loses data when a master is cut off/);
+});
+
+test('the answer names a grave issue of the running release', () => {
+  assert.match(screenOf(new Deployment(dledgerGroup()), '5.2.0'), /^Why not +5\.2\.0: .* truncated consume queues/m);
 });
