@@ -41,7 +41,10 @@ export function parseWithinLimits(
       text.length,
     )) {
       const [error] = document.errors;
-      if (error !== undefined) throw new Refusal(error.pos[0], error.message.split('\n')[0]!);
+      if (error !== undefined) {
+        const blank = strayBlankIn(text.split('\n')[lines.linePos(error.pos[0]).line - 1]);
+        throw new Refusal(error.pos[0], blank ?? error.message.split('\n')[0]!);
+      }
       expansion.add(document);
       documents.push(document);
     }
@@ -50,6 +53,14 @@ export function parseWithinLimits(
     return { line: Math.max(1, lines.linePos(thrown.offset).line), why: thrown.message };
   }
   return { documents, targets: expansion.targets };
+}
+
+/** Names a character that looks like a space, but is not one in YAML; null if the line has none. */
+export function strayBlankIn(line = ''): string | null {
+  if (/^\s*\t/.test(line)) return 'the line is indented with a tab, where only spaces are allowed';
+  if (/^ *[^\S \r]/.test(line)) return 'a no-break space in the indentation, where only spaces are allowed';
+  if (/[^\S \t\r]/.test(line)) return 'a no-break space in the line';
+  return /\p{Cf}/u.test(line) ? 'an invisible character in the line' : null;
 }
 
 class Refusal extends Error {

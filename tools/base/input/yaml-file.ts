@@ -12,7 +12,7 @@ import { readInput } from './input-file.ts';
 import { inputLimits } from './input-limits.ts';
 import { schemaErrorMap } from './schema-errors.ts';
 import { didYouMean, nearestFirst } from '../text/nearest.ts';
-import { parseWithinLimits } from './yaml-documents.ts';
+import { parseWithinLimits, strayBlankIn } from './yaml-documents.ts';
 
 /**
  * Reads and validates a YAML file. Throws a `SetupError` that lists every error with its file, line and key.
@@ -31,9 +31,12 @@ export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: s
     throw new SetupError(`${where}:${lines.linePos(second.range[0]).line} begins a second document: remove it.`);
   const { success, data, error } = schema.safeParse(valueOf(document, where), { error: schemaErrorMap });
   if (success) return data;
+  const written = text.split('\n');
   const mistakes = error.issues.flatMap(inside).map((issue) => {
     const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
-    return { line: lineOf(document, [...issue.path, ...key], lines), text: sentence(issue.path, issue.message) };
+    const line = lineOf(document, [...issue.path, ...key], lines);
+    const blank = strayBlankIn(written[line - 1]);
+    return { line, text: sentence(issue.path, issue.message) + (blank === null ? '' : ` (${blank})`) };
   });
   const inOrder = mistakes.sort((a, b) => a.line - b.line).map(({ line, text }) => `${where}:${line} ${text}`);
   throw new SetupError(inOrder.join('\n'));

@@ -255,7 +255,7 @@ function recordedBrokers(records: Snapshot['records'], known: readonly BrokerSna
 
 /** The addresses of a controller's peers. Empty for jRaft, which reports Raft ports that accept no client requests. */
 function peersOf({ metadata, settings }: ControllerSnapshot): string[] {
-  if (settings?.get('controllerType')?.toLowerCase() === 'jraft') return [];
+  if (settings?.get('controllerType') === 'jRaft') return [];
   return metadata?.peers.map((peer) => peer.slice(peer.indexOf(':') + 1)) ?? [];
 }
 

@@ -2,10 +2,12 @@
 import path from 'node:path';
 import { type ConfFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
-import { javaOptions } from './platforms/docker/container-program.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
 import type { Mount, PlacedLine, Workload } from './platforms/workload.ts';
 import { standInsFor } from './stand-ins.ts';
+import { userHomeIn } from './platforms/jvm-options.ts';
+import { likelyHomeOf } from './home-folder.ts';
+import { choices } from './values.ts';
 
 export interface Assumption {
   /** A clause that follows "assuming that". */
@@ -30,6 +32,7 @@ export function assumptionsOf(deployment: Deployment): Assumption[] {
   const finders = [
     unchangedText,
     imageLayout,
+    otherHome,
     folderOwners,
     remoteClients,
     noCopy,
@@ -79,7 +82,7 @@ const imageOf = ({ docker, pods }: Workload) => docker?.image ?? pods?.image ?? 
 export function isHomeAssumed(workload: Workload): boolean {
   const { kind, docker, pods, environment } = workload;
   if (kind === 'operator' || isApacheImage(imageOf(workload))) return false;
-  const isSet = environment.some(({ key, value }) => javaOptions.test(key) && value.includes('-Duser.home='));
+  const isSet = userHomeIn(environment) !== undefined;
   return !isSet && (docker ?? pods)?.home === '/home/rocketmq';
 }
 
@@ -97,6 +100,19 @@ function imageLayout(deployment: Deployment): Assumption | null {
     text: `${[...new Set(assumed.map(imageOf))].join(', ')} has the same user and folders as the image apache/rocketmq`,
     check: 'run "id; echo $HOME" in the container, and list its files',
     alternatives: [withWorkloads(known, withUnknownImage)],
+  };
+}
+
+/** Assumes that a configured store is not also the default one, where the home folder is unknown. */
+function otherHome(deployment: Deployment): Assumption | null {
+  const homeOf = (file: ConfFile) =>
+    file.home === null && file.given('storePathRootDir') ? likelyHomeOf(file.text('storePathRootDir')) : undefined;
+  const homes = new Set(deployment.brokers.flatMap((file) => homeOf(file) ?? []));
+  if (homes.size === 0) return null;
+  return {
+    text: `the broker's home folder is not ${[...homes].join(' or ')}`,
+    check: 'find out which user runs the broker, and whether it has -Duser.home',
+    alternatives: [changed(deployment, (file) => ({ home: homeOf(file) }))],
   };
 }
 
@@ -264,9 +280,9 @@ export const inventedValue = 'invented-value';
 
 /** Each function maps a file's index to a value, since a script may give all processes one value or each its own. */
 function plausibleValues(file: ConfFile, key: string): ((index: number) => string)[] {
-  const { kind, words = [] } = file.keys.get(key)!.spec;
+  const { kind, words = choices.get(key)?.words } = file.keys.get(key)!.spec;
   if (kind === 'boolean') return [() => 'true', () => 'false'];
-  if (kind === 'enum') return words.map((word) => () => word);
+  if (words !== undefined) return words.map((word) => () => word);
   if (kind === 'string') return [() => `/${key}`, (i) => `/${key}-${i}`];
   const value = file.number(key);
   // A size or a duration can be far above its default.

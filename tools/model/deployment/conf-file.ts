@@ -14,6 +14,7 @@ import type { Sites } from '../../base/sites.ts';
 import type { Role } from './role.ts';
 import type { FileLocation, PlacedLine, StartCommand, Workload } from './platforms/workload.ts';
 import type { BrokerStore, ControllerStore } from './store/store-facts.ts';
+import { normalizedValue } from './values.ts';
 
 /** Every key that a file of a role may set, whatever its release. */
 export const keysOfRole: Readonly<Record<Role, KeyTable>> = {
@@ -61,6 +62,8 @@ export interface ConfFacts {
   readonly workload?: Workload | null;
   /** The script command that starts the process, if known. */
   readonly start?: StartCommand;
+  /** A home folder to try in place of an unknown one. */
+  readonly home?: string;
   /** True if a BrokerContainer (`mqbrokercontainer`) lists the file. */
   readonly isContained?: boolean;
   /** The hosts of each site, if the user gave them. */
@@ -110,6 +113,12 @@ export class ConfFile {
 
   get version(): string {
     return this.facts.version;
+  }
+
+  /** The process's `user.home`; null if unknown, in which case default paths start with `~`. */
+  get home(): string | null {
+    const { home, workload, start } = this.facts;
+    return home ?? (workload?.docker ?? workload?.pods)?.home ?? start?.userHome ?? null;
   }
 
   /** The reader that supports `key` in this file in any release; undefined if there is none. */
@@ -171,6 +180,7 @@ export class ConfFile {
     return this.place(key).line;
   }
 
+  /** The value in effect, normalized. Compare this, and quote the text of `given`. */
   text(key: string): string {
     return String(this.#value(key));
   }
@@ -190,14 +200,16 @@ export class ConfFile {
   #value(key: string): unknown {
     this.#use(key);
     const given = (this.#applied.values as Record<string, unknown>)[key];
-    return given === undefined ? this.#default(key) : given;
+    if (given === undefined) return this.#default(key);
+    return typeof given === 'string' ? normalizedValue(key, given) : given;
   }
 
   #default(key: string): unknown {
     if (key === 'listenPort' && this.reader in listenPorts) return listenPorts[this.reader];
     const spec =
       this.keys.get(key)?.spec ?? specOf(this.reader, key) ?? specOf(this.role, key) ?? specOf('tiered', key);
-    return defaultOf<unknown>(spec!, this.version, anyMachine);
+    const home = this.home?.replace(/\/$/, '') ?? anyMachine.home;
+    return defaultOf<unknown>(spec!, this.version, { ...anyMachine, home });
   }
 }
 

@@ -27,7 +27,7 @@ export function readPeers(list: string): { readonly peers: readonly Peer[]; read
 }
 
 export function isJRaft(controller: ConfFile): boolean {
-  return controller.text('controllerType').toLowerCase() === 'jraft';
+  return controller.text('controllerType') === 'jRaft';
 }
 
 export function commaList(text: string): string[] {

@@ -4,7 +4,7 @@ import type { ConfFile } from './conf-file.ts';
 import { ownAddress } from './controllers.ts';
 import type { ConfiguredGroup, Deployment } from './deployment.ts';
 import { inDLedgerMode } from './dledger-groups.ts';
-import { announcedHost, isLoopback, normalizedHost, parseEndpoint } from './host.ts';
+import { announcedHost, isLoopback, normalizedHost, parseEndpoint, normalizedAddress } from './host.ts';
 import { placedControllers } from './placed-servers.ts';
 import type { Workload } from './platforms/workload.ts';
 import { membersOf } from './raft-members.ts';
@@ -43,7 +43,9 @@ export function controllerDomains(deployment: Deployment, files: readonly ConfFi
 /** One entry for each NameServer; empty if they are unknown. */
 export function namesrvDomains(deployment: Deployment): FailureDomain[] {
   const { brokers, workloads } = deployment;
-  const listed = [...new Set(brokers.flatMap((file) => splitAddresses(file.text('namesrvAddr'))))];
+  const listed = [
+    ...new Set(brokers.flatMap((file) => splitAddresses(file.text('namesrvAddr')).map(normalizedAddress))),
+  ];
   const contained = workloads.filter(({ role }) => role === 'namesrv').flatMap((one) => ofWorkload(deployment, one));
   if (contained.length >= listed.length) return contained;
   return listed.flatMap((address) => parseEndpoint(address) ?? []).map(({ host }) => hostNamed(host));

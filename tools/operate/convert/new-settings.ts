@@ -86,7 +86,7 @@ function refuse(conf: string, pairs: readonly PropertyLine[]): void {
   }
   const rocksDb = rocksDbKeys.find(isOn);
   const storeType = last('storeType')?.value.trim() ?? 'default';
-  if (rocksDb === undefined && storeType === 'default') return;
+  if (rocksDb === undefined && storeType.toLowerCase() === 'default') return;
   throw new SetupError(
     `${place(rocksDb ?? 'storeType')}: with this setting, the broker looks in RocksDB for data that the conversion writes as files. Remove the line for the first start.`,
   );

@@ -49,6 +49,8 @@ export interface StartCommand extends FileLocation {
   readonly program: string;
   /** `ROCKETMQ_HOME`, if the script sets it. */
   readonly home?: PlacedLine;
+  /** `-Duser.home`, if the script sets it to a known path. */
+  readonly userHome?: string;
   /** The source of the configuration. `nothing`: only defaults. `absent`: a file that was not given. */
   readonly reads: 'file' | 'nothing' | 'absent';
   /** The configuration's path as written in the command. */

@@ -138,19 +138,15 @@ export function readYamlTrees(written: string): readonly YamlTree[] | { readonly
   const text = written.replaceAll(/\r\n?/g, '\n').replaceAll(/^```.*$/gm, '');
   const lines = new LineCounter();
   const parsed = parseWithinLimits(text, lines, { uniqueKeys: false });
-  if ('why' in parsed) return { line: parsed.line, why: causeOf(text.split('\n')[parsed.line - 1] ?? '', parsed.why) };
+  // The message may quote the text, which can be a secret.
+  if ('why' in parsed) return { line: parsed.line, why: parsed.why.replace(/: ".*/s, '') };
   const source: Source = { text, lines, targets: parsed.targets, entries: new Map() };
   return parsed.documents.map(
     ({ contents }) => new YamlTree(contents, lines.linePos(contents?.range[0] ?? 0).line, source),
   );
 }
 
-/** Improves the parser's message when the line has a tab or no-break space, which looks like a space. */
-function causeOf(line: string, why: string): string {
-  const front = /^[^\S\n]*/.exec(line)![0];
-  if (front.includes('\t')) return 'a tab in the indentation, where only spaces are allowed';
-  if (/[^ ]/.test(front)) return 'a no-break space in the indentation, where only spaces are allowed';
-  if (/[^\S \t\n]/.test(line)) return 'a no-break space in the line';
-  // The message may quote the text, which can be a secret.
-  return why.replace(/: ".*/s, '');
+/** Kubernetes and Compose accept the booleans of YAML 1.1. */
+export function isYamlTrue(text: string | null | undefined): boolean {
+  return /^(true|y|yes|on)$/i.test(text ?? '');
 }

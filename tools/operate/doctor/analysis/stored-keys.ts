@@ -4,6 +4,7 @@ import { oneLine } from '../../../base/text/one-line.ts';
 import { isSecret } from '../../../base/secrets.ts';
 import type { SizeKey } from '../../../model/deployment/store/store-facts.ts';
 import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
+import { controllerFolderName } from '../../../model/deployment/home-folder.ts';
 
 /** Keys that determine a store's location, identity or format. */
 const patterns = [
@@ -49,7 +50,7 @@ export function remedyForExistingStore(file: ConfFile, key: string, value: strin
 function folderInForce(file: ConfFile, key: string): string {
   const folder = oneLine(decodedForDisplay(file.text(key)));
   if (folder !== '') return folder;
-  if (key === 'controllerStorePath') return `~/${file.text('controllerType')}Controller`;
+  if (key === 'controllerStorePath') return `~/${controllerFolderName(file)}`;
   return key === 'storePathCommitLog'
     ? `${file.text('storePathRootDir')}/commitlog`
     : `the folder ${file.text('storePathRootDir')}`;

@@ -1,4 +1,5 @@
 // Parses the start of a log line: the prefixes that log collectors add, and the headers that loggers write.
+import { plainText } from './plain-text.ts';
 
 export type Level = 'INFO' | 'WARN' | 'ERROR';
 
@@ -96,7 +97,7 @@ function jsonMessage(line: string): string {
     const text = [logstashEntry(fields), fields.log, fields.message, fields.MESSAGE].find(
       (value) => typeof value === 'string',
     );
-    return text === undefined ? line : withoutColors(text).trimEnd();
+    return text === undefined ? line : plainText(text).trimEnd();
   } catch {
     // A truncated JSON line is still searched for signatures.
     return line;
@@ -111,11 +112,4 @@ function logstashEntry(fields: JsonFields): string | null {
   if (!parts.every((part) => typeof part === 'string')) return null;
   const [time, level, , message, trace] = parts;
   return `${time} ${level} thread - ${message}\n${trace}`;
-}
-
-const escape = '\u001b';
-const colors = new RegExp(String.raw`${escape}\[[\d;]*[mK]`, 'g');
-
-export function withoutColors(text: string): string {
-  return text.includes(escape) ? text.replaceAll(colors, '') : text;
 }

@@ -4,10 +4,11 @@ import { type EventLine, eventLines, type EventName } from '../timeline/event-li
 import { TableReader } from './admin-tables.ts';
 import { LogEntry } from './entry.ts';
 import type { LogEvidence } from './evidence.ts';
-import { anyHeader, exceptionLine, type Header, releaseHeader, unwrapped, withoutColors } from './line-format.ts';
+import { anyHeader, exceptionLine, type Header, releaseHeader, unwrapped } from './line-format.ts';
 import { SettingsReader } from './logged-settings.ts';
 import { detachedCopy, placeOf } from './quote.ts';
 import { processWriter, type LogWriter, writerOf } from './writers.ts';
+import { plainText } from './plain-text.ts';
 
 /**
  * Maximum number of characters read from one line, because a damaged file may have no line breaks. A line that lists
@@ -87,7 +88,7 @@ export class LogReader {
   }
 
   #readLines(text: string): void {
-    const plain = withoutColors(text);
+    const plain = plainText(text);
     const found = this.#matcher.find(plain);
     let [start, next] = [0, 0];
     for (let end = plain.indexOf('\n'); end >= 0; start = end + 1, end = plain.indexOf('\n', start)) {

@@ -59,7 +59,7 @@ export function guaranteesOf({ file, replicas, javaOptions }: BrokerSetup): Guar
     file.facts.pairs.filter(({ key }) => file.given(key) !== undefined).map(({ key, value }) => [key, value]),
   );
   const isFixed = roleModeOf(config) === 'fixed';
-  const canLead = isFixed ? isConfiguredMaster(config) : file.given('asyncLearner')?.value.trim() !== 'true';
+  const canLead = isFixed ? isConfiguredMaster(config) : !file.flag('asyncLearner');
   const canFollow = replicas > 1 && !isConfiguredMaster(config);
   const lastOption = (pattern: RegExp) => [...javaOptions!.matchAll(pattern)].at(-1)?.[1];
   return {

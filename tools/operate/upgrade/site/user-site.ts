@@ -27,6 +27,7 @@ import { restartPatternOf } from '../plan/restarts.ts';
 import { platformsOf } from '../platforms/platform-of.ts';
 import { replicaCounts, storePaths } from '../../../lab/upgrade/instructions/placeholders.ts';
 import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
+import { controllerFolderName } from '../../../model/deployment/home-folder.ts';
 
 export interface UserSiteOptions {
   readonly servers: readonly DeployedServer[];
@@ -279,7 +280,7 @@ function givenStore(server: DeployedServer): string | null {
 function defaultFolder({ role, file }: DeployedServer, begins: Target): string {
   if (role === 'broker') return 'store';
   const isRenamed = begins.rocketmq === null || gte(begins.rocketmq, '5.2.0');
-  return isRenamed ? `${file.text('controllerType')}Controller` : 'DledgerController';
+  return controllerFolderName(file, isRenamed);
 }
 
 /** Returns the cluster-wide placeholder values for a plan's instructions, with the user's own addresses. */

@@ -7,7 +7,7 @@ import { splitComposeWords } from './compose-words.ts';
 import { type Container, type ContainerMount, isPath, mountOf, publishedPorts, tmpfsOf } from './container.ts';
 import type { FileAccess } from '../reader.ts';
 import type { FileLocation, PlacedLine, PublishedPort, Subnet } from '../workload.ts';
-import type { YamlTree } from '../yaml-tree.ts';
+import { isYamlTrue, type YamlTree } from '../yaml-tree.ts';
 
 export function containerOf(service: ComposeService, project: ComposeProject, around: FileAccess): Container {
   const fields = new Fields(service, project);
@@ -41,7 +41,7 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
     subnets: subnetsOf(fields),
     ...countOf(fields),
     user: fields.text('user'),
-    hasInit: fields.text('init') === 'true',
+    hasInit: isYamlTrue(fields.text('init')),
     workingFolder: workingFolderOf(fields),
     memory: memoryOf(fields),
   };
@@ -59,7 +59,7 @@ const units: Readonly<Record<string, number>> = { '': 1, k: 2 ** 10, m: 2 ** 20,
 function memoryOf(fields: Fields): Container['memory'] {
   const keys = [['deploy', 'resources', 'limits', 'memory'], ['mem_limit']].find((own) => fields.last(...own));
   const text = keys === undefined ? '' : (fields.text(...keys) ?? '');
-  const [, amount, unit = ''] = /^([\d.]+)\s*([kmg]?)b?$/i.exec(text) ?? [];
+  const [, amount, unit = ''] = /^([\d.]+)\s*([kmg]?)(?:i?b)?$/i.exec(text) ?? [];
   if (keys === undefined || amount === undefined) return null;
   const { path: file, tree } = fields.last(...keys)!;
   return { path: file, line: tree.line, text, bytes: Number(amount) * units[unit.toLowerCase()]! };
@@ -174,7 +174,7 @@ function longMount(item: YamlTree, place: FileLocation, fields: Fields): Contain
   const target = normalizedPath(text('target') || text('dst') || text('destination'));
   const type = text('type');
   const kind = type === 'tmpfs' ? 'scratch' : type === 'bind' || (type === '' && isPath(source)) ? 'file' : 'volume';
-  const isReadOnly = text('read_only') === 'true';
+  const isReadOnly = isYamlTrue(text('read_only'));
   return { ...place, source, target, kind, ...(isReadOnly && { isReadOnly }) };
 }
 

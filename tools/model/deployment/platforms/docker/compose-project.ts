@@ -137,7 +137,7 @@ function projectOf(
 }
 
 export function isExternalNetwork(network: YamlTree): boolean {
-  return network.at('external').exists && network.at('external').text !== 'false';
+  return network.at('external').exists && !/^(false|no?|off)$/i.test(network.at('external').text ?? '');
 }
 
 function servicesIn(layer: ComposeLayer): ReadonlyMap<string, ComposeLayer> {

@@ -1,7 +1,7 @@
-import path from 'node:path';
 import type { Container } from './container.ts';
 import { isApacheImage, isApacheImageOrMirror, isRocketMqImage, roleByName } from '../image.ts';
 import { hasUnresolvedArguments, type Program, programOf, typoIn } from '../program.ts';
+import { userHomeIn } from '../jvm-options.ts';
 
 export interface ContainerProgram extends Program {
   /** False if the command is built into the image, or its arguments are known only at run time. */
@@ -34,14 +34,10 @@ export function programIn(container: Container): ContainerProgram | null {
   return role === null ? null : { role, conf: null, namesrvAddr: null, others: [], isKnown: false, withProxy: false };
 }
 
-/** Variables that Java or the start scripts of RocketMQ read. `JAVA_OPTS` is not one of them. */
-export const javaOptions = /^(JAVA_OPT(_EXT)?|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS)$/;
-
 /** The process's home folder: `-Duser.home` if set, else that of the container's user; null if unknown. */
 export function homeOf({ image, user, environment }: Container): string | null {
-  const options = environment.filter(({ key }) => javaOptions.test(key)).map(({ value }) => value);
-  const declared = /-Duser\.home=(\S+)/.exec(options.toReversed().join(' '))?.[1];
-  if (declared !== undefined) return path.posix.normalize(declared);
+  const declared = userHomeIn(environment);
+  if (declared !== undefined) return declared;
   if (!isApacheImageOrMirror(image)) return null;
   if (user === null) return '/home/rocketmq';
   return /^(root|0)(:|$)/.test(user) ? '/root' : null;

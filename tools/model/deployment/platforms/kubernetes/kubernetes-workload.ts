@@ -1,5 +1,3 @@
-import path from 'node:path';
-import { javaOptions } from '../docker/container-program.ts';
 import { isApacheImageOrMirror } from '../image.ts';
 import type { PodProcess } from './kubernetes-containers.ts';
 import type { PodTemplate } from './kubernetes-pods.ts';
@@ -7,7 +5,8 @@ import { probesOf, publishedPorts, type Services } from './kubernetes-services.t
 import { mountsOf } from './kubernetes-volumes.ts';
 import type { KubernetesResource } from './manifests.ts';
 import type { Pods, Service, Workload } from '../workload.ts';
-import type { YamlTree } from '../yaml-tree.ts';
+import { isYamlTrue, type YamlTree } from '../yaml-tree.ts';
+import { userHomeIn } from '../jvm-options.ts';
 
 export function workloadOf(
   run: PodProcess,
@@ -44,7 +43,7 @@ export function workloadOf(
     command:
       words.length === 0 ? null : { path: file, line: words[0]!.line, words: words.map(({ text }) => text ?? '') },
     ...(workingDir.text !== null && { workingFolder: { path: file, line: workingDir.line, folder: workingDir.text } }),
-    onHostNetwork: spec.at('hostNetwork').text === 'true',
+    onHostNetwork: isYamlTrue(spec.at('hostNetwork').text),
     network,
     pods: {
       resource: resource.kind,
@@ -98,14 +97,15 @@ export function isPinned(spec: YamlTree): boolean {
 function knowsServices({ spec }: PodTemplate): boolean {
   const policy = spec.at('dnsPolicy').text ?? 'ClusterFirst';
   if (policy === 'None') return true;
-  return policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && spec.at('hostNetwork').text !== 'true');
+  return (
+    policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && !isYamlTrue(spec.at('hostNetwork').text))
+  );
 }
 
 /** The process's home folder. Apache's images run as the user rocketmq (uid 3000), and `-Duser.home` overrides that. */
 function homeOf({ container, variables, words }: PodProcess, { spec }: PodTemplate): string | null {
-  const options = variables.filter(({ name }) => javaOptions.test(name)).map(({ value }) => value ?? '');
-  const declared = /-Duser\.home=(\S+)/.exec(options.toReversed().join(' '))?.[1];
-  if (declared !== undefined) return path.posix.normalize(declared);
+  const declared = userHomeIn(variables.map(({ name, value }) => ({ key: name, value: value ?? '' })));
+  if (declared !== undefined) return declared;
   const user = container.at('securityContext', 'runAsUser').text ?? spec.at('securityContext', 'runAsUser').text;
   if (user === '0') return '/root';
   const isCopy = isApacheImageOrMirror(container.at('image').text ?? '');
@@ -115,6 +115,8 @@ function homeOf({ container, variables, words }: PodProcess, { spec }: PodTempla
 }
 
 const units: Readonly<Record<string, number>> = {
+  '': 1,
+  m: 1e-3,
   k: 1e3,
   M: 1e6,
   G: 1e9,
@@ -127,9 +129,9 @@ const units: Readonly<Record<string, number>> = {
 
 export function memoryOf(container: YamlTree, path: string): Pods['memory'] {
   const limit = container.at('resources', 'limits', 'memory');
-  const [, amount, unit = ''] = /^([\d.]+)([kKMGT]i?)?$/.exec(limit.text ?? '') ?? [];
+  const [, amount, unit = ''] = /^\+?([\d.]+(?:[eE][+-]?\d+)?)([mk]|Ki|[MGT]i?)?$/.exec(limit.text ?? '') ?? [];
   if (amount === undefined) return null;
-  return { path, line: limit.line, text: limit.text!, bytes: Number(amount) * (units[unit] ?? 1) };
+  return { path, line: limit.line, text: limit.text!, bytes: Number(amount) * units[unit]! };
 }
 
 /** Whether an update starts a new pod before the old one stops. Only a Deployment does, unless it disables surge. */

@@ -13,7 +13,7 @@ import { isPinned, memoryOf } from './kubernetes-workload.ts';
 import { type ConfigMaps, entriesOf, variablesOf } from './kubernetes-pods.ts';
 import { type KubernetesResource, sameNamespace } from './manifests.ts';
 import type { FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
-import type { YamlTree } from '../yaml-tree.ts';
+import { isYamlTrue, type YamlTree } from '../yaml-tree.ts';
 
 const kinds = new Map<string, { readonly role: Role; readonly label: string; readonly image: string }>([
   ['NameService', { role: 'namesrv', label: 'name_service', image: 'nameServiceImage' }],
@@ -51,7 +51,7 @@ export function operatedWorkload(
   const place = { path, line: size.exists ? size.line : line };
   const restart = spec.at('allowRestart');
   // With explicit `nameServers`, the address list never changes, so the operator restarts nothing.
-  const mayRestart = restart.text === 'true' && !spec.at('nameServers').text;
+  const mayRestart = isYamlTrue(restart.text) && !spec.at('nameServers').text;
   const alone = {
     names: [],
     serviceName: null,
@@ -78,7 +78,7 @@ export function operatedWorkload(
     mounts: storeOf(spec, path),
     environment,
     command: null,
-    onHostNetwork: spec.at('hostNetwork').text === 'true',
+    onHostNetwork: isYamlTrue(spec.at('hostNetwork').text),
     network,
     pods: { resource: kind, owner: name, image: image.text ?? '', size: place, ...alone },
   };

@@ -9,10 +9,11 @@ import { hasUnresolvedArguments, type Program, programOf } from '../program.ts';
 import type { FileAccess } from '../reader.ts';
 import { launcher } from './commands.ts';
 import type { ShellLine } from './shell-piece.ts';
-import { commandsIn } from './script-text.ts';
+import { commandsIn, isSystemdUnit } from './script-text.ts';
 import { shutdownOf } from './shutdown.ts';
 import type { ShellCommand } from './shell-text.ts';
 import type { ReaderResult, FoundConf, FileLocation, PlacedLine, StartCommand } from '../workload.ts';
+import { userHomeIn } from '../jvm-options.ts';
 
 /**
  * The RocketMQ processes that a script starts outside containers, with the file that each one reads.
@@ -83,6 +84,7 @@ function read(words: readonly string[], place: FileLocation, { commands, written
   const reads = made !== undefined || files.length > 0 ? 'file' : conf !== null || isUnresolved ? 'absent' : 'nothing';
   const [own] = words as [string];
   const home = assigned('ROCKETMQ_HOME', commands);
+  const userHome = userHomeIn(environmentAt(place, commands));
   const shutdown = shutdownOf(place.path, role, around);
   const start: StartCommand = {
     ...place,
@@ -92,6 +94,7 @@ function read(words: readonly string[], place: FileLocation, { commands, written
     name: path.posix.basename(own),
     program: own,
     ...(home !== undefined && { home: { key: 'ROCKETMQ_HOME', ...home } }),
+    ...(userHome != null && { userHome }),
     ...(shutdown !== undefined && { shutdown }),
     ...(program.withProxy && { withProxy: true }),
     others: program.others,
@@ -151,6 +154,19 @@ function releaseOf(program: string, commands: readonly ShellCommand[]): string |
   return (
     releaseOfFolder(program) ??
     releaseOfFolder(folder?.words[1]?.text ?? assigned('ROCKETMQ_HOME', commands)?.value ?? '')
+  );
+}
+
+/** The variables that are assigned for the start at `place`. Those in front of another start apply only to that one. */
+function environmentAt(place: FileLocation, commands: readonly ShellCommand[]) {
+  const applies = (command: ShellCommand) =>
+    (command.line <= place.line || isSystemdUnit(place.path)) &&
+    startOf(command).every(({ line }) => line === place.line);
+  return commands.flatMap((command) =>
+    command.words.flatMap(({ text }) => {
+      const [, key, value] = /^(\w+)=(.*)$/s.exec(text) ?? [];
+      return key !== undefined && applies(command) ? [{ key, value: value! }] : [];
+    }),
   );
 }
 

@@ -5,6 +5,7 @@ import { copiedAddresses, sharesCopiedAddress } from '../../analysis/copied-addr
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
+import { defaultStoreOf } from '../../../../model/deployment/home-folder.ts';
 
 function identityOf(broker: ConfFile): string | null {
   const identity = broker.facts.store?.identity ?? null;
@@ -18,8 +19,8 @@ function isReadInContainer({ path: file }: ConfFile, { workloads }: Deployment):
 }
 
 /** The host path behind a container's folder; null if the folder is private to the container. */
-function mounted({ mounts, docker }: Workload, folder: string): string | null {
-  const inside = path.posix.normalize(folder.replace(/^~/, docker?.home ?? '~'));
+function mounted({ mounts }: Workload, folder: string): string | null {
+  const inside = path.posix.normalize(folder);
   const mount = mounts.find(({ target }) => !path.posix.relative(target, inside).startsWith('..'));
   return mount === undefined || mount.source === ''
     ? null
@@ -43,7 +44,7 @@ function commitLogOf(broker: ConfFile, deployment: Deployment): string | null {
   const root = broker.text('storePathRootDir');
   if (!broker.flag('enableDLegerCommitLog')) {
     // Before 4.9.4, the default did not follow storePathRootDir.
-    const usual = lt(broker.version, '4.9.4') ? '~/store/commitlog' : `${root}/commitlog`;
+    const usual = lt(broker.version, '4.9.4') ? `${defaultStoreOf(broker)}/commitlog` : `${root}/commitlog`;
     return placeOf(broker, deployment, broker.text('storePathCommitLog') || usual);
   }
   const folder = broker.text('storePathDLedgerCommitLog') || `${root}/dledger-${broker.text('dLegerSelfId')}`;

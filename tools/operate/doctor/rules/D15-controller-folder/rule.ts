@@ -3,11 +3,12 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { temporaryFolder } from '../../analysis/host-folders.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
+import { controllerFolderName } from '../../../../model/deployment/home-folder.ts';
 
 const key = 'controllerStorePath';
 
 function findProblems(file: ConfFile) {
-  const folder = file.given(key)?.value.trim() ?? '';
+  const folder = file.given(key) === undefined ? '' : file.text(key).trim();
   const version = file.version;
   const isRenamed = gte(file.version, '5.2.0');
   const running = file.facts.possibleDefaults?.get(key);
@@ -20,14 +21,7 @@ function findProblems(file: ConfFile) {
       return [
         diagnosticAt('renamed', file, key, `${key} is not set, so ${version} keeps its log in ~/DledgerController`),
       ];
-    return [
-      diagnosticAt(
-        'default',
-        file,
-        key,
-        `${key} is not set, so the log is in ~/${file.text('controllerType')}Controller`,
-      ),
-    ];
+    return [diagnosticAt('default', file, key, `${key} is not set, so the log is in ~/${controllerFolderName(file)}`)];
   }
   if (temporaryFolder.test(folder))
     return [diagnosticAt('temporary', file, key, `${key} = ${folder}, which a reboot or a cleanup job empties`)];

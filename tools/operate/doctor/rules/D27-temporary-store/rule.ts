@@ -7,7 +7,7 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 const keys = ['storePathRootDir', 'storePathCommitLog', 'storePathDLedgerCommitLog'];
 
 function findProblems(broker: ConfFile, deployment: Deployment): Diagnostic[] {
-  const key = keys.find((name) => temporaryFolder.test(broker.given(name)?.value.trim() ?? ''));
+  const key = keys.find((name) => temporaryFolder.test(broker.text(name)));
   if (key === undefined) return [];
   // In a container, the path does not show whether the storage is persistent.
   if (broker.facts.workload != null) return [];

@@ -5,6 +5,7 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { serversIn, serversOf } from '../../live/servers-of.ts';
 import { asConfigured, settingsLines } from '../../live/settings-lines.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
+import { normalizedValue } from '../../../../model/deployment/values.ts';
 
 /** Keys that are not compared, because the controllers or the machine determine their values. */
 const ofOthers =
@@ -35,7 +36,7 @@ function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnos
     const runs = settings?.get(key);
     if (runs === undefined || isUnresolved || ofOthers.test(key) || file.given(key) === undefined) return [];
     const wanted = file.text(key);
-    if (isSame(runs, wanted)) return [];
+    if (isSame(normalizedValue(key, runs), wanted)) return [];
     return [
       diagnosticAt(
         'differs',
@@ -52,7 +53,7 @@ function unfiled(file: ConfFile, { address, settings, release }: ServerSnapshot)
   if (file.facts.isPartial || settings === null || release === null) return [];
   return settingsLines(file.role, release, settings)
     .filter(([key]) => file.given(key) === undefined && !ofOthers.test(key) && file.keys.has(key))
-    .filter(([key, value]) => !isSame(value, file.text(key)))
+    .filter(([key, value]) => !isSame(normalizedValue(key, value), file.text(key)))
     .map(([key, value]) =>
       diagnosticAt('unfiled', file, key, `${address} runs with ${settingText(key, value)}, which is not in the file`),
     );

@@ -1,9 +1,9 @@
-import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { mountAbove, normalizedPath } from '../../../../model/deployment/place-on-machine.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount, Workload } from '../../../../model/deployment/platforms/workload.ts';
+import { controllerFolderName } from '../../../../model/deployment/home-folder.ts';
 
 /** The folder in the container that holds the process's persistent data; null if unknown. */
 function dataFolder(file: ConfFile | undefined, { role, pods }: Workload): string | null {
@@ -14,8 +14,7 @@ function dataFolder(file: ConfFile | undefined, { role, pods }: Workload): strin
   if (given !== '') return given.startsWith('/') ? normalizedPath(given) : null;
   if (file === undefined || home === null) return null;
   if (!isController) return `${home}/store`;
-  const spelling = gte(file.version, '5.2.0') ? 'DLedger' : 'Dledger';
-  return `${home}/${file.text('controllerType') === 'jRaft' ? 'jRaft' : spelling}Controller`;
+  return `${home}/${controllerFolderName(file)}`;
 }
 
 const isKept = ({ kind }: Mount) => kind === 'volume' || kind === 'file';

@@ -5,7 +5,7 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 /** The identity key for which each pod needs a different value; null if the pods may be identical. */
 function ownKey(file: ConfFile): string | null {
   if (file.role === 'controller' || hasEmbeddedController(file))
-    return file.text('controllerType').toLowerCase() === 'jraft' ? 'jRaftServerId' : 'controllerDLegerSelfId';
+    return file.text('controllerType') === 'jRaft' ? 'jRaftServerId' : 'controllerDLegerSelfId';
   if (file.role !== 'broker' || inControllerMode(file)) return null;
   return file.flag('enableDLegerCommitLog') ? 'dLegerSelfId' : 'brokerName';
 }

@@ -4,9 +4,8 @@ import { hasEmbeddedController } from '../../../../model/deployment/deployment.t
 import { diagnosticAt, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
+import { defaultStoreOf, mayBeDefaultStore } from '../../../../model/deployment/home-folder.ts';
 
-/** Matches the default store folder, for which the paths are the same before and after the defaults changed. */
-const isHome = /^(~|\/root|\/home\/[^/]+)\/store$/;
 /** The first release that spells `mapedFileSize…` as `mappedFileSize…`. */
 const sizesRenamed = '4.5.2';
 const sizes = [
@@ -18,13 +17,13 @@ const sizes = [
 export function movedDataDiagnostics(file: ConfFile, from: string): Diagnostic[] {
   const crosses = (release: string) => lt(from, release) && gte(file.version, release);
   const isUnset = (key: string) => (file.given(key)?.value.trim() ?? '') === '';
-  const root = file.role === 'broker' && !isUnset('storePathRootDir') ? file.text('storePathRootDir') : '~/store';
-  const folder = root.replace(/(.)\/+$/, '$1');
+  const folder =
+    file.role === 'broker' && !isUnset('storePathRootDir') ? file.text('storePathRootDir') : defaultStoreOf(file);
   const found: Diagnostic[] = [];
   const add = (name: string, unsetKey: string, text: string) =>
     found.push(orPossiblyUnset(diagnosticAt(name, file, 'storePathRootDir', text), file, unsetKey));
   // Possible defaults of a running broker prove that its paths are outside the root, whatever the root looks like.
-  const isElsewhere = !isHome.test(folder) || (file.facts.possibleDefaults?.size ?? 0) > 0;
+  const isElsewhere = !mayBeDefaultStore(file, folder) || (file.facts.possibleDefaults?.size ?? 0) > 0;
   const isMoved = file.role === 'broker' && isElsewhere && !file.flag('enableDLegerCommitLog');
   // No risk if the given store already contains its commit log.
   const hasLog = file.facts.store?.sizes.mappedFileSizeCommitLog !== undefined;

@@ -3,6 +3,7 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Diagnostic } from '../../rule.ts';
 import { readJavaOptions } from '../../../../model/deployment/auxiliary-files/java-options.ts';
 import type { PlacedLine, FileLocation, Workload } from '../../../../model/deployment/platforms/workload.ts';
+import { isOn } from '../../../../base/input/settings-file.ts';
 
 type Mode = 'disabled' | 'permissive' | 'enforcing';
 
@@ -23,10 +24,10 @@ function speaker(name: string, isBroker: boolean, where: FileLocation, options: 
   const find = (wanted: string) => options.findLast(({ key }) => key === wanted);
   const [mode, enable] = [find('tls.server.mode'), find('tls.enable')];
   const known = mode?.value === 'disabled' || mode?.value === 'enforcing' ? mode.value : 'permissive';
-  const isOn = enable === undefined ? known === 'enforcing' : enable.value === 'true';
+  const usesTls = enable === undefined ? known === 'enforcing' : isOn(enable.value);
   const wording = mode ?? enable;
   const place = wording === undefined ? where : { path: wording.path ?? where.path, line: wording.line };
-  return { place, name, isBroker, mode: known, asks: isOn ? 'tls' : 'plain' };
+  return { place, name, isBroker, mode: known, asks: usesTls ? 'tls' : 'plain' };
 }
 
 function ofContainer(workload: Workload): Speaker {

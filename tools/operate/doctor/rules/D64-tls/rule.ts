@@ -4,6 +4,7 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { TlsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { modeClash } from './modes.ts';
+import { isOn } from '../../../../base/input/settings-file.ts';
 
 /** Settings that show an intent to encrypt, strongest first. */
 const demands = [/^tls\.server\.mode=enforcing$/, /^tls\.enable=true$/, /^tls\.server\.(certPath|keyPath)=./];
@@ -25,7 +26,6 @@ function inConfiguration(file: ConfFile): Diagnostic[] {
 /** Checks `tls.properties` for settings that have no effect and for faulty certificates. */
 function inOwnFile(file: TlsFile): Diagnostic[] {
   const pairOf = (key: string) => file.pairs.findLast((pair) => pair.key === key);
-  const is = (key: string, value: string) => pairOf(key)?.value.trim() === value;
   const diagnostic = (name: string, key: string, text: string) => ({ case: name, file, line: pairOf(key)!.line, text });
   const option = ['tls.server.mode', 'tls.enable'].find((key) => pairOf(key) !== undefined);
   const ownKey = ['tls.server.keyPath', 'tls.server.certPath'].find((key) => pairOf(key) !== undefined);
@@ -34,11 +34,11 @@ function inOwnFile(file: TlsFile): Diagnostic[] {
     ...(option === undefined
       ? []
       : [diagnostic('option', option, `${option} = ${pairOf(option)!.value.trim()} has no effect in this file`)]),
-    ...(ownKey === undefined || is('tls.test.mode.enable', 'false')
+    ...(ownKey === undefined || !isOn(pairOf('tls.test.mode.enable')?.value ?? true)
       ? []
       : [diagnostic('test-mode', ownKey, `${ownKey} without tls.test.mode.enable = false`)]),
     ...file.faults.map(({ key, text }) => diagnostic('certificate', key, text)),
-    ...(is(needed, 'require') && !is('tls.server.authClient', 'true')
+    ...(pairOf(needed)?.value.trim().toLowerCase() === 'require' && !isOn(pairOf('tls.server.authClient')?.value)
       ? [diagnostic('any-certificate', needed, `${needed} = require without tls.server.authClient = true`)]
       : []),
   ];

@@ -2,22 +2,23 @@ import path from 'node:path';
 import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { defaultStoreOf, mayBeDefaultStore } from '../../../../model/deployment/home-folder.ts';
 
 const [root, log] = ['storePathRootDir', 'storePathCommitLog'] as const;
 /** The first release whose commit log defaults to a folder below storePathRootDir. */
 const logFollowsSince = '4.9.4';
-/** Matches the commit log's default location. */
-const atHome = /^(~|\/root|\/home\/[^/]+)\/store\/commitlog$/;
 
 /** Checks the store paths in the configuration, without looking at the store. */
 function folders(broker: ConfFile): Diagnostic[] {
   const [hasRoot, hasLog] = [root, log].map((key) => (broker.given(key)?.value.trim() ?? '') !== '');
   const folder = normal(broker.text(log));
-  if (hasLog && !hasRoot) return atHome.test(folder) ? [] : [halfMoved(broker, folder)];
+  const isAtHome = path.posix.basename(folder) === 'commitlog' && mayBeDefaultStore(broker, path.posix.dirname(folder));
+  if (hasLog && !hasRoot) return isAtHome ? [] : [halfMoved(broker, folder)];
   if (hasLog && folder === normal(broker.text(root)))
     return [diagnosticAt('one-folder', broker, log, `${log} and ${root} are both ${broker.text(root)}`)];
-  if (!hasRoot || hasLog || !lt(broker.version, logFollowsSince)) return [];
-  const text = `${root} = ${broker.text(root)} without ${log}: ${broker.version} keeps the commit log in ~/store`;
+  if (!hasRoot || hasLog || broker.text(root) === defaultStoreOf(broker) || !lt(broker.version, logFollowsSince))
+    return [];
+  const text = `${root} = ${broker.text(root)} without ${log}: ${broker.version} keeps the commit log in ${defaultStoreOf(broker)}`;
   return [diagnosticAt('log-left', broker, root, text)];
 }
 

@@ -116,7 +116,7 @@ export const rule: Rule = {
     const brokers = brokersOf(deployment);
     // A proxy in LOCAL mode uses its embedded broker, and looks for no others.
     const proxies = deployment.files.filter(({ role }) => role === 'proxy');
-    const looking = proxies.filter((proxy) => proxy.text('proxyMode').toUpperCase() !== 'LOCAL');
+    const looking = proxies.filter((proxy) => proxy.text('proxyMode') !== 'LOCAL');
     if (looking.length === 0) return [];
     return unfit(deployment.brokers.filter(isDeployed)).concat(
       looking.flatMap((proxy) => otherCluster(proxy, brokers).concat(otherNamesrvs(proxy, brokers))),

@@ -10,7 +10,7 @@ function queues(broker: ConfFile): Diagnostic[] {
   const type = broker.text('storeType');
   // A store with both kinds of queues is being migrated, and one with neither is empty.
   if (hasFiles === store.hasRocksDbQueues) return [];
-  const readsRocksDb = type.toLowerCase() === 'defaultrocksdb';
+  const readsRocksDb = type === 'defaultRocksDB';
   if (readsRocksDb === store.hasRocksDbQueues) return [];
   const wording =
     broker.given('storeType') === undefined ? `storeType is not set and defaults to ${type}` : `storeType = ${type}`;

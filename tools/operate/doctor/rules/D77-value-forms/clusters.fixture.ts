@@ -8,5 +8,11 @@ export const cases: readonly RuleTestCase[] = [
   { finds: ['D77/no-hour'], bad: [brokerFileOfText('deleteWhen=24')], nearMiss },
   { finds: ['D77/reserved'], bad: [brokerFileOfText('fileReservedTime=0')], nearMiss },
   { finds: ['D77/permission'], bad: [brokerFileOfText('brokerPermission=1')], nearMiss },
+  {
+    finds: ['D77/word'],
+    bad: [brokerFileOfText('storeType=rocksdb')],
+    nearMiss: [brokerFileOfText('storeType=DEFAULT')],
+  },
+  { finds: ['D77/word'], bad: [brokerFileOfText('configManagerVersion=V2')], nearMiss },
   { finds: ['D77/port'], bad: [brokerFileOfText('listenPort=109110')], nearMiss },
 ];

@@ -3,6 +3,7 @@ import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
+import { choices } from '../../../../model/deployment/values.ts';
 
 type Look = (file: ConfFile, key: string) => string | null;
 
@@ -33,6 +34,16 @@ function findProblems(file: ConfFile): Diagnostic[] {
         : [diagnosticAtLines(name, file, line, `${settingText(key, value)} ${says[name as keyof typeof says]}`)];
     }),
   );
+}
+
+function unknownWords(file: ConfFile): Diagnostic[] {
+  return [...choices].flatMap(([key, { words }]) => {
+    const line = file.isUnresolved(key) ? undefined : file.given(key);
+    if (line === undefined || damageAt(file, line) !== undefined || isPlaceholder(key, line.value)) return [];
+    if (['', file.text(key).trim().toLowerCase()].includes(line.value.trim().toLowerCase())) return [];
+    const text = `${settingText(key, line.value)} is not ${words.join(' or ')}, so ${file.text(key)} is in effect`;
+    return [diagnosticAtLines('word', file, line, text)];
+  });
 }
 
 const says = {
@@ -83,6 +94,17 @@ export const rule: Rule = {
       reason: 'The number is a sum: 4 is read, 2 is write.',
       proof,
     },
+    word: {
+      severity: 'warning',
+      harm: 'misled',
+      finds: 'an unknown storeType, controllerType or configManagerVersion',
+      consequence: 'The server uses its default without a warning.',
+      remedy:
+        'Check first whether the server has data, which another type would not read. If it has none, correct the value.',
+      reason: 'Only storeType is compared without regard to case.',
+      leadsTo: ['D16/kernel'],
+      proof,
+    },
     port: {
       severity: 'error',
       harm: 'start',
@@ -93,5 +115,6 @@ export const rule: Rule = {
       proof,
     },
   },
-  check: ({ files }) => files.filter(({ role }) => role !== 'proxy').flatMap(findProblems),
+  check: ({ files }) =>
+    files.filter(({ role }) => role !== 'proxy').flatMap((file) => findProblems(file).concat(unknownWords(file))),
 };

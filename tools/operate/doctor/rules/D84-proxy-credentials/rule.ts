@@ -117,7 +117,7 @@ export const rule: Rule = {
     const proxies = deployment.files.filter(({ role }) => role === 'proxy');
     // A proxy embedded in a broker needs no account.
     const apart = proxies.filter(
-      (proxy) => proxy.text('proxyMode').toUpperCase() !== 'LOCAL' && proxy.facts.workload?.role !== 'broker',
+      (proxy) => proxy.text('proxyMode') !== 'LOCAL' && proxy.facts.workload?.role !== 'broker',
     );
     return apart.flatMap((proxy) => findProblems(proxy, checking, deployment));
   },

@@ -1,0 +1,21 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { plainText } from '../input/plain-text.ts';
+import { causeIds, explainFiles } from './text.fixture.ts';
+
+const pasted = readFileSync(path.join(import.meta.dirname, 'cases/no-break-spaces.log'), 'utf8');
+const causesOf = async (text: string) => causeIds(await explainFiles({ 'broker.log': text }, '5.5.0'));
+
+test('lines that were copied from a web page have the same cause', async () => {
+  const usual = await causesOf(pasted.replaceAll('\u00a0', ' '));
+  assert.notDeepEqual(usual, []);
+  for (const space of ['\u00a0', '\u2002', '\u202f', '\u3000', ' \u200b', '&nbsp;'])
+    assert.deepEqual(await causesOf(pasted.replaceAll('\u00a0', space)), usual);
+});
+
+test('a stray character in a logged setting is kept', () => {
+  const lines = '2026-05-11 08:15:02 INFO main - brokerName=a\u00a0\nbrokerName=a\u200b\n';
+  assert.equal(plainText(lines), lines);
+});
