@@ -1961,6 +1961,8 @@
   "{0} 在哪里运行？你的文件涉及容器，但没有表明这些服务如何启动，因此其步骤标为“手动操作”。请补充含有 mq{1} 启动命令的清单、Compose 文件、脚本或 unit，然后重新演练。"
 "How do you stop and start the {0} {1}? It has no replicas to scale, so its steps say \"By hand\". Run it as a StatefulSet and rehearse again for exact commands.":
   "如何停止和启动 {0} {1}？它没有可伸缩的副本数，因此其步骤标为“手动操作”。如需准确的命令，请改用 StatefulSet 并重新演练。"
+"How many pods does {0} have now? The steps assume {1}. Keep the autoscaler {2} from changing that number until the last step.":
+  "{0} 现在有多少个 Pod？各步骤假定为 {1} 个。在最后一步完成之前，不要让自动伸缩器 {2} 改变这个数量。"
 "Which image replaces {0} in {1}? The steps need an image of {2} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image {3}=IMAGE.":
   "用哪个镜像取代 {1} 中的 {0}？各步骤需要一个 {2} 的镜像，其用户须能写入存储目录，而你的文件没有表明存在这样的镜像。请加上 --image {3}=IMAGE 重新演练。"
 "Where is mqshutdown in the containers of {0}? The steps need it to stop a {1} cleanly. Make the command in {2} run mq{3} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.":

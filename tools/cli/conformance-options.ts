@@ -15,6 +15,7 @@ import {
 } from './arguments.ts';
 import { feedOption, grpcOption, loadOption, programOption, type ProgramOptions } from './program-options.ts';
 import { silentCommandLine, createProgram } from './program.ts';
+import { hostOption, hostsByFolderOption } from './host-options.ts';
 
 export interface ConformanceOptions extends ProgramOptions {
   readonly target: string;
@@ -26,6 +27,7 @@ export interface ConformanceOptions extends ProgramOptions {
   readonly maxQueueOutage?: number;
   readonly site?: string[];
   readonly host?: string[];
+  readonly hostsByFolder?: true;
   readonly guest?: string;
   readonly namesrvTarget?: string;
   readonly controllerTarget?: string;
@@ -70,10 +72,8 @@ export const program = createProgram('conformance')
     'instead of features, test which failures your cluster survives: a folder of its configuration files, or a topology',
   )
   .option(siteOption[0], `with --cluster: ${siteOption[1]}`)
-  .option(
-    '--host <file=host...>',
-    'with --cluster: host on which the file is used, if no address in the file identifies it',
-  )
+  .option(hostOption[0], `with --cluster: ${hostOption[1]}`)
+  .option(hostsByFolderOption[0], `with --cluster: ${hostsByFolderOption[1]}`)
   .option(
     '--without <kinds...>',
     'with --cluster: leave out kinds of messages or clients that you do not use, such as timer,pop,proxy',

@@ -12,25 +12,30 @@ import { SetupError } from '../base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createProgram } from './program.ts';
+import { folderHostsLines } from '../model/deployment/read/folder-hosts.ts';
+import { hostOption, hostsByFolderOption } from './host-options.ts';
 
 interface Options {
   readonly from?: string;
   readonly goal?: Goal;
+  readonly host?: string[];
   readonly hostsByFolder?: boolean;
   readonly all?: boolean;
   readonly json?: boolean;
 }
 
-function releases(given: readonly string[], { from: named, goal, hostsByFolder = false, all, json }: Options): string {
+function releases(
+  given: readonly string[],
+  { from: named, goal, host = [], hostsByFolder, all, json }: Options,
+): string {
   if (named !== undefined && valid(named) === null)
     throw new SetupError(`--from takes a release such as 5.3.3, not "${named}".`);
   if (goal !== undefined && !goals.includes(goal))
     throw new SetupError(`--goal takes ${goals.join(' or ')}, not "${goal}".`);
   const standIn = given.length > 0 ? undefined : standIns[major(named ?? defaultVersion) < 5 ? 'old' : 'new'];
   const paths = standIn === undefined ? given : [samplePath(standIn.sample) || '.'];
-  const nothing = { byRole: {}, stores: [], controllerStores: [], hosts: [], probes: [] };
   const sample = switchlabCommand('releases', samplePath('production'));
-  const request = { base: userFolder(), paths, versions: [named ?? []].flat(), hostsByFolder, sample, ...nothing };
+  const request = { base: userFolder(), paths, versions: [named ?? []].flat(), hosts: host, hostsByFolder, sample };
   const { deployment, leftOut } = withUnresolved(readDeployment(request));
   const running = named ?? runningRelease(deployment);
   const from = running ?? defaultVersion;
@@ -41,6 +46,7 @@ function releases(given: readonly string[], { from: named, goal, hostsByFolder =
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   return [
     renderReleases(deployment, advice, columns, assumed),
+    ...folderHostsLines(deployment.files),
     ...(all ? ['', renderRanking(advice, columns)] : []),
     ...(leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)]),
   ].join('\n');
@@ -87,7 +93,8 @@ await createProgram('releases')
     '--goal <name>',
     `${goals.join(' or ')} (default: controller-mode if the files have controllers that no broker uses yet)`,
   )
-  .option('--hosts-by-folder', 'the folder of each file is named after its machine')
+  .option(...hostOption)
+  .option(...hostsByFolderOption)
   .option('--all', 'list every release and every issue, also those that were only read in the source')
   .option('--json', 'print the result as JSON')
   .addHelpText('after', '\nExit codes: 0 success, 3 usage error.')

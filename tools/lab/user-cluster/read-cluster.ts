@@ -27,6 +27,7 @@ export interface UserClusterRequest {
   readonly sites: Sites;
   /** `file=host`, for files that do not name their host. */
   readonly hosts: readonly string[];
+  readonly hostsByFolder?: boolean;
   /** The release that reads the files; null for the doctor's default. */
   readonly release: string | null;
 }
@@ -38,9 +39,9 @@ export interface UserCluster {
 }
 
 /** Turns a user's configuration files into a topology with the same servers, hosts and settings. Throws `SetupError`. */
-export function readUserCluster({ base, path, sites, hosts, release }: UserClusterRequest): UserCluster {
+export function readUserCluster({ base, path, sites, hosts, hostsByFolder, release }: UserClusterRequest): UserCluster {
   const versions = release === null ? [] : [release];
-  const { deployment, clusters, leftOut } = readDeployment({ base, paths: [path], hosts, versions });
+  const { deployment, clusters, leftOut } = readDeployment({ base, paths: [path], hosts, hostsByFolder, versions });
   for (const file of deployment.brokers) assertUnderstood(file);
   const hasControllers = deployment.brokers.map(rolesOf).includes('elected');
   for (const file of [...deployment.namesrvs, ...(hasControllers ? deployment.controllers : [])])

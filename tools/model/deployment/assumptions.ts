@@ -3,7 +3,7 @@ import path from 'node:path';
 import { type ConfFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
-import type { Mount, PlacedLine, Workload } from './platforms/workload.ts';
+import { manyCopies, type Mount, type PlacedLine, type Workload } from './platforms/workload.ts';
 import { standInsFor } from './stand-ins.ts';
 import { userHomeIn } from './platforms/jvm-options.ts';
 import { likelyHomeOf } from './home-folder.ts';
@@ -19,7 +19,7 @@ export interface Assumption {
 }
 
 export function originsOf(deployment: Deployment, file: ConfFile): { version: FactOrigin; host: FactOrigin | null } {
-  const host = isHostInferred(file) ? 'assumed' : 'read';
+  const host = isHostInferred(file) ? 'assumed' : (file.facts.hostFolder ?? 'read');
   return {
     version: file.facts.versionGiven ? 'read' : 'assumed',
     host: deployment.hostOf(file) === null ? null : host,
@@ -38,8 +38,10 @@ export function assumptionsOf(deployment: Deployment): Assumption[] {
     noCopy,
     noContainer,
     sharedHost,
+    hostFolders,
     defaultRelease,
     noOtherServers,
+    copyCounts,
   ];
   return finders.flatMap((find) => find(deployment) ?? []);
 }
@@ -200,13 +202,54 @@ function noContainer(deployment: Deployment): Assumption | null {
 }
 
 function sharedHost(deployment: Deployment): Assumption | null {
-  const isAssumed = (file: ConfFile) => originsOf(deployment, file).host === 'assumed';
+  const isAssumed = (file: ConfFile) => isHostInferred(file) && deployment.hostOf(file) !== null;
   if (!deployment.files.some(isAssumed)) return null;
   return {
     text: 'processes whose files do not identify their host run on the same host',
     check: 'specify the hosts with --host or --hosts-by-folder',
     alternatives: [changed(deployment, (file) => (isAssumed(file) ? { host: ownHost(file) } : null))],
   };
+}
+
+function hostFolders(deployment: Deployment): Assumption | null {
+  const first = deployment.files.find(({ facts }) => facts.hostFolder === 'assumed');
+  if (first === undefined) return null;
+  const inOwnFolder = ({ facts }: ConfFile) =>
+    facts.hostFolder === 'assumed' ? { host: path.dirname(facts.path) } : null;
+  return {
+    text: `a folder such as ${first.facts.host} holds the files of only one host`,
+    check: 'specify the hosts with --host',
+    alternatives: [changed(deployment, inOwnFolder)],
+  };
+}
+
+/** Assumes the number of containers where a variable, an autoscaler or something outside the files decides it. */
+function copyCounts(deployment: Deployment): Assumption | null {
+  const assumed = deployment.workloads.filter(({ otherCount }) => otherCount !== undefined);
+  if (assumed.length === 0) return null;
+  const started = deployment.with(
+    deployment.files.filter(({ facts }) => facts.workload?.otherCount !== 0),
+    deployment.workloads.filter(({ otherCount }) => otherCount !== 0),
+  );
+  const counts = new Set(
+    assumed.map(({ name, replicas, pods }) => `${pods?.names.length || replicas} for ${pods?.owner ?? name}`),
+  );
+  return {
+    text: `the number of replicas is ${[...counts].join(', ')}`,
+    check: 'count the running pods or containers',
+    alternatives: [withWorkloads(started, withOtherCount)],
+  };
+}
+
+function withOtherCount(workload: Workload): Workload {
+  const { otherCount, pods, name } = workload;
+  if (otherCount === undefined) return workload;
+  const length = Math.min(otherCount, manyCopies);
+  if (pods === undefined || pods.names.length === 0) return { ...workload, replicas: length };
+  const first = Number(pods.names[0]!.slice(pods.owner.length + 1));
+  const names = Array.from({ length }, (_, i) => `${pods.owner}-${first + i}`);
+  // A pod with a configuration of its own stays its only reader.
+  return { ...workload, replicas: name === pods.owner ? length : workload.replicas, pods: { ...pods, names } };
 }
 
 const ownHost = ({ facts }: ConfFile) => `host of ${facts.path}:${facts.begins ?? 1}`;

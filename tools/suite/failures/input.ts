@@ -11,18 +11,19 @@ import type { Profile } from '../../lab/settings/profile.ts';
 import { readTopology, type Topology } from '../../lab/settings/topology.ts';
 import { readUserCluster, type UserCluster } from '../../lab/user-cluster/read-cluster.ts';
 
-/** The values of `--cluster`, `--site` and `--host`. */
+/** The values of `--cluster`, `--site`, `--host` and `--hosts-by-folder`. */
 export interface ClusterInput {
   readonly path: string;
   readonly sites: Sites;
   readonly hosts: readonly string[];
+  readonly hostsByFolder?: boolean;
 }
 
 /** Reads a topology or configuration files. Throws `SetupError` unless the cluster can run. */
 export function readInputCluster(input: ClusterInput, release: string | null): UserCluster {
   const { path, sites, hosts } = input;
   if (!isTopologyFile(path)) return checked(path, readUserCluster({ ...input, base: userFolder(), release }));
-  if (Object.keys(sites).length > 0 || hosts.length > 0)
+  if (Object.keys(sites).length > 0 || hosts.length > 0 || input.hostsByFolder)
     throw new SetupError(`--site and --host are for configuration files. Write the hosts and sites into ${path}.`);
   return checked(path, { topology: readTopology(path), notes: [] });
 }

@@ -76,6 +76,8 @@ export interface Workload extends FileLocation {
   readonly replicas: number;
   /** True if a variable decides that number, so that `replicas` is a guess. */
   readonly isCountUnknown?: boolean;
+  /** Another plausible number, unless the files fix `replicas`. */
+  readonly otherCount?: number;
   /** True if all copies get the same host name. */
   readonly hasFixedHostName?: boolean;
   /** Ports that can be reached from outside of the containers' network. */
@@ -93,6 +95,9 @@ export interface Workload extends FileLocation {
   readonly pods?: Pods;
   readonly docker?: DockerFacts;
 }
+
+/** The `otherCount` where nothing limits it: more servers than an address list has, and odd like a Raft group. */
+export const manyCopies = 15;
 
 export interface ComposeCall {
   /** The program and its options before the subcommand: `docker compose -p prod -f a.yml`. */
@@ -193,6 +198,8 @@ export interface Pods {
   readonly strategy?: FileLocation & { readonly type: string | null; readonly hasOptions: boolean };
   /** The location of the replica count, or else of the resource. */
   readonly size: FileLocation;
+  /** The name of the autoscaler that decides the replica count. */
+  readonly autoscaler?: string;
   /** The pod names, if they are known in advance, as for a StatefulSet. */
   readonly names: readonly string[];
   /** The labels of the pods, such as `app=broker`; absent where the operator chooses them. */

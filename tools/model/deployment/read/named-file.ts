@@ -9,19 +9,25 @@ import { containedFiles } from './contained.ts';
 import { hasEmbeddedController } from '../deployment.ts';
 import type { Workload } from '../platforms/workload.ts';
 import { readBrokerStore, readControllerStore } from '../store/store-facts.ts';
+import { type FolderHost, folderHosts } from './folder-hosts.ts';
+import { isWithin } from '../../../base/paths/real-path.ts';
 
 export const defaultVersion = '5.3.3';
 
 /** The command-line arguments that add facts to files. Relative paths start at `base`. */
 export interface FileOptions {
   readonly base: string;
+  /** Files and folders whose roles are inferred from their names and keys. */
+  readonly paths: readonly string[];
   readonly stores: readonly string[];
   readonly controllerStores: readonly string[];
   readonly versions: readonly string[];
   /** The current releases, if `versions` are the targets of an upgrade. */
   readonly from?: readonly string[];
   readonly hosts: readonly string[];
-  readonly hostsByFolder: boolean;
+  readonly hostsByFolder?: boolean;
+  /** The absolute path of a folder that Switchlab wrote, and whose name is therefore not that of a host. */
+  readonly generated?: string;
 }
 
 /** A configuration as it was found, before the options of the command line apply. */
@@ -55,16 +61,17 @@ export function withFacts(request: FileOptions, named: readonly NamedFile[]): Co
   const isInSeveral = new Set(
     [...filesWith].flatMap(([name, own]) => (own.some(({ path: file }) => file !== own[0]!.path) ? [name] : [])),
   );
+  const byFolder = hostsOfFolders(request, named);
   const contained = containedFiles(named);
   return named.map((file) => {
     const { release = null, ...facts } = file;
-    const host =
-      hostOf(request, hosts.of(file), file) ?? file.host ?? containerHost(file.workload ?? null, isInSeveral);
+    const host = hosts.of(file)?.value ?? file.host ?? containerHost(file.workload ?? null, isInSeveral);
     const bare = new ConfFile({
       ...facts,
       ...versionFacts(versions.of(file), release),
       ...fromFacts(before.of(file)),
       host,
+      ...(hosts.of(file) === null && byFolder.get(path.resolve(request.base, file.path))),
       isContained: contained.has(file),
     });
     return new ConfFile({
@@ -97,9 +104,14 @@ function containerHost(workload: Workload | null, isInSeveral: ReadonlySet<strin
   return isInSeveral.has(workload.name) ? `${workload.name} of ${workload.path}` : workload.name;
 }
 
-function hostOf({ hostsByFolder, base }: FileOptions, given: Assignment | null, file: NamedFile): string | null {
-  if (given !== null) return given.value;
-  return hostsByFolder ? path.basename(path.dirname(path.resolve(base, file.path))) : null;
+function hostsOfFolders(request: FileOptions, named: readonly NamedFile[]): ReadonlyMap<string, FolderHost> {
+  const { hostsByFolder, base, paths, generated } = request;
+  if (!hostsByFolder) return new Map();
+  const files = named.map((file) => path.resolve(base, file.path));
+  return folderHosts(
+    files.filter((file) => generated === undefined || !isWithin(file, generated)),
+    paths.map((one) => path.resolve(base, one)),
+  );
 }
 
 function storeFacts(base: string, file: ConfFile, store: Assignment | null, controllerStore: Assignment | null) {

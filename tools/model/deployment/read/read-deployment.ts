@@ -23,8 +23,6 @@ export { defaultVersion } from './named-file.ts';
 
 /** The command-line arguments that describe a deployment. Relative paths start at `base`. */
 export interface DeploymentRequest extends FileOptions {
-  /** Files and folders whose roles are inferred from their names and keys. */
-  readonly paths: readonly string[];
   readonly byRole: Readonly<Partial<Record<Role, readonly string[]>>>;
   readonly probes: readonly string[];
   /** An example command on sample files, suggested when a path does not exist. */
@@ -64,7 +62,6 @@ const defaults: Omit<DeploymentRequest, 'base'> = {
   controllerStores: [],
   versions: [],
   hosts: [],
-  hostsByFolder: false,
   probes: [],
 };
 

@@ -4,6 +4,7 @@ import type { Role } from '../../../model/deployment/role.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import { type Deployment, inControllerMode, hasEmbeddedController } from '../../../model/deployment/deployment.ts';
+import { folderHostsLines } from '../../../model/deployment/read/folder-hosts.ts';
 
 /** Further clusters are only counted. */
 const clustersShown = 8;
@@ -23,7 +24,13 @@ export function coverageText(clusters: readonly Deployment[]): string {
   // A live cluster reports all of its servers, so no role can be missing for lack of a file.
   const isLive = clusters.some(({ running }) => running !== null);
   const lacks = isLive ? ['Not checked: stores, accounts and certificates.'] : missing(files, containers);
-  return [...apart(clusters), assumed(files, containers, isLive), ...lacks, ...uncheckedIssues(files)]
+  return [
+    ...apart(clusters),
+    assumed(files, containers, isLive),
+    ...folderHostsLines(files),
+    ...lacks,
+    ...uncheckedIssues(files),
+  ]
     .map(oneLine)
     .join('\n');
 }

@@ -16,6 +16,7 @@ export function unreadInputsOf(server: DeployedServer, context: PlatformContext)
   const finders: readonly Finder[] = [
     platform,
     scaling,
+    autoscaling,
     image,
     binFolder,
     address,
@@ -53,6 +54,13 @@ function scaling(server: DeployedServer): UnreadInput[] {
   if (isScalable(server)) return [];
   const { resource, owner } = server.container!.workload.pods!;
   const question = t`How do you stop and start the ${resource} ${owner}? It has no replicas to scale, so its steps say "By hand". Run it as a StatefulSet and rehearse again for exact commands.`;
+  return [{ question }];
+}
+
+function autoscaling({ container }: DeployedServer): UnreadInput[] {
+  const { autoscaler, owner } = container?.workload.pods ?? {};
+  if (autoscaler === undefined) return [];
+  const question = t`How many pods does ${owner} have now? The steps assume ${container!.count}. Keep the autoscaler ${autoscaler} from changing that number until the last step.`;
   return [{ question }];
 }
 

@@ -38,6 +38,7 @@ import { releaseQuestionsOf } from './release-questions.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 import { type Acceptance, readAcceptances } from '../../doctor/accepted.ts';
 import { parseLeftOut } from '../../../lab/traffic/workload/kinds.ts';
+import { folderHostsLines } from '../../../model/deployment/read/folder-hosts.ts';
 
 export interface RehearseArguments {
   readonly goal?: string;
@@ -52,6 +53,7 @@ export interface RehearseArguments {
   readonly replaces?: string[];
   readonly store?: string[];
   readonly host?: string[];
+  readonly hostsByFolder?: true;
   readonly image?: string[];
   readonly set?: string[];
   readonly configure?: string[];
@@ -110,12 +112,15 @@ export async function resolveRequest(
   const namesrvs = namesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
   const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
   const sample = switchlabCommand('rehearse', `${samplePath('production-4.9')} --goal nameservers`);
+  const newControllers = path.join(evidenceFolder, 'new-controllers');
   const readWith = (more: readonly string[], versions: readonly string[] = []) =>
     readFiles({
       base,
       paths: [...paths, ...more],
       byRole,
       hosts: options.host ?? [],
+      hostsByFolder: options.hostsByFolder,
+      generated: newControllers,
       sample,
       versions,
       excluded: options.accept,
@@ -126,7 +131,6 @@ export async function resolveRequest(
   const to = forThisRun(await targetOf(options.to));
   const inputs = namedInputs(given, options);
   const added = [...(options.add ?? [])];
-  const newControllers = path.join(evidenceFolder, 'new-controllers');
   let results: HeldFolder | undefined;
   if (options.controllers !== undefined) {
     const { brokers, files } = readWith([]).deployment;
@@ -195,7 +199,12 @@ export async function resolveRequest(
     access: siteAccessOf({ servers, overrides, stores, tools, auxiliaryFiles, base }),
     shown: (place: string) => path.relative(base, place),
   };
-  const introduction = [...(running.origin === null ? [] : [running.origin]), plan.about, ...why];
+  const introduction = [
+    ...folderHostsLines(deployment.files),
+    ...(running.origin === null ? [] : [running.origin]),
+    plan.about,
+    ...why,
+  ];
   return {
     settings,
     introduction,

@@ -6,7 +6,7 @@ import { interpolate, unresolvedNamesrvAddr, readVariables } from './compose-var
 import { splitComposeWords } from './compose-words.ts';
 import { type Container, type ContainerMount, isPath, mountOf, publishedPorts, tmpfsOf } from './container.ts';
 import type { FileAccess } from '../reader.ts';
-import type { FileLocation, PlacedLine, PublishedPort, Subnet } from '../workload.ts';
+import { manyCopies, type FileLocation, type PlacedLine, type PublishedPort, type Subnet } from '../workload.ts';
 import { isYamlTrue, type YamlTree } from '../yaml-tree.ts';
 
 export function containerOf(service: ComposeService, project: ComposeProject, around: FileAccess): Container {
@@ -101,9 +101,11 @@ class Fields {
   }
 }
 
-function countOf(fields: Fields): Pick<Container, 'replicas' | 'isCountUnknown'> {
+function countOf(fields: Fields): Pick<Container, 'replicas' | 'isCountUnknown' | 'otherCount'> {
   const count = Number(fields.text('deploy', 'replicas') ?? fields.text('scale') ?? 1);
-  return { replicas: count || 1, ...(Number.isNaN(count) && { isCountUnknown: true }) };
+  if (Number.isNaN(count)) return { replicas: 1, isCountUnknown: true, otherCount: manyCopies };
+  // A service without replicas is checked, because `--scale` can start it.
+  return count === 0 ? { replicas: 1, otherCount: 0 } : { replicas: count };
 }
 
 function commandOf(fields: Fields): Container['command'] {

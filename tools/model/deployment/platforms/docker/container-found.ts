@@ -122,6 +122,7 @@ function findIn(
     role,
     replicas,
     ...(container.isCountUnknown && { isCountUnknown: true }),
+    otherCount: container.otherCount,
     ...(container.hasFixedHostName && { hasFixedHostName: true }),
     ports,
     mounts: mounts.map((mount) => (mount.kind === 'file' ? withOwner(mount, around) : mount)),

@@ -45,6 +45,8 @@ export interface Container extends FileLocation {
   readonly replicas: number;
   /** See `Workload.isCountUnknown`. */
   readonly isCountUnknown?: boolean;
+  /** See `Workload.otherCount`. */
+  readonly otherCount?: number;
   readonly user: string | null;
   readonly memory?: Pods['memory'];
 }

@@ -45,7 +45,7 @@ const foldersOf = (file: string) => path.dirname(path.normalize(file)).split(pat
 function repeatedIn(resources: readonly KubernetesResource[]) {
   const known = new Map<string, KubernetesResource>();
   return resources.flatMap((resource) => {
-    if (!isOperatorResource(resource) && podsOf(resource) === null) return [];
+    if (!isOperatorResource(resource) && podsOf(resource, []) === null) return [];
     const id = `${resource.kind} ${resource.namespace ?? 'default'} ${resource.name}`;
     const first = known.get(id);
     if (first === undefined) known.set(id, resource);

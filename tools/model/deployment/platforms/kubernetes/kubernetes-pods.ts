@@ -1,14 +1,12 @@
 import type { KubernetesResource } from './manifests.ts';
 import { sameNamespace } from './manifests.ts';
 import type { YamlTree } from '../yaml-tree.ts';
+import { type PodCount, podCountOf } from './pod-count.ts';
 
-export interface PodTemplate {
+export interface PodTemplate extends PodCount {
   readonly resource: KubernetesResource;
   readonly metadata: YamlTree;
   readonly spec: YamlTree;
-  readonly replicas: number;
-  /** See `Workload.isCountUnknown`. */
-  readonly isCountUnknown?: boolean;
   /** The line of `replicas`, or else of the resource. */
   readonly sizeLine: number;
   /** The pod names that are known in advance; empty for a Deployment. */
@@ -26,7 +24,7 @@ const templates = new Set([
 ]);
 
 /** The resource's pod template; null if it creates no long-running pods. */
-export function podsOf(resource: KubernetesResource): PodTemplate | null {
+export function podsOf(resource: KubernetesResource, scalers: readonly KubernetesResource[]): PodTemplate | null {
   const { kind, name, tree } = resource;
   if (kind === 'Pod') {
     const metadata = tree.at('metadata');
@@ -35,17 +33,18 @@ export function podsOf(resource: KubernetesResource): PodTemplate | null {
   const template = tree.at('spec', 'template');
   if (!templates.has(kind) || !template.exists) return null;
   const size = tree.at('spec', 'replicas');
-  const replicas = size.number ?? 1;
+  const count = podCountOf(resource, scalers);
   const isNumbered = kind === 'StatefulSet';
   const first = tree.at('spec', 'ordinals', 'start').number ?? 0;
   return {
     resource,
     metadata: template.at('metadata'),
     spec: template.at('spec'),
-    replicas,
-    isCountUnknown: size.number === null && /[$%@{<]/.test(size.text ?? ''),
+    ...count,
     sizeLine: size.exists ? size.line : tree.line,
-    podNames: isNumbered ? Array.from({ length: Math.min(replicas, podsMax) }, (_, i) => `${name}-${first + i}`) : [],
+    podNames: isNumbered
+      ? Array.from({ length: Math.min(count.replicas, podsMax) }, (_, i) => `${name}-${first + i}`)
+      : [],
   };
 }
 

@@ -13,13 +13,16 @@ import { isHelmValuesFile, isManifest, readManifests, type KubernetesResource } 
 import { commonText, isOperatorResource, operatedBrokers, operatedServices, operatedWorkload } from './operator.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
 import type { ReaderResult, FoundConf, FileLocation, Workload } from '../workload.ts';
+import { isAutoscaler } from './pod-count.ts';
 
 export const kubernetesReader: SourceReader = {
   accepts: (name, text) => isManifest({ path: name, text }) || isHelmValuesFile({ path: name, text }),
   read(files, around) {
     const { resources, leftOut } = readManifests(files);
     const { sets, leftOut: alternatives } = appliedSets(resources);
-    const found = sets.map((set) => readSet(set, around));
+    // An overlay is in another folder than the resources that it changes.
+    const overlays = resources.filter(({ kind }) => kind === 'Kustomization');
+    const found = sets.map((set) => readSet(set, [...set.resources.filter(isAutoscaler), ...overlays], around));
     return {
       confs: found.flatMap(({ confs }) => confs),
       workloads: found.flatMap(({ workloads }) => workloads),
@@ -30,10 +33,16 @@ export const kubernetesReader: SourceReader = {
   },
 };
 
-function readSet({ folder, resources }: AppliedSet, around: FileAccess): ReaderResult {
+function readSet(
+  { folder, resources }: AppliedSet,
+  scalers: readonly KubernetesResource[],
+  around: FileAccess,
+): ReaderResult {
   const maps = new ConfigMaps(resources);
   const network = `Kubernetes ${folder}`;
-  const templates = resources.flatMap((resource) => podsOf(resource) ?? []).filter(({ replicas }) => replicas > 0);
+  const templates = resources
+    .flatMap((resource) => podsOf(resource, scalers) ?? [])
+    .filter(({ replicas }) => replicas > 0);
   const services = new Services(resources);
   const ofOperator = resources.filter(isOperatorResource).flatMap((resource) => operatedServices(resource, services));
   const idle = services.idle(templates, ofOperator);

@@ -12,7 +12,7 @@ import { publishedPorts, type ServiceResource, type Services } from './kubernete
 import { isPinned, memoryOf } from './kubernetes-workload.ts';
 import { type ConfigMaps, entriesOf, variablesOf } from './kubernetes-pods.ts';
 import { type KubernetesResource, sameNamespace } from './manifests.ts';
-import type { FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
+import { manyCopies, type FoundConf, type Mount, type PlacedLine, type Workload } from '../workload.ts';
 import { isYamlTrue, type YamlTree } from '../yaml-tree.ts';
 
 const kinds = new Map<string, { readonly role: Role; readonly label: string; readonly image: string }>([
@@ -74,6 +74,10 @@ export function operatedWorkload(
     line,
     ...(image.exists && { imageAt: { path, line: image.line } }),
     replicas: (size.number ?? 1) * (role === 'broker' ? 1 + replicasOf(spec) : 1),
+    ...([size, spec.at('replicaPerGroup')].some(({ text, number }) => text !== null && number === null) && {
+      isCountUnknown: true,
+      otherCount: manyCopies,
+    }),
     ports: publishedPorts(spec.at('ports'), inFront, path),
     mounts: storeOf(spec, path),
     environment,

@@ -53,7 +53,7 @@ interface Call {
 function startOf({ words, line }: Pick<ShellCommand, 'words' | 'line'>): Call[] {
   const [first] = words;
   if (first === undefined) return [];
-  const isStarted = launcher.test(path.posix.basename(first.text));
+  const isStarted = [first.text, path.posix.basename(first.text)].some((word) => launcher.test(word));
   const at = words.findIndex(({ text }) => isProgram(text));
   if (at === 0 || (at > 0 && isStarted))
     return [{ line: words[at]!.line, words: words.slice(at).map(({ text }) => text) }];

@@ -1,6 +1,7 @@
 import { gte, lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
+import { isOn } from '../../../../base/input/settings-file.ts';
 
 /** The first release without ACL 1.0 (`aclEnable`). `newSince` is the first release with ACL 2.0. */
 const oldUntil = '5.3.3';
@@ -98,7 +99,7 @@ function incomplete(broker: ConfFile, on: readonly (typeof switches)[number][]):
     return [{ ...diagnosticAt('no-provider', broker, maker, `${maker} without ${provider}`), remedy }];
   }
   const user = on.length === 0 && broker.given('initAuthenticationUser') !== undefined;
-  if (user && broker.commentedOut(switches[0])?.value.trim() === 'true' && broker.given(switches[0]) === undefined) {
+  if (user && isOn(broker.commentedOut(switches[0])?.value.trim()) && broker.given(switches[0]) === undefined) {
     const text = `initAuthenticationUser is set, but ${switches[0]} is not`;
     return [missingSettingDiagnostic('put-out', broker, [switches[0], 'true'], 'initAuthenticationUser', text)];
   }

@@ -13,6 +13,7 @@ import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import type { ParsedAccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { conflictingPasswords } from './passwords.ts';
+import { isOn } from '../../../../base/input/settings-file.ts';
 
 const credentials = 'innerClientAuthenticationCredentials';
 
@@ -153,7 +154,7 @@ const keyOf: Readonly<Record<AuthenticationMode, string>> = {
 };
 
 function isMeant({ facts: { pairs } }: ConfFile): boolean {
-  return pairs.some(({ key, value }) => /^(aclEnable|auth\w+Enabled)$/.test(key) && value.trim() === 'true');
+  return pairs.some(({ key, value }) => /^(aclEnable|auth\w+Enabled)$/.test(key) && isOn(value.trim()));
 }
 
 const proof = { scenario: 'acl-brokers-without-account' };

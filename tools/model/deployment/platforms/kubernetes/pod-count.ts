@@ -1,0 +1,48 @@
+import { type KubernetesResource, sameNamespace } from './manifests.ts';
+import { manyCopies, type Workload } from '../workload.ts';
+
+export type PodCount = Pick<Workload, 'replicas' | 'isCountUnknown' | 'otherCount'> & {
+  /** The name of the autoscaler that decides the number. */
+  readonly autoscaler?: string;
+};
+
+/** The keys with the bounds of each kind of autoscaler. */
+const boundKeys: ReadonlyMap<string, readonly [string, string]> = new Map([
+  ['HorizontalPodAutoscaler', ['minReplicas', 'maxReplicas']],
+  ['ScaledObject', ['minReplicaCount', 'maxReplicaCount']],
+]);
+
+export const isAutoscaler = ({ kind }: KubernetesResource) => boundKeys.has(kind);
+
+/**
+ * How many pods a resource has. A manifest often omits `replicas` because something else sets it, so the default is only assumed.
+ * @param scalers autoscalers and Kustomizations
+ */
+export function podCountOf(resource: KubernetesResource, scalers: readonly KubernetesResource[]): PodCount {
+  const size = resource.tree.at('spec', 'replicas');
+  const replicas = size.number ?? 1;
+  // An autoscaler leaves a stopped workload alone.
+  if (replicas === 0) return { replicas };
+  const autoscaler = scalers.find((one) => scales(one, resource));
+  if (autoscaler !== undefined) {
+    const [min, max] = boundKeys.get(autoscaler.kind)!.map((key) => autoscaler.tree.at('spec', key).number);
+    const bounded = Math.min(Math.max(replicas, min ?? 1), max ?? Infinity);
+    return { replicas: bounded, otherCount: max ?? manyCopies, autoscaler: autoscaler.name };
+  }
+  if (size.number === null)
+    return { replicas, otherCount: manyCopies, isCountUnknown: /[$%@{<]/.test(size.text ?? '') };
+  const override = scalers
+    .flatMap(({ tree }) => tree.at('replicas').items)
+    .find((item) => item.at('name').text === resource.name);
+  return override === undefined ? { replicas } : { replicas, otherCount: override.at('count').number ?? manyCopies };
+}
+
+function scales(scaler: KubernetesResource, resource: KubernetesResource): boolean {
+  const target = scaler.tree.at('spec', 'scaleTargetRef');
+  return (
+    isAutoscaler(scaler) &&
+    target.at('name').text === resource.name &&
+    (target.at('kind').text ?? 'Deployment') === resource.kind &&
+    sameNamespace(scaler, resource)
+  );
+}
