@@ -1963,6 +1963,12 @@
   "如何停止和启动 {0} {1}？它没有可伸缩的副本数，因此其步骤标为“手动操作”。如需准确的命令，请改用 StatefulSet 并重新演练。"
 "How many pods does {0} have now? The steps assume {1}. Keep the autoscaler {2} from changing that number until the last step.":
   "{0} 现在有多少个 Pod？各步骤假定为 {1} 个。在最后一步完成之前，不要让自动伸缩器 {2} 改变这个数量。"
+"How do you keep one pod of {0} stopped? Scaling down would stop other groups too, so its steps say \"By hand\". Give each group its own StatefulSets and rehearse again for exact commands.":
+  "如何让 {0} 的某一个 Pod 保持停止？缩容会同时停止其他组，因此其步骤标为“手动操作”。如需准确的命令，请让每个组使用自己的 StatefulSet 并重新演练。"
+"The container generates this configuration at each start. Make the change in its script, template or variables, so that it reaches only {0}, and deploy it without restarting other servers.":
+  "容器在每次启动时生成此配置。请在其脚本、模板或变量中修改，使改动只作用于 {0}，并在部署时不要重启其他服务。"
+"the generated configuration":
+  "生成的配置"
 "Which image replaces {0} in {1}? The steps need an image of {2} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image {3}=IMAGE.":
   "用哪个镜像取代 {1} 中的 {0}？各步骤需要一个 {2} 的镜像，其用户须能写入存储目录，而你的文件没有表明存在这样的镜像。请加上 --image {3}=IMAGE 重新演练。"
 "Where is mqshutdown in the containers of {0}? The steps need it to stop a {1} cleanly. Make the command in {2} run mq{3} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.":

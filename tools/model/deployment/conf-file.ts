@@ -62,6 +62,8 @@ export interface ConfFacts {
   readonly possibleDefaults?: ReadonlyMap<string, string>;
   /** The container that reads the file, if known. */
   readonly workload?: Workload | null;
+  /** The container that generates the real file, if this one only records its settings. Editing this one has no effect. */
+  readonly generatedBy?: FileLocation;
   /** The script command that starts the process, if known. */
   readonly start?: StartCommand;
   /** A home folder to try in place of an unknown one. */

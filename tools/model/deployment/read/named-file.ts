@@ -44,6 +44,7 @@ export type NamedFile = Pick<
   | 'isCompletable'
   | 'workload'
   | 'start'
+  | 'generatedBy'
 > & {
   /** The release according to the container's image, or to the comment in a saved file. */
   readonly release?: string | null;

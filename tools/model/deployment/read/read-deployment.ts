@@ -20,6 +20,7 @@ import type { ConfFile } from '../conf-file.ts';
 import { unfilledTemplates } from './templates.ts';
 
 export { defaultVersion } from './named-file.ts';
+import { joinedWithContainers, joinedWithStarts } from './saved-settings.ts';
 
 /** The command-line arguments that describe a deployment. Relative paths start at `base`. */
 export interface DeploymentRequest extends FileOptions {
@@ -127,14 +128,19 @@ export function readDeployment(
     throw new SetupError(`${answer} --help has examples.`);
   }
   if (sources.workloads.length === 0) refuseAllDamaged(files);
-  const unresolved = leftOut.filter(({ isUnresolved }) => isUnresolved);
-  const marked = withCompletable(withRewrites(files, [...sources.scripts, ...rest.scripts]), unresolved);
-  const { workloads, auxiliaryFiles } = sources;
+  const rewritten = withRewrites(files, [...sources.scripts, ...rest.scripts]);
+  const found = joinedWithStarts(
+    { files: rewritten, workloads: sources.workloads, leftOut, hosts: request.hosts },
+    sources.starts ?? [],
+  );
+  const joined = joinedWithContainers(found);
+  const unresolved = joined.leftOut.filter(({ isUnresolved }) => isUnresolved);
+  const marked = withCompletable(joined.files, unresolved);
   const deployment = new Deployment(
-    withFacts(request, withReleaseOfMounts(marked, unresolved, request.base)),
+    withFacts({ ...request, hosts: joined.hosts }, withReleaseOfMounts(marked, unresolved, request.base)),
     request.probes,
-    workloads,
-    auxiliaryFiles,
+    joined.workloads,
+    sources.auxiliaryFiles,
     null,
     [],
     unresolved,
@@ -142,7 +148,7 @@ export function readDeployment(
   return {
     deployment,
     clusters: clustersIn(deployment),
-    leftOut,
+    leftOut: joined.leftOut,
     sources: rest.sources,
     ignored: rest.ignored,
     templates,

@@ -9,7 +9,7 @@ import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } f
 import type { DeployedServer } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { inContainerShutdownCommand } from './shutdown-in-container.ts';
-import { adminImage, isScalable } from './unread-inputs.ts';
+import { adminImage, isScalable, stopsOtherGroups } from './unread-inputs.ts';
 import { onDeleteStrategy } from './update-strategy.ts';
 import { kubectl, kubectlOnManifests } from './kubectl.ts';
 import { containerRelease } from './release-edits.ts';
@@ -195,13 +195,13 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   ];
   const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container, context) : null;
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
-  const isEdited =
-    context.isOneByOne || (context.isConfiguredOneByOne && server.hasFile && server.file.facts.within != null);
+  const isInManifest = server.file.facts.within != null || server.file.facts.generatedBy !== undefined;
+  const isEdited = context.isOneByOne || (context.isConfiguredOneByOne && server.hasFile && isInManifest);
   // Apply the image and the ConfigMap first, because the recreated pod gets them at once.
   const recreate = (state: ServerState) => [...(isEdited ? [apply] : []), ...each!.stop(state)];
   const scalesDown = each === null || context.isStoppedTogether;
   const claims = scalesDown ? retainedClaims(server) : null;
-  const isTemplateEdited = context.isConfiguredOneByOne && server.file.facts.within != null && !isInConfigMap(server);
+  const isTemplateEdited = context.isConfiguredOneByOne && isInManifest && !isInConfigMap(server);
   const onDelete = each !== null && (context.isOneByOne || isTemplateEdited) ? onDeleteStrategy(server) : null;
   const diff = [
     textPart(
@@ -239,7 +239,7 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
     start: () => [manualWork('start', t`Let Kubernetes create the pod of ${name} from the current manifest.`)],
   };
   return withSharedRelease(
-    isScalable(server) ? platform : { ...platform, ...byHand },
+    isScalable(server) && !stopsOtherGroups(server, context) ? platform : { ...platform, ...byHand },
     context.joins ? [] : release.sharing,
   );
 }

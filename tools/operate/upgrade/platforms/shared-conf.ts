@@ -1,13 +1,13 @@
 import { t } from '../../../base/text/language.ts';
-import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { isGeneratedFromTemplate, serversSharingConf } from '../site/shared-conf.ts';
 import { othersText } from './file-edits.ts';
 import type { Platform } from './platform.ts';
 
 /**
- * Adds warnings to the platform of a server whose configuration comes from a template, or from a file shared with other
- * servers.
+ * Adds warnings to the platform of a server whose configuration comes from a template or script, or from a file shared with
+ * other servers.
  */
 export function withSharedConf(
   platform: Platform,
@@ -22,6 +22,15 @@ export function withSharedConf(
       conf: () => ({ file, within: t`the file generated from the template`, pathOnHost: null }),
       publishConf: [textPart(t`Do not change the template yet: other hosts may need other settings.`)],
       questions: [...platform.questions, question],
+    };
+  }
+  const { generatedBy } = server.file.facts;
+  if (generatedBy !== undefined) {
+    const edit = t`The container generates this configuration at each start. Make the change in its script, template or variables, so that it reaches only ${server.name}, and deploy it without restarting other servers.`;
+    return {
+      ...platform,
+      conf: () => ({ file: generatedBy.path, within: t`the generated configuration`, pathOnHost: null }),
+      publishConf: [manualWork('edit', edit)],
     };
   }
   const others = serversSharingConf(server, servers);

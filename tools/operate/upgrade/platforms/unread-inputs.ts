@@ -17,6 +17,7 @@ export function unreadInputsOf(server: DeployedServer, context: PlatformContext)
     platform,
     scaling,
     autoscaling,
+    mixedGroups,
     image,
     binFolder,
     address,
@@ -54,6 +55,25 @@ function scaling(server: DeployedServer): UnreadInput[] {
   if (isScalable(server)) return [];
   const { resource, owner } = server.container!.workload.pods!;
   const question = t`How do you stop and start the ${resource} ${owner}? It has no replicas to scale, so its steps say "By hand". Run it as a StatefulSet and rehearse again for exact commands.`;
+  return [{ question }];
+}
+
+/** Whether the plan stops the broker's group as a whole, although scaling down would also stop pods of other groups. */
+export function stopsOtherGroups(
+  { container, group: own }: DeployedServer,
+  { servers, isStoppedTogether }: PlatformContext,
+): boolean {
+  const pods = container?.workload.pods;
+  if (!isStoppedTogether || own === null || pods === undefined || pods.names.length < 2) return false;
+  return servers.some((other) => {
+    const { owner, namespace } = other.container?.workload.pods ?? {};
+    return owner === pods.owner && namespace === pods.namespace && other.group !== null && other.group !== own;
+  });
+}
+
+function mixedGroups(server: DeployedServer, context: PlatformContext): UnreadInput[] {
+  if (!stopsOtherGroups(server, context)) return [];
+  const question = t`How do you keep one pod of ${server.container!.workload.pods!.owner} stopped? Scaling down would stop other groups too, so its steps say "By hand". Give each group its own StatefulSets and rehearse again for exact commands.`;
   return [{ question }];
 }
 

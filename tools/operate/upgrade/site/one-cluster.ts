@@ -11,7 +11,7 @@ const namedMost = 3;
 /** Adds the way that needs no guessing to an error about files that do not describe their servers. */
 export function withLiveAlternative(refusal: SetupError): SetupError {
   return new SetupError(
-    `${refusal.message}\nOr let the running servers report their settings, and rehearse with the folder that this writes. The runbook then does not know how they are started:\n  ${liveCommand()}`,
+    `${refusal.message}\nOr let the running servers report their settings, and rehearse with these files and the folder that this writes:\n  ${liveCommand()}`,
     { cause: refusal },
   );
 }

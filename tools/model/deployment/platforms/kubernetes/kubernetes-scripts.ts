@@ -88,17 +88,23 @@ export function addedByScripts(
   role: Role,
   pod: string | null,
 ): PlacedLine[] {
-  // Scripts name a server after its pod, or after the ordinal of that pod.
-  const forPod = (value: string) =>
-    pod === null
-      ? value
-      : value.replaceAll('${HOSTNAME##*-}', pod.split('-').at(-1)!).replaceAll(/\$(HOSTNAME\b|\{HOSTNAME\})/g, pod);
   return mounted
     .filter(({ target }) => words.some((word) => word.includes(target)))
     .flatMap(({ map, entry }) =>
       writtenFiles(readShell(entry.text ?? '', entry.textLine))
         .flatMap(({ lines }) => settingsIn(lines))
         .filter(({ key }) => Object.hasOwn(keysOfRole[role], key))
-        .map(({ key, value, line }) => ({ key, value: forPod(value), line, path: map.path, isUnresolved: true })),
+        .map(({ key, value, line }) => ({
+          key,
+          value: pod === null ? value : withPodName(value, pod),
+          line,
+          path: map.path,
+          isUnresolved: true,
+        })),
     );
+}
+
+/** Scripts name a server after its pod, or after the ordinal of that pod. */
+export function withPodName(value: string, pod: string): string {
+  return value.replaceAll('${HOSTNAME##*-}', pod.split('-').at(-1)!).replaceAll(/\$(HOSTNAME\b|\{HOSTNAME\})/g, pod);
 }

@@ -59,6 +59,11 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
       workload?.pods !== undefined && server.file.facts.within != null ? confLinesAfterPlan : confLinesAtLastStart;
     const { removed, added } = differences(server.file.facts.pairs, linesOf(script, member, server.file));
     if (!server.hasFile || removed.length + added.length === 0) continue;
+    const { generatedBy } = server.file.facts;
+    if (generatedBy !== undefined) {
+      edit(generatedBy.path, null);
+      continue;
+    }
     const changes = of(server.file.path, isGeneratedFromTemplate(server) ? server : null);
     changes.isExact &&= !conflicts.has(confIdOf(server)) && workload?.kind !== 'operator';
     changeSettings(changes, server, removed, added);

@@ -1,0 +1,188 @@
+// Joins two sources where a script or template generates the configurations: each server's settings come from a file of
+// `doctor --live --save`, and its start command from the manifest, Compose file, script or unit.
+import path from 'node:path';
+import { ConfFile } from '../conf-file.ts';
+import type { FileLocation, LeftOut, PlacedLine, StartCommand, Workload } from '../platforms/workload.ts';
+import { Assignments } from './assignments.ts';
+import { type Instance, isNamedAfter, matchContainers } from './container-matches.ts';
+import { defaultVersion, type NamedFile } from './named-file.ts';
+import { releaseOfImage } from '../platforms/image.ts';
+import { isIpAddress } from '../host.ts';
+import { ownAddressKeys } from '../assumptions.ts';
+
+interface Found {
+  readonly files: readonly NamedFile[];
+  readonly workloads: readonly Workload[];
+  readonly leftOut: readonly LeftOut[];
+  /** The arguments of --host, except those that have assigned a file to its container. */
+  readonly hosts: readonly string[];
+}
+
+const isStandalone = ({ workload, start, within, role }: NamedFile) =>
+  (workload ?? start ?? within) == null && role !== 'proxy';
+const isAt = (one: FileLocation, other: FileLocation) => one.path === other.path && one.line === other.line;
+
+/** A saved file names its release. If the server reported none, the file is recognized by its name and folder. */
+function savedAmong(files: readonly NamedFile[]): Set<NamedFile> {
+  const alone = files.filter(isStandalone);
+  const folders = new Set(alone.flatMap((file) => (file.release == null ? [] : path.dirname(file.path))));
+  const isBeside = ({ path: file, role }: NamedFile) =>
+    role !== 'broker' && folders.has(path.dirname(file)) && path.basename(file).startsWith(`${role}-`);
+  return new Set(alone.filter((file) => file.release != null || isBeside(file)));
+}
+
+/** Gives saved files the only start command of their role, if its own file is missing: every host has a copy of that command. */
+export function joinedWithStarts(found: Found, starts: readonly StartCommand[]): Found {
+  const saved = savedAmong(found.files);
+  const used = [...Map.groupBy(saved, ({ role }) => role)].flatMap(([role, own]) => {
+    const [start, other] = starts.filter((one) => one.role === role);
+    const hosts = own.map((file) => file.pairs.find(({ key }) => key === 'brokerIP1')?.value ?? file.path);
+    const isOnly = other === undefined && found.workloads.every((one) => one.role !== role);
+    return start?.reads === 'absent' && isOnly && new Set(hosts).size === own.length
+      ? [{ ...start, reads: 'file' as const }]
+      : [];
+  });
+  const withStart = (file: NamedFile) => {
+    const start = saved.has(file) ? used.find(({ role }) => role === file.role) : undefined;
+    return start === undefined ? file : { ...file, start };
+  };
+  const leftOut = found.leftOut.filter((item) => !used.some((start) => isAt(item, start)));
+  return { ...found, files: found.files.map(withStart), leftOut };
+}
+
+/**
+ * Replaces the generated configuration of each workload whose containers all have a saved file. A copy of the generated file
+ * that is named after its pod counts as saved.
+ */
+export function joinedWithContainers(found: Found): Found {
+  const instances = instancesOf(found);
+  const generated = instances.filter(isGenerated);
+  if (generated.length === 0) return found;
+  const given = new Assignments('--host', found.hosts, found.files);
+  const saved = savedFor(generated, found.files, given);
+  if (saved.size === 0) return found;
+  const matches = matchContainers([...saved.keys()], instances);
+  let result = found;
+  for (const [workload, own] of Map.groupBy(instances, (one) => one.workload)) {
+    const ofRole = [...saved].filter(([file]) => file.role === workload.role).map(([, file]) => file);
+    const matched = own.flatMap((one) => saved.get(matches.get(one)!) ?? []);
+    if (matched.length === own.length) result = joined(result, own, matched);
+    else if (areInterchangeable(ofRole, own, instances))
+      result = joined(result, [{ ...own[0]!, name: workload.name }], ofRole);
+    else if (ofRole.length > 0)
+      result = withUnmatched(
+        result,
+        own.filter((one) => !matches.has(one)),
+      );
+  }
+  const used = new Set(found.files.filter((file) => !result.files.includes(file)).map((file) => given.of(file)?.text));
+  return { ...result, hosts: found.hosts.filter((text) => !used.has(text)) };
+}
+
+function instancesOf({ files, workloads }: Found): Instance[] {
+  const declared = new Map(files.map((file) => [file.workload, file]));
+  return workloads.flatMap((workload) => {
+    const { kind, role, name, replicas, pods } = workload;
+    if (kind === 'operator' || role === 'proxy') return [];
+    const first = Math.max(0, pods?.names.indexOf(name) ?? 0);
+    const podNames = pods?.names.slice(first, first + replicas) ?? [];
+    const names = podNames.length === 0 && (replicas === 1 || role === 'namesrv') ? [name] : podNames;
+    return names.map((own) => ({ name: own, workload, declared: declared.get(workload) }));
+  });
+}
+
+function isGenerated({ declared }: Instance): boolean {
+  return (
+    declared === undefined ||
+    declared.isPartial === true ||
+    declared.rewrittenAt !== undefined ||
+    declared.pairs.some(({ isUnresolved }) => isUnresolved)
+  );
+}
+
+function savedFor(
+  generated: readonly Instance[],
+  files: readonly NamedFile[],
+  given: Assignments,
+): Map<ConfFile, NamedFile> {
+  const saved = savedAmong(files);
+  const pods = generated.filter(({ name, workload }) => workload.pods?.names.includes(name));
+  return new Map(
+    files.filter(isStandalone).flatMap((file) => {
+      const host = given.of(file)?.value ?? null;
+      const conf = new ConfFile({ ...file, host, version: file.release ?? defaultVersion, versionGiven: false });
+      return saved.has(file) || pods.some((pod) => isNamedAfter(conf, pod)) ? [[conf, file] as const] : [];
+    }),
+  );
+}
+
+/** NameServers with equal settings need not be told apart, if one workload can run them all. */
+function areInterchangeable(files: readonly NamedFile[], own: readonly Instance[], all: readonly Instance[]): boolean {
+  const { workload } = own[0]!;
+  const settings = new Set(
+    files.map(({ pairs }) =>
+      pairs
+        .map(({ key, value }) => `${key}=${value}`)
+        .sort()
+        .join('\n'),
+    ),
+  );
+  const isOnly = all.every((one) => one.workload === workload || one.workload.role !== 'namesrv');
+  return workload.role === 'namesrv' && isOnly && settings.size === 1 && files.length <= workload.replicas;
+}
+
+/** @param saved the file of each instance, followed by any that repeat it */
+function joined(
+  { files, workloads, leftOut, hosts }: Found,
+  instances: readonly Instance[],
+  saved: readonly NamedFile[],
+): Found {
+  const { workload, declared } = instances[0]!;
+  const own = isGenerated(instances[0]!)
+    ? instances.map((one, i) => inContainer(saved[i]!, one, instances.length > 1))
+    : [];
+  const why = `${workload.path}:${workload.line} describes the same server`;
+  const repeated = saved.slice(own.length).map((file) => ({ path: file.path, line: 1, why }));
+  const others = files.filter((file) => !saved.includes(file));
+  if (own.length === 0) return { hosts, files: others, workloads, leftOut: [...leftOut, ...repeated] };
+  // A ConfigMap entry that only a script reads is an input of the generated file, and not a further server.
+  const isSource = (file: NamedFile) =>
+    file === declared ||
+    (file.role === workload.role &&
+      file.workload === null &&
+      file.within != null &&
+      file.rewrittenAt !== undefined &&
+      file.start === undefined);
+  return {
+    hosts,
+    files: [...others.filter((file) => !isSource(file)), ...own],
+    workloads: workloads.flatMap((one) => (one === workload ? own.map((file) => file.workload!) : one)),
+    leftOut: [...leftOut.filter((item) => !isAt(item, workload)), ...repeated],
+  };
+}
+
+function inContainer(file: NamedFile, { name, workload, declared }: Instance, isOneOfSeveral: boolean): NamedFile {
+  // A broker reports its container's address by default. That changes with each restart, so the steps must use the name.
+  const isOwnAddress = ({ key, value }: PlacedLine) =>
+    ownAddressKeys.has(key) &&
+    isIpAddress(value) &&
+    !workload.onHostNetwork &&
+    workload.ports.length === 0 &&
+    declared?.pairs.some((pair) => pair.key === key && pair.value.trim() === value) !== true;
+  const { path: source, line } = workload.command ?? workload;
+  return {
+    ...file,
+    pairs: file.pairs.filter((pair) => !isOwnAddress(pair)),
+    release: file.release ?? releaseOfImage((workload.pods ?? workload.docker)!.image),
+    workload: isOneOfSeveral ? { ...workload, name, replicas: 1 } : workload,
+    generatedBy: { path: source, line },
+  };
+}
+
+function withUnmatched(found: Found, instances: readonly Instance[]): Found {
+  const { name, workload } = instances[0]!;
+  const lookup = workload.pods === undefined ? 'docker inspect' : 'kubectl get pods -o wide';
+  const why = `no saved file clearly belongs to ${instances.map((one) => one.name).join(', ')}. Look up the addresses with ${lookup}, and assign each file with an option such as --host FILE=${name}`;
+  const item = { path: workload.path, line: workload.line, why, isUnresolved: true } as const;
+  return { ...found, leftOut: [item, ...found.leftOut.filter((one) => !isAt(one, workload))] };
+}
