@@ -89,7 +89,7 @@ CTL-UPG-02: [every step of the plan succeeds, every group can fail over, is stor
 CTL-UPG-03: [the upgraded master, the upgraded slaves, every step of the plan succeeds, every group can fail over, is stored and was delivered]
 CTL-UPG-04: [the upgraded master, the upgraded slaves, is stored and was delivered, the slave lacked are lost]
 CTL-UPG-05: [exits or has an empty commit log]
-CTL-UPG-06: [the upgraded master, the upgraded slaves, is stored and was delivered]
+CTL-UPG-06: [the upgraded master, the upgraded slaves, still has that topic, is stored and was delivered]
 CTL-UPG-07: [every step of the plan succeeds, is stored and was delivered]
 CTL-UPG-08: [every group can fail over, is stored and was delivered]
 CTL-UPG-09: [every step of the plan succeeds]

@@ -4,6 +4,7 @@ import type { SiteShape } from '../tools/lab/upgrade/cluster-site.ts';
 import { type UpgradeAction, type UpgradeOutcome, upgradeOutcomes } from '../tools/lab/upgrade/plan-phrases.ts';
 import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/upgrade/spelled-plan.ts';
 import { assertLogIsUnread } from '../tools/lab/upgrade/unread-log.ts';
+import { awaitUnusedMetadata, createUnusedMetadata } from '../tools/lab/upgrade/unused-metadata.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
@@ -98,5 +99,19 @@ Then(
   afterAction,
   async function (this: SwitchlabWorld) {
     await assertLogIsUnread(this.upgrade, { deadlineMs: this.profile.deadlines.online });
+  },
+);
+
+const unusedMetadata = 'a topic and a consumer group that no client uses';
+
+Given(unusedMetadata, afterCluster, async function (this: SwitchlabWorld) {
+  await createUnusedMetadata(this.upgrade.site, { deadlineMs: this.profile.deadlines.online });
+});
+
+Then(
+  'every replica still has that topic and that consumer group',
+  after(unusedMetadata),
+  async function (this: SwitchlabWorld) {
+    await awaitUnusedMetadata(this.upgrade.site, { deadlineMs: this.profile.deadlines.online });
   },
 );

@@ -27,8 +27,9 @@ Feature: Upgrade from DLedger to controller mode
 
   @CTL-UPG-06
   Rule: A drained DLedger group starts empty and keeps its topics and consumer groups
+    A message of an emptied store counts as stored if it was delivered before.
 
-    @id:dledger-emptied @guide
+    @id:dledger-emptied
     Scenario: emptying a DLedger group while another group takes the traffic loses no message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
       When the operator forbids writes to the group
@@ -45,6 +46,26 @@ Feature: Upgrade from DLedger to controller mode
       When the other groups are upgraded in the same way
       Then every acknowledged message is stored and was delivered
 
+    @id:dledger-emptied-keeps-metadata @guide
+    Scenario: an emptied DLedger group keeps its topics and consumer groups, and can fail over
+      Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
+      And a topic and a consumer group that no client uses
+      When the operator forbids writes to the group
+      And the operator waits until every message of the group is consumed
+      And the operator stops all replicas
+      And the operator empties each store except for topics.json and subscriptionGroup.json
+      And the operator installs the new release
+      And the operator enables controller mode
+      And the operator allows writes again
+      And the operator starts the old master
+      Then the upgraded master is elected
+      And the upgraded master accepts writes
+      When the operator starts the slaves
+      Then the upgraded slaves join the SyncStateSet
+      And every replica still has that topic and that consumer group
+      And every group can fail over
+      And every acknowledged message is stored and was delivered
+
   @CTL-UPG-07
   Rule: A new group replaces a drained DLedger group
 
@@ -56,7 +77,7 @@ Feature: Upgrade from DLedger to controller mode
       And every acknowledged message is stored and was delivered
 
   @CTL-UPG-05
-  Rule: A DLedger store cannot be reused: a broker in controller mode refuses to start on it
+  Rule: A DLedger store cannot be reused in controller mode
 
     @id:dledger-in-place-refused
     Scenario: the rehearsal stops before a DLedger store is opened in place

@@ -57,6 +57,8 @@ Feature: Upgrade from classic master/slave to controller mode
 
   @CTL-UPG-04
   Rule: With unequal logs the old master must start first, or messages that only it has are lost
+    The guide offers this order as a way into controller mode, so the group must also be able to fail over afterwards. Where it
+    cannot, make the logs equal first: starting a slave first is never better.
 
     @id:upgrade-master-first @guide
     Scenario: no message is lost when the old master starts first after an upgrade

@@ -32,12 +32,13 @@ Apache's guide to deploying controller mode (主备自动切换模式部署) mak
 
 ${totals.join('\n')}
 
-"Reference" is Switchlab's own server, and "patched" has [our patches](../patches.md). To get these [verdicts](../results.md#statements)
+"Reference" is Switchlab's own server, and "patched" has [our patches](../patches.md). Runs shorten the timeouts, except in the scenarios on defaults. To get these [verdicts](../results.md#statements)
 yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.
 
 ## The compatibility table
 
 Each cell has what the guide says, and the verdict. "New" is the tested build, and "old" is 4.9.7, or the reference's model of it.
+All cells are scenarios of [one feature](../../features/compatibility/table.feature).
 
 ${compatibility(columns)}
 
@@ -115,7 +116,7 @@ function contradicted(sections: readonly Section[], columns: Columns): string {
     );
     return causes.length === 0
       ? []
-      : `<a id="${id.toLowerCase()}"></a>**"${markdownText(text)}"** (${id})\n\n${causes.join('\n')}`;
+      : `<a id="${id.toLowerCase()}"></a>**${markdownText(text)}** (${id})\n\n${causes.join('\n')}`;
   });
   return entries.join('\n\n') || 'No statement was contradicted.';
 }

@@ -4,7 +4,7 @@
 // - Any other failure counts against the statements that have the failed step as a check.
 // - A statement holds only if each of its checks passed. A scenario that ended before a check says nothing about it.
 import { namesScenario } from '../../../lab/judge/credit/credit.ts';
-import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { isGrave, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { refersTo } from '../../../model/known-issues/signature.ts';
 import { type Check, performs, type Section, type Statement, statementSections } from './sections.ts';
 
@@ -76,7 +76,10 @@ export function contradictionsOf(statement: Statement, outcomes: readonly Outcom
   ];
 }
 
-/** The issue that showed most often comes first. Each names its own scenario if possible, since that reproduces it most reliably. */
+/**
+ * An issue that needs no coincidence comes first, and then the one that showed most often. Each names its own scenario if possible,
+ * since that reproduces it most reliably.
+ */
 function byIssues(id: string, outcomes: readonly Outcome[]): Contradiction[] {
   const shown = outcomes.flatMap((outcome) =>
     outcome.issues.filter((issue) => contradicts(issue, id)).map((issue) => ({ when: issue.title, issue, outcome })),
@@ -84,7 +87,12 @@ function byIssues(id: string, outcomes: readonly Outcome[]): Contradiction[] {
   const isOwn = ({ outcome }: Contradiction) => outcome.statements.includes(id);
   const isProof = ({ issue, outcome }: Contradiction) => refersTo(issue?.proof?.scenario ?? '', outcome.scenario);
   return [...Map.groupBy(shown, ({ issue }) => issue.id).values()]
-    .sort((a, b) => b.filter(isOwn).length - a.filter(isOwn).length || b.length - a.length)
+    .sort(
+      (a, b) =>
+        Number(isGrave(b[0]!.issue)) - Number(isGrave(a[0]!.issue)) ||
+        b.filter(isOwn).length - a.filter(isOwn).length ||
+        b.length - a.length,
+    )
     .map((same) => same.filter(isOwn).find(isProof) ?? same.find(isOwn) ?? same.find(isProof) ?? same[0]!);
 }
 
