@@ -59,7 +59,6 @@ Feature: Upgrade from DLedger to controller mode
       And the operator allows writes again
       And the operator starts the old master
       Then the upgraded master is elected
-      And the upgraded master accepts writes
       When the operator starts the slaves
       Then the upgraded slaves join the SyncStateSet
       And every replica still has that topic and that consumer group

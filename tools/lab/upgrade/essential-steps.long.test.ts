@@ -81,3 +81,11 @@ test('a loss in an upgrade names the broker that acknowledged each message', asy
     [['broker-a-0', count]],
   );
 });
+
+test('the audit of an unfinished plan does not count the messages of a drained store as lost', async () => {
+  await using folder = await temporaryFolder();
+  await using trial = await startTrial('dledger-emptied', 1, folder.path);
+  await trial.run(trial.runner.script.find(({ action }) => action.verb === 'clear')!.number);
+  assert.equal(trial.result.outcome, 'stopped');
+  await assert.doesNotReject(trial.auditMessages());
+});

@@ -58,6 +58,10 @@ export class DelayedLoad implements AsyncDisposable {
     return this.#rounds.flatMap(({ receipts }) => receipts);
   }
 
+  get receivedKeys(): string[] {
+    return Array.from(this.#consumer.received.values(), ({ key }) => key);
+  }
+
   on(): void {
     if (this.#running !== null) return;
     this.#consumer.fails = true;

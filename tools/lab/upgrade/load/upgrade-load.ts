@@ -231,7 +231,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       served,
       wait: 'full',
       group: this.#group,
-      sacrificed: keysOf(isHarmful ? this.attempts : []),
+      sacrificed: keysOf(isHarmful ? this.attempts : this.#drained),
     } as const;
     return [
       ...this.#history.record({ ...reading, kind: 'message', sent: this.attempts }).violations,
@@ -260,6 +260,15 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   get #ledger(): Ledger {
     return this.#traffic.ledger;
+  }
+
+  /** The messages that were delivered, and whose store the plan then discarded. */
+  get #drained(): SendReceipt[] {
+    const delayed = this.#delayed instanceof DelayedLoad ? this.#delayed.receivedKeys : [];
+    const delivered = new Set([...this.#ledger.tally.deliveredKeys, ...delayed]);
+    return [...this.attempts, ...this.#delayedSends].filter(
+      ({ key, brokerName, answeredMs }) => delivered.has(key) && answeredMs <= (this.#givenUp.get(brokerName) ?? 0),
+    );
   }
 
   get #delayedSends(): readonly SendReceipt[] {
