@@ -1,4 +1,4 @@
-title: While a slave hangs, producers receive checks for transactions that have just ended, and a second commit delivers the message twice.
+title: While a slave hangs, producers can receive checks for transactions that have just ended, and a second commit delivers the message twice.
 harm: doubled
 role: broker
 hits:
@@ -23,5 +23,6 @@ shows:
       - { kind: violation, check: [committed-once] }
     sometimes: true
 note: >-
-  With a hang of 10 s, one of three runs stored the commits of the last 0.4 s before it twice, after a check 4 s into the hang. None
-  of three did with a transactionTimeOut that outlasts the hang.
+  Observed in one of three runs with a hang of 10 s and a check every 4 s: exactly the commits of the last 0.4 s before the hang were checked
+  during it, and stored twice. The cause is inferred from that and from the source. An earlier failure of pending-slave-hangs fits, but its
+  logs were not kept.

@@ -609,8 +609,8 @@
   "主备切换后，生产者会收到已结束事务的回查，再次提交会使消息投递两次。"
 "A POP acknowledgement that was not stored or replicated is reported as successful, and the message is delivered again.":
   "未能存储或复制的 POP 确认也会报告成功，消息随后被再次投递。"
-"While a slave hangs, producers receive checks for transactions that have just ended, and a second commit delivers the message twice.":
-  "Slave 挂起期间，生产者会收到刚结束的事务的回查，再次提交会使消息被投递两次。"
+"While a slave hangs, producers can receive checks for transactions that have just ended, and a second commit delivers the message twice.":
+  "Slave 挂起期间，生产者可能收到刚结束的事务的回查，再次提交会使消息被投递两次。"
 "While a slave hangs, POP consumers can receive messages again that they have acknowledged or made invisible.":
   "Slave 挂起期间，POP 消费者可能再次收到已确认或已设为不可见的消息。"
 "After a failover, POP consumers receive the messages of the last 10 seconds again, even acknowledged ones.":

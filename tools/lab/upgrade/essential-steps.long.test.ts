@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { parse, stringify } from 'yaml';
 import { failureDetails } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { until } from '../../base/waiting/until.ts';
 import { prepareTargets } from '../cluster/prepare-targets.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { readProfile } from '../settings/profile.ts';
@@ -82,10 +83,20 @@ test('a loss in an upgrade names the broker that acknowledged each message', asy
   );
 });
 
-test('the audit of an unfinished plan does not count the messages of a drained store as lost', async () => {
-  await using folder = await temporaryFolder();
-  await using trial = await startTrial('dledger-emptied', 1, folder.path);
-  await trial.run(trial.runner.script.find(({ action }) => action.verb === 'clear')!.number);
-  assert.equal(trial.result.outcome, 'stopped');
-  await assert.doesNotReject(trial.auditMessages());
+test('the audit of an unfinished plan counts a message of an emptied store as lost only if it was still pending', async () => {
+  const audit = async (...without: string[]) => {
+    await using folder = await temporaryFolder();
+    await using trial = await startTrial(writePlanWithout('dledger-emptied', without, folder.path), 1, folder.path);
+    await until(
+      'the first delayed messages are due',
+      () => trial.load.attempts.length,
+      (sent) => sent > 150,
+      { deadlineMs: 60_000 },
+    );
+    await trial.run(trial.runner.script.find(({ action }) => action.verb === 'clear')!.number);
+    assert.equal(trial.result.outcome, 'stopped');
+    await trial.auditMessages();
+  };
+  await audit();
+  await assert.rejects(audit('nothing pending'), /not delivered/);
 });

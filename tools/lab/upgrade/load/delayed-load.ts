@@ -58,8 +58,8 @@ export class DelayedLoad implements AsyncDisposable {
     return this.#rounds.flatMap(({ receipts }) => receipts);
   }
 
-  get receivedKeys(): string[] {
-    return Array.from(this.#consumer.received.values(), ({ key }) => key);
+  get completedKeys(): string[] {
+    return this.#consumer.completed;
   }
 
   on(): void {

@@ -25,6 +25,7 @@ export class RetryingConsumer implements AsyncDisposable {
   readonly #operator: Operator;
   readonly #delayLevel: number;
   readonly #loop: BackgroundLoop;
+  readonly #retryKeys = new Map<string, string>();
   readonly #failedMs = new Map<string, number>();
 
   constructor(site: Pick<Site, 'client'>, delayLevel: number) {
@@ -33,6 +34,11 @@ export class RetryingConsumer implements AsyncDisposable {
     this.#loop = followQueues(this.#operator, delayedConsumers, pauseMs, (message, from) =>
       this.#consume(message, from),
     );
+  }
+
+  /** The keys of the received messages, without those whose retry is still pending. */
+  get completed(): string[] {
+    return [...this.received.keys()].filter((key) => this.received.has(this.#retryKeys.get(key) ?? key));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -53,7 +59,10 @@ export class RetryingConsumer implements AsyncDisposable {
       delayLevel: this.#delayLevel,
     };
     await this.#operator.sendBack(address, failed).then(
-      () => this.retries.push({ key: retryKeyOf(message), address, acceptedMs: Date.now() }),
+      () => {
+        this.retries.push({ key: retryKeyOf(message), address, acceptedMs: Date.now() });
+        this.#retryKeys.set(key, retryKeyOf(message));
+      },
       // A broker that refuses writes refuses retries too. Apache's consumers then keep the message themselves.
       ignoreUnlessLabBug,
     );

@@ -264,7 +264,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   /** The messages that were delivered, and whose store the plan then discarded. */
   get #drained(): SendReceipt[] {
-    const delayed = this.#delayed instanceof DelayedLoad ? this.#delayed.receivedKeys : [];
+    const delayed = this.#delayed instanceof DelayedLoad ? this.#delayed.completedKeys : [];
     const delivered = new Set([...this.#ledger.tally.deliveredKeys, ...delayed]);
     return [...this.attempts, ...this.#delayedSends].filter(
       ({ key, brokerName, answeredMs }) => delivered.has(key) && answeredMs <= (this.#givenUp.get(brokerName) ?? 0),

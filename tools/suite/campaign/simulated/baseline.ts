@@ -18,7 +18,7 @@ export async function failsOnBaseline(
   const { verdict, cause, error, run: other } = await baseline.run(schedule);
   const harmOf = (one: JudgedRun['run']) => [
     one?.played.length,
-    one?.violations.map(({ check, id, keys, fields }) => [check, id, keys, fields]),
+    one?.violations.map(({ check, id, keys, fields, summary }) => [check, id, keys, fields, summary]),
   ];
   const isSame = verdict === 'fail' && isDeepStrictEqual(harmOf(other), harmOf(run));
   journal.addRerun({ of: 'baseline', schedule, verdict, cause, error, isSame, startedMs, endedMs: Date.now() });

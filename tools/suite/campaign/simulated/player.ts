@@ -152,7 +152,7 @@ export class Player {
     return next !== undefined && (await this.#group.elect(next));
   }
 
-  /** The controller should refuse. If it does not, the next check finds what the new master lacks. */
+  /** The controller should refuse. If it does not, the next check finds the loss in a synchronous group. */
   async #electOutsider(): Promise<boolean> {
     const { cluster, observer } = this.#group;
     const outsider = cluster.electable.find(({ name }) => observer.record?.inSync.includes(name) === false);

@@ -104,9 +104,12 @@ class Search {
   async #isInherited(judged: JudgedRun): Promise<boolean> {
     const { baseline: build, journal, interrupted, stop } = this.#options;
     if (build === undefined) return false;
-    // The time limit must not discard a failure that has been seen.
+    // Neither the time limit nor a signal may discard a failure that has been seen.
     await using runner = new Runner({ ...this.#options, build, stop: interrupted ?? stop });
-    return await failsOnBaseline(judged, runner, journal);
+    return await failsOnBaseline(judged, runner, journal).catch((thrown: unknown) => {
+      if (interrupted?.aborted) return false;
+      throw thrown;
+    });
   }
 
   /** Records a finding with its evidence, unless the journal has one with the same key. */

@@ -40,3 +40,9 @@ test('the rate counts the time of reruns, and not their faults', () => {
   const text = renderSimulatedSummary(results([passed], [replay]), { replay: String, confirm: String });
   assert.match(text, /10 faults checked in 2\.0 min: 300 an hour, including the time of 1 rerun\./);
 });
+
+test('another violation that shows while a finding shrinks is reported', () => {
+  const other = { ...replay, of: 'violation-1', verdict: 'fail', cause: { text: 'logs differ', isKnown: false } };
+  const text = renderSimulatedSummary(results([passed], [other, other]), { replay: String, confirm: String });
+  assert.match(text, /while shrinking.*\n- logs differ \(2 reruns\)/);
+});

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { counted } from '../../../base/text/units.ts';
 import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry } from '../journal.ts';
@@ -36,6 +37,7 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
         .filter(({ simulated }) => simulated?.isInherited)
         .map(({ cause, schedule }) => `- ${cause!.text}, at seed ${schedule.seed}`),
     ),
+    ...section('Other violations while shrinking, whose schedules are in reruns.ndjson:', strayLines(results)),
     ...section('Without a verdict:', errorLines(results)),
     ...section(
       'Known issues that fit a failure, which ends its cluster before the last check of deliveries:',
@@ -61,6 +63,19 @@ function findingLines(
     : 'Resume the campaign to shrink it further.';
   const lines = [state, cluster, ...(story.length > storyLines ? ['…'] : []), ...story.slice(-storyLines)];
   return ['', `${number}. ${cause} (${counted(clusters, 'cluster')})`, ...lines.map((line) => `   ${line}`)];
+}
+
+function strayLines({ findings, reruns }: Results): string[] {
+  const others = reruns.filter(
+    ({ of, verdict, cause }) =>
+      verdict === 'fail' &&
+      !['replay', 'baseline'].includes(of) &&
+      !findings.some(({ key }) => isDeepStrictEqual(key, cause?.key)),
+  );
+  return Array.from(
+    Map.groupBy(others, ({ cause }) => JSON.stringify(cause?.key)).values(),
+    (same) => `- ${same[0]!.cause!.text} (${counted(same.length, 'rerun')})`,
+  );
 }
 
 function errorLines({ entries, reruns }: Results): string[] {
