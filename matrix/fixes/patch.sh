@@ -1,5 +1,6 @@
 #!/bin/sh
 # Applies the patches in series/ to Apache RocketMQ's sources, which Maven downloads. See docs/patches.md.
+# For developers, the word "drafts" in place of the issues adds drafts/, whose files replace those of the same name.
 set -eu
 export LC_ALL=C
 release=5.5.1
@@ -35,13 +36,18 @@ sha256() {
   if command -v sha256sum > /dev/null; then sha256sum; else shasum -a 256; fi | cut -d ' ' -f 1
 }
 
-# Whether standard input has the hash that series/checksums.txt lists under this name.
+# Whether standard input has the hash that a checksums.txt lists under this name.
 has_checksum() {
-  grep -qxF "$(sha256)  $1" "$here/series/checksums.txt"
+  grep -qxF "$(sha256)  $1" "$here"/*/checksums.txt
 }
 
 select_patches() {
   mkdir selected
+  if [ "$*" = drafts ]; then
+    for patch in "$here"/series/*.edit "$here"/drafts/*.edit; do cp -f "$patch" selected; done
+    modules=$(files_of selected/*.edit | cut -d / -f 1 | uniq)
+    return
+  fi
   [ $# -gt 0 ] || cp "$here"/series/*.edit selected
   for issue; do
     patch=$(grep -lxF "Fixes: $issue" "$here"/series/*.edit) || fail "There is no patch for \"$issue\". --help lists the issues."
@@ -209,7 +215,7 @@ case ${1:-} in
     printf '\nBuild %s is written to %s\n' "$(series_digest)" "$to"
     echo 'Set allAckInSyncStateSet=true and timerEnableRetryUntilSuccess=true on every broker. No configuration file was changed.'
     ;;
-  '' | -*) fail "$(usage)" ;;
+  '' | -* | drafts) fail "$(usage)" ;;
   *)
     select_patches "$1"
     fetch_sources

@@ -45,7 +45,7 @@ async function preparePatches(targets: readonly Target[], { fixes = [] }: CodeCh
   const target = targets.find((one) => patchesFor(one, fixes).length > 0);
   if (target === undefined) return;
   await target.prepare();
-  usePatchedRelease(await buildPatchedRelease(target.jars!, patchesFor(target, fixes)));
+  usePatchedRelease(await buildPatchedRelease(target, fixes));
 }
 
 function ruleFilesOf(target: Target, { fixes = [], labDefect }: CodeChanges): string[] {
