@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { hasRules, isSuperseded } from '../../model/known-issues/builds.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest } from '../../model/known-issues/patches.ts';
-import { seriesOf } from './build-issues.ts';
+import { simulatedIssues } from '../../model/known-issues/simulated-issues.ts';
+import { patchedIssues, ruledOutIssues, seriesOf } from './build-issues.ts';
 import { fixFile, fixFilesFor, fixIds, selectFixes } from './fixes.ts';
 import { parseTargets } from './targets.ts';
 
@@ -39,4 +41,16 @@ test('"patches" selects the whole series and no rules, and only where the series
   assert.equal(seriesOf(target, { fixes }), seriesDigest());
   assert.notEqual(seriesOf(target, { fixes: [since54] }), seriesDigest());
   assert.throws(() => select('patches', 'apache:5.5.0'), /needs --target 5\.5\.1/);
+});
+
+test('"drafts" selects a build that rules out the issues of its patches, and that cannot be published', () => {
+  const [target, fixes] = [parseTargets('apache:5.5.1').new, select('drafts', 'apache:5.5.1')];
+  const patches = patchedIssues([target], { fixes });
+  const build = { release: '5.5.1', fixes, patches, series: seriesOf(target, { fixes }) };
+  assert.deepEqual([fixFilesFor(target, fixes), hasRules(build), isSuperseded(build)], [[], false, true]);
+  for (const id of ['recopied-log-not-queued', 'split-handshake-loses-slave-id'])
+    assert.ok(ruledOutIssues([target], { fixes }).includes(id), id);
+  const issues = new Set([...knownIssues(), ...simulatedIssues()].map(({ id }) => id));
+  for (const id of patches) assert.ok(issues.has(id), id);
+  assert.throws(() => select('drafts', 'apache:5.5.0'), /needs --target 5\.5\.1/);
 });

@@ -20,7 +20,8 @@ export interface Build {
 
 export const isStock = ({ fixes, patches }: Build): boolean => fixes === undefined && patches === undefined;
 
-export const hasRules = ({ fixes = [], patches = [] }: Build): boolean => fixes.some((id) => id !== drafts && !patches.includes(id));
+export const hasRules = ({ fixes = [], patches = [] }: Build): boolean =>
+  fixes.some((id) => id !== drafts && !patches.includes(id));
 
 /** Whether a build has other patches than today's series, so that its results say nothing about that series. */
 export const isSuperseded = ({ patches, series }: Build): boolean => patches !== undefined && series !== seriesDigest();

@@ -1,0 +1,3 @@
+import { describePatchTests } from './patch-tests.fixture.ts';
+
+await describePatchTests('test');
