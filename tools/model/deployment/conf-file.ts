@@ -41,7 +41,7 @@ export interface ConfFacts {
   readonly versionGiven: boolean;
   /** The file's host as given by the user; null if it must be inferred from the addresses in the file. */
   readonly host: string | null;
-  /** Set if `host` is the name of a folder. `assumed`: a folder below that one could be the host instead. */
+  /** Set if `host` is the name of a folder. `assumed`: another folder of the path could be the host instead. */
   readonly hostFolder?: 'read' | 'assumed';
   readonly pairs: readonly PlacedLine[];
   /** Name of the configuration inside of `path`, such as `broker.conf` of a ConfigMap; null when it is the whole file. */

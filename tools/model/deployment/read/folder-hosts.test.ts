@@ -14,6 +14,12 @@ const layouts = {
   'mq-0/broker-a/conf mq-0/namesrv mq-1/broker-b': 'mq-0? mq-0? mq-1?',
   'east/alpha east/broker-1 west/rocketmq-3/conf': 'alpha broker-1 rocketmq-3',
   'brokers/mq-1 namesrvs/mq-1 conf/mq-2': 'mq-1 mq-1 mq-2',
+  'rocketmq-10.4.0.20 rocketmq-10.4.0.21/conf': 'rocketmq-10.4.0.20 rocketmq-10.4.0.21',
+  'a/apache-rocketmq-4.9.7/conf b/rocketmq-all-5.3.3-bin-release/conf': 'a b',
+  'mq-0/2026-12-01 mq-1/2026-12-01': 'mq-0? mq-1?',
+  'mq-0/rmq4/conf mq-1/rmq4/conf': 'mq-0? mq-1?',
+  'alpha/rmq4/conf beta/rmq4/conf': 'rmq4? rmq4?',
+  'group1/mq-1 group1/mq-2 group2/mq-1 group2/mq-2': 'mq-1 mq-2 mq-1 mq-2',
 };
 
 for (const [folders, expected] of Object.entries(layouts))

@@ -8,7 +8,7 @@ export type FolderHost = Pick<ConfFacts, 'host' | 'hostFolder'>;
 
 /** The folders of a file system or of a distribution. */
 const standard =
-  /^(conf|configs?|etc|opt|usr|local|srv|var|home|root|data|apps?|bin|scripts?|systemd|dledger|\dm-.+|rocketmq(-(all-)?\d+\.\d.*)?)$/i;
+  /^(conf|configs?|etc|opt|usr|local|srv|var|home|root|data|apps?|bin|scripts?|systemd|dledger|\dm-.+|(apache-)?rocketmq([-_]?(all-)?\d(\.\d+){1,2}(-.*)?)?)$/i;
 
 /**
  * The host of each file. All paths are absolute.
@@ -23,16 +23,27 @@ export function folderHosts(files: readonly string[], given: readonly string[]):
   for (const folders of all)
     for (const [i, name] of folders.entries())
       parents.set(name, (parents.get(name) ?? new Set()).add(folders.slice(0, i).join(path.sep)));
+  const isRepeated = (name: string) => parents.get(name)!.size > 1;
+  // A name tells no hosts apart if each of several numbered folders holds nothing else, as in mq-0/2026-12 and mq-1/2026-12.
+  const fillsParents = (name: string) =>
+    [...parents.get(name)!].every(
+      (parent) =>
+        /\d/.test(path.basename(parent)) &&
+        parents.entries().every(([other, own]) => other === name || !own.has(parent)),
+    );
   // Two of these signs mark the folder of a process or a purpose, such as broker-a or settings.
   const isWithinHost = (name: string) =>
-    [parents.get(name)!.size > 1, roleByName(name) !== null || /^(master|slave)/.test(name), !/\d/.test(name)].filter(
-      Boolean,
-    ).length > 1;
+    (isRepeated(name) && fillsParents(name)) ||
+    [isRepeated(name), roleByName(name) !== null || /^(master|slave)/.test(name), !/\d/.test(name)].filter(Boolean)
+      .length > 1;
   return new Map(
     all.map((folders, i) => {
       const top = given.find((one) => files[i]!.startsWith(one + path.sep)) ?? '';
       const from = Math.max(shared, top.split(path.sep).length - 1);
-      return [files[i]!, hostAmong(folders, from, isWithinHost)];
+      const { host, isInnermost } = hostAmong(folders, from, isWithinHost);
+      // Above the file's own folder, a repeated name may also be that of an installation on each host.
+      const isCertain = isInnermost && (host === folders.at(-1) || !isRepeated(host));
+      return [files[i]!, { host, hostFolder: isCertain ? 'read' : 'assumed' }];
     }),
   );
 }
@@ -43,11 +54,11 @@ export function folderHostsLines(files: readonly ConfFile[]): string[] {
   return hosts.size === 0 ? [] : [oneLine(`Hosts by folder: ${[...hosts].join(', ')}.`)];
 }
 
-function hostAmong(folders: readonly string[], from: number, isWithinHost: (name: string) => boolean): FolderHost {
+function hostAmong(folders: readonly string[], from: number, isWithinHost: (name: string) => boolean) {
   const innermost = folders.findLast((name) => name !== '' && !standard.test(name)) ?? folders.at(-1)!;
   const start = folders.findIndex((name, i) => i >= from && !standard.test(name));
   const end = folders.findIndex((name, i) => i > start && standard.test(name));
   const candidates = start < 0 ? [innermost] : folders.slice(start, end < 0 ? undefined : end);
   const host = candidates.findLast((name) => !isWithinHost(name)) ?? candidates[0]!;
-  return { host, hostFolder: host === innermost ? 'read' : 'assumed' };
+  return { host, isInnermost: host === innermost };
 }
