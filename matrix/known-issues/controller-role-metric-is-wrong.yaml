@@ -4,7 +4,7 @@ role: controller
 hits:
   modes: [controller]
   settings:
-    metricsExporterType: set
+    metricsExporterType: changed
     controllerType: DLedger
 affected: '>=5.2.0 <=5.5.1'
 seen: []

@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller, fixed-roles, dledger, single]
   settings:
-    metricsExporterType: set
+    metricsExporterType: changed
 affected: '>=5.1.0 <=5.5.1'
 seen: []
 fixed: null

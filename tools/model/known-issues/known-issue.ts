@@ -116,7 +116,7 @@ const issueFile = z.strictObject({
     modes: z.array(z.enum(modes)).min(1),
     /**
      * Required settings in a file of that role. A number is a minimum; `set` and `unset` test whether the key is
-     * present.
+     * present, and `changed` whether its value differs from the default.
      */
     settings,
     /** The fewest replicas that a group must have, if a pair is not enough. */

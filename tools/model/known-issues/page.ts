@@ -82,7 +82,7 @@ function cellsOf(issue: KnownIssue, subject: string): Cells {
   const isEverywhere = hits.modes.length === Object.keys(modeNames).length;
   const where = isEverywhere ? 'all modes' : hits.modes.map((mode) => modeNames[mode]).join(', ');
   const set = Object.entries(hits.settings).map(
-    ([key, value]) => `\`${key}\` ${value === 'set' || value === 'unset' ? value : `= ${value}`}`,
+    ([key, value]) => `\`${key}\` ${['set', 'unset', 'changed'].includes(String(value)) ? value : `= ${value}`}`,
   );
   return [
     ['Releases', `${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}`],

@@ -39,6 +39,9 @@ interface Triage {
 
 export const findingId = ({ rule, caseName }: Finding): string => `${rule.id}/${caseName}`;
 
+/** The names under which earlier versions reported a finding. Users' files have them, so no entry may be removed. */
+const formerIds: ReadonlyMap<string, readonly string[]> = new Map([['D47/growth', ['D47/heap']]]);
+
 export function readAcceptances(file: string, base: string): Acceptance[] {
   return readYaml(path.resolve(base, file), z.array(entry).nullable(), file) ?? [];
 }
@@ -49,7 +52,8 @@ export function triage(findings: readonly Finding[], acceptances: readonly Accep
   const accepted: AcceptedFinding[] = [];
   const unused = new Set(acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)));
   for (const finding of findings) {
-    const own = acceptances.filter((one) => one.finding === findingId(finding));
+    const ids = [findingId(finding), ...(formerIds.get(findingId(finding)) ?? [])];
+    const own = ids.flatMap((id) => acceptances.filter((one) => one.finding === id));
     if (own.length > 0 && finding.about.hidesFile)
       throw new SetupError(
         `${findingId(finding)} cannot be accepted, because it keeps ${finding.file} from being checked. Remove the entry, and fix the finding.`,

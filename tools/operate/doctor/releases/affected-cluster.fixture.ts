@@ -15,7 +15,9 @@ function keysFor({ hits }: KnownIssue): Keys {
   const wanted = Object.entries(hits.settings).filter(([, value]) => value !== 'unset');
   if (hits.beside === 'small-log-files') wanted.push(['mappedFileSizeCommitLog', 262_144]);
   if (hits.beside === 'dashed-peer') wanted.push(['dLegerPeers', 'n0-mq-0:40911;n1-mq-1:40911;n2-mq-2:40911']);
-  return Object.fromEntries(wanted.map(([key, value]) => [key, value === 'set' ? 'PROM' : value]));
+  return Object.fromEntries(
+    wanted.map(([key, value]) => [key, value === 'set' || value === 'changed' ? 'PROM' : value]),
+  );
 }
 
 /** The smallest cluster that meets the conditions of an issue. */

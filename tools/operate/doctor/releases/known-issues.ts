@@ -136,6 +136,7 @@ function modesByFile({ files, brokers, groups, controllers }: Deployment): Map<C
 function holds(file: ConfFile, settings: KnownIssue['hits']['settings']): boolean {
   return Object.entries(settings).every(([key, wanted]) => {
     if (wanted === 'set' || wanted === 'unset') return (file.given(key) !== undefined) === (wanted === 'set');
+    if (wanted === 'changed') return file.changes(key);
     if (typeof wanted === 'number') return file.number(key) >= wanted;
     return file.text(key).trim() === String(wanted);
   });

@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { folderWith, readDeploymentIn } from '../../../model/deployment/folder.fixture.ts';
-import { readAcceptances } from '../accepted.ts';
+import { findingId, readAcceptances, triage } from '../accepted.ts';
 import { diagnose } from '../diagnose.ts';
+import { issueHitsOf } from '../releases/known-issues.ts';
 
 const textOf = (name: string) => readFileSync(path.join(import.meta.dirname, 'cases', name), 'utf8');
 
@@ -79,6 +80,24 @@ test('user.home is read from scripts and units', async () => {
 test('only the initial heap kills a broker at its start', async () => {
   assert.match(await findings({ 'mq.yaml': manifest }), /warning D47\/growth/);
   assert.match(await findings({ 'mq.yaml': manifest.replace('-Xms1g', '-Xms4g') }), /error D47\/heap/);
+});
+
+test('an accepted finding stays accepted under the name that it had before', async () => {
+  await using folder = await folderWith({ 'mq.yaml': manifest });
+  const found = diagnose(...readDeploymentIn(folder.base, { paths: ['.'] }).clusters);
+  const { accepted, unused } = triage(found, [{ finding: 'D47/heap', reason: 'little traffic' }], folder.base);
+  assert.deepEqual([accepted.map(({ finding }) => findingId(finding)), unused], [['D47/growth'], []]);
+});
+
+test('a disabled exporter has no issues of metrics', async () => {
+  const issuesWith = async (line: string) => {
+    await using folder = await folderWith({ 'broker.conf': broker + line });
+    const { deployment } = readDeploymentIn(folder.base, { paths: ['.'], versions: ['5.1.4'] });
+    return issueHitsOf(deployment).map(({ issue }) => issue.id);
+  };
+  const usual = await issuesWith('');
+  for (const off of ['DISABLE', '0']) assert.deepEqual(await issuesWith(`metricsExporterType=${off}`), usual);
+  assert.notDeepEqual(await issuesWith('metricsExporterType=PROM'), usual);
 });
 
 test('an error in YAML names the blank that causes it', async () => {
