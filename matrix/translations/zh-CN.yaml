@@ -55,6 +55,10 @@
   "在 Apache RocketMQ 上演练全部步骤。"
 "Go ahead: the rehearsal passed, and nothing is left to fix or decide.":
   "可以执行：演练已通过，没有需要修正或决定的事项。"
+"Go ahead, although the trial failover lost acknowledged messages. The notes list what you accepted.":
+  "可以执行，但故障切换试验丢失了已确认的消息。已接受的内容见注意事项。"
+"Go ahead: the rehearsal passed. The decisions and risks that you accepted still apply; the notes list them.":
+  "可以执行：演练已通过。已接受的决定和风险仍然存在，详见注意事项。"
 "Go ahead only after these changes:":
   "完成以下事项后方可执行："
 "Recovery would erase the commit log from the first message that lacks the expected property.":
@@ -87,6 +91,8 @@
   "{0} 没有修复此问题：{1}{2}{3}"
 "Use {0} for controller mode.":
   "Controller 模式请使用 {0}。"
+"This advice does not cover brokers, which can need another release. Add their files.":
+  "此建议不涵盖 Broker，它们可能需要其他版本。请补充 Broker 的配置文件。"
 "It can still lose messages.":
   "它仍可能丢消息。"
 "Switchlab has no published results for it.":
@@ -2073,6 +2079,10 @@
   "Master 被强制终止"
 "an election":
   "选主"
+"A failover can lose acknowledged messages, as the old settings allowed.":
+  "故障切换可能丢失已确认的消息，原有配置也是如此。"
+"--accept: only the doctor reads {0}. Errors must be fixed before an upgrade.":
+  "--accept：{0} 仅对 doctor 有效。升级前必须修正错误。"
 "Accepted, {0} ({1}): {2}":
   "已接受 {0}（{1}）：{2}"
 "--accept: {0} matches nothing in this upgrade. Correct or remove the entry.":
@@ -2109,6 +2119,8 @@
   "丢失了 {0}。"
 "Consumers did not receive {0}.":
   "消费者没有收到 {0}。"
+"The trial election or the rollback lost {0}.":
+  "选举试验或回滚丢失了 {0}。"
 "The rollback lost {0}.":
   "回滚丢失了 {0}。"
 "Messages from your stores were lost: {0}.":

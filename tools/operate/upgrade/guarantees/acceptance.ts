@@ -14,6 +14,8 @@ export interface Settlement {
   readonly accepted: readonly (OpenPoint & Pick<Acceptance, 'reason'>)[];
   /** The entries for upgrades that match no point. */
   readonly unused: readonly Acceptance[];
+  /** The entries for the doctor, which have no effect here. */
+  readonly ofDoctor: readonly Acceptance[];
   readonly acceptsTrialLoss: boolean;
 }
 
@@ -24,20 +26,29 @@ export function settle(points: readonly OpenPoint[], acceptances: readonly Accep
   const entryOf = (name: string) => acceptances.find(({ finding }) => finding === upgradePrefix + name);
   const names = [...new Set(points.map(({ name }) => name))];
   const known = new Set([...names, trialLoss].map((name) => upgradePrefix + name));
+  const ofTrial = { name: trialLoss, text: t`A failover can lose acknowledged messages, as the old settings allowed.` };
   return {
     open: names.filter((name) => entryOf(name) === undefined),
-    accepted: points.flatMap(({ name, text }) => {
+    accepted: [...points, ofTrial].flatMap(({ name, text }) => {
       const entry = entryOf(name);
       return entry === undefined ? [] : { name, text, reason: entry.reason };
     }),
     unused: acceptances.filter(({ finding }) => finding.startsWith(upgradePrefix) && !known.has(finding)),
+    ofDoctor: acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)),
     acceptsTrialLoss: entryOf(trialLoss) !== undefined,
   };
 }
 
-export function settlementNotes({ accepted, unused }: Settlement): string[] {
+export function acceptedTexts({ accepted }: Settlement): string[] {
+  return accepted.map(({ name, text, reason }) => t`Accepted, ${upgradePrefix + name} (${reason}): ${text}`);
+}
+
+export function settlementNotes(settlement: Settlement): string[] {
+  const { unused, ofDoctor } = settlement;
+  const ignored = [...new Set(ofDoctor.map(({ finding }) => finding))].join(', ');
   return [
-    ...accepted.map(({ name, text, reason }) => t`Accepted, ${upgradePrefix + name} (${reason}): ${text}`),
+    ...acceptedTexts(settlement),
+    ...(ignored === '' ? [] : [t`--accept: only the doctor reads ${ignored}. Errors must be fixed before an upgrade.`]),
     ...unused.map(
       ({ finding }) => t`--accept: ${finding} matches nothing in this upgrade. Correct or remove the entry.`,
     ),

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
+import type { OpenPoint } from '../guarantees/acceptance.ts';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
@@ -97,7 +98,7 @@ interface Commands extends Pick<Platform, 'inContainer'> {
   readonly stop: (state: ServerState) => InstructionPart[];
   readonly start: InstructionPart[];
   readonly verify: readonly PlatformTask[];
-  readonly questions: readonly string[];
+  readonly questions: readonly OpenPoint[];
 }
 
 function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: PlatformContext): Commands {
@@ -116,7 +117,10 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
       start: [manualWork('start', t`Bring up only the service ${service}, without its dependencies, ${usual}.`)],
       verify: [],
       questions: [
-        t`How is Compose called in ${script}? That is known only when the script runs. Write the call with literal values, and rehearse again for exact commands.`,
+        {
+          name: 'compose-call',
+          text: t`How is Compose called in ${script}? That is known only when the script runs. Write the call with literal values, and rehearse again for exact commands.`,
+        },
       ],
     };
   }

@@ -67,8 +67,14 @@ export function unknownPlatform(server: DeployedServer, context: PlatformContext
       ...(joins && server.hasFile ? [{ kind: 'add', parts: [copy] } as const] : []),
     ],
     questions: [
-      t`How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say "By hand". To get exact commands, put those files next to the configuration files and rehearse again.`,
-      t`In which folders is RocketMQ installed? Run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.`,
+      {
+        name: 'start-by-hand',
+        text: t`How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say "By hand". To get exact commands, put those files next to the configuration files and rehearse again.`,
+      },
+      {
+        name: 'install-folders',
+        text: t`In which folders is RocketMQ installed? Run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.`,
+      },
     ],
     keepsWorkingFolder: false,
   };
@@ -148,17 +154,23 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
       ...(inUse.length === 0
         ? []
         : [
-            t`Do not delete or replace ${old.home} after the upgrade. It is the folder of the old release, but the new one still uses ${inUse.join(', ')}.`,
+            {
+              name: 'old-folder-in-use',
+              text: t`Do not delete or replace ${old.home} after the upgrade. It is the folder of the old release, but the new one still uses ${inUse.join(', ')}.`,
+            },
           ]),
       ...(old.home === null
         ? [
-            t`Which folder has the release that ${start.path} starts? The file does not specify a single folder by a literal path, so the steps ask you to switch it, and sh bin/… has to be run in that folder.`,
+            {
+              name: 'release-folder',
+              text: t`Which folder has the release that ${start.path} starts? The file does not specify a single folder by a literal path, so the steps ask you to switch it, and sh bin/… has to be run in that folder.`,
+            },
           ]
         : []),
-      ...launch.missing.map(
-        (file) =>
-          t`What does ${file} set? ${launch.unit!.path} reads it. Put a copy beside the unit and rehearse again.`,
-      ),
+      ...launch.missing.map((file) => ({
+        name: 'environment-file',
+        text: t`What does ${file} set? ${launch.unit!.path} reads it. Put a copy beside the unit and rehearse again.`,
+      })),
     ],
     dangers:
       old.userHome === next.userHome

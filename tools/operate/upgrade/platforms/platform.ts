@@ -1,4 +1,5 @@
 import { t } from '../../../base/text/language.ts';
+import type { OpenPoint } from '../guarantees/acceptance.ts';
 import type { ConfPlace, PlatformOperations } from '../../../lab/upgrade/instructions/operations.ts';
 import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -30,6 +31,8 @@ export interface PlatformTask {
 export interface UnreadInput {
   /** The open decision: what is unknown, and the option or file that answers it. */
   readonly question: string;
+  /** Its name for `--accept`, if the answer may require a change of the deployment. The steps keep their placeholders. */
+  readonly name?: OpenPoint['name'];
   /** What an instruction shows in its place; absent if the whole instruction is left to the operator. */
   readonly placeholder?: string;
   /** The value that the rehearsal uses instead; absent if platforms write the placeholder themselves. */
@@ -41,7 +44,7 @@ export interface Platform extends PlatformOperations {
   /** @param isUpgraded whether the plan upgrades this server */
   tasks(isUpgraded: boolean): PlatformTask[];
   /** Questions that the files do not answer and the user must. */
-  readonly questions: readonly string[];
+  readonly questions: readonly OpenPoint[];
   /** The inputs of commands that were not read. Commands on other servers may need them too. */
   readonly unread?: readonly UnreadInput[];
   /** Warnings about data that the switch to the new release would leave behind. */

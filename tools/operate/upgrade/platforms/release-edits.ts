@@ -1,5 +1,6 @@
 import { gte, lt } from 'semver';
 import { t } from '../../../base/text/language.ts';
+import type { OpenPoint } from '../guarantees/acceptance.ts';
 import {
   distinct,
   type FileEdit,
@@ -21,7 +22,7 @@ export interface ContainerRelease {
   readonly image: string | null;
   /** Null if some changes cannot be expressed as line edits. */
   readonly edits: readonly FileEdit[] | null;
-  readonly questions: readonly string[];
+  readonly questions: readonly OpenPoint[];
   switchTo(release: 'old' | 'new'): InstructionPart[];
   /** Servers of other services or workloads whose image is set on the same line. */
   readonly sharing: readonly DeployedServer[];
@@ -61,13 +62,19 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
     questions: [
       ...(image !== null && isApacheImage(image) && !isApacheImageOrMirror(old)
         ? [
-            t`Can the user of ${image} write to the stores? It replaces ${old || t`the image that you build`}, and runs as user 3000 with the home folder /home/rocketmq. Check the owner of each store with ls -ldn in its container. If it is another user, change the owner while the server is stopped, or run the container as that user.`,
+            {
+              name: 'image-user',
+              text: t`Can the user of ${image} write to the stores? It replaces ${old || t`the image that you build`}, and runs as user 3000 with the home folder /home/rocketmq. Check the owner of each store with ls -ldn in its container. If it is another user, change the owner while the server is stopped, or run the container as that user.`,
+            },
           ]
         : []),
       ...(server.role === 'broker' ? heapQuestions(workload, image, from) : []),
       ...(hasAccessControl(server)
         ? [
-            t`Are plain_acl.yml, acl/ and tools.yml mounted into the containers? If not, the new image uses Apache's published sample accounts instead. The container that runs mqadmin needs your tools.yml, too.`,
+            {
+              name: 'image-accounts',
+              text: t`Are plain_acl.yml, acl/ and tools.yml mounted into the containers? If not, the new image uses Apache's published sample accounts instead. The container that runs mqadmin needs your tools.yml, too.`,
+            },
           ]
         : []),
     ],
@@ -81,13 +88,16 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
 /** The first release after September 2024, when rocketmq-docker (commit efda76d) gave its images a fixed heap size. */
 const fixedHeapSince = '5.3.1';
 
-function heapQuestions({ environment }: Workload, image: string | null, from: Target): string[] {
+function heapQuestions({ environment }: Workload, image: string | null, from: Target): OpenPoint[] {
   const release = image !== null && isApacheImageOrMirror(image) ? releaseOfImage(image) : null;
   const isCrossed = release !== null && gte(release, fixedHeapSince) && lt(from.rocketmq ?? release, fixedHeapSince);
   const isSet = environment.some(({ key, value }) => /^(HEAP_OPTS|JAVA_OPT_EXT)$/.test(key) && value.includes('-Xmx'));
   return isCrossed && !isSet
     ? [
-        t`Are 2 GiB of heap and 1 GiB of direct memory enough for a broker? Apache's images have these limits since September 2024; older ones took a quarter of the RAM, up to 8 GiB. To keep your sizes, set HEAP_OPTS in the brokers' containers together with the image, for example to -Xms8g -Xmx8g -XX:MaxDirectMemorySize=8g.`,
+        {
+          name: 'image-heap',
+          text: t`Are 2 GiB of heap and 1 GiB of direct memory enough for a broker? Apache's images have these limits since September 2024; older ones took a quarter of the RAM, up to 8 GiB. To keep your sizes, set HEAP_OPTS in the brokers' containers together with the image, for example to -Xms8g -Xmx8g -XX:MaxDirectMemorySize=8g.`,
+        },
       ]
     : [];
 }

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
+import type { OpenPoint } from '../guarantees/acceptance.ts';
 import { installationOf, type HostLaunch, startFolderOf } from './launch.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation } from '../../../model/deployment/platforms/workload.ts';
@@ -39,7 +40,7 @@ export function startByScript(
   start: FileLocation,
   env: Record<string, string>,
   folder: string | null = null,
-): { parts: InstructionPart[]; questions: string[] } {
+): { parts: InstructionPart[]; questions: OpenPoint[] } {
   const text = server.sources.get(start.path) ?? '';
   const others = isWindowsScript(start.path) ? t`it is not a POSIX shell script` : otherStarts(text, start.line);
   if (typeof others === 'string')
@@ -52,7 +53,10 @@ export function startByScript(
         ),
       ],
       questions: [
-        t`How do you start a single server with ${start.path}? No command is given for it, because ${others}.`,
+        {
+          name: 'shared-script',
+          text: t`How do you start a single server with ${start.path}? No command is given for it, because ${others}.`,
+        },
       ],
     };
   const place = folder === null ? { beside: start.path } : { folder };

@@ -21,7 +21,7 @@ export function withSharedConf(
       ...platform,
       conf: () => ({ file, within: t`the file generated from the template`, pathOnHost: null }),
       publishConf: [textPart(t`Do not change the template yet: other hosts may need other settings.`)],
-      questions: [...platform.questions, question],
+      questions: [...platform.questions, { name: 'template', text: question }],
     };
   }
   const { generatedBy } = server.file.facts;

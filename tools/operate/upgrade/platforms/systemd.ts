@@ -115,12 +115,20 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
       ...base.questions,
       ...(context.joins && !/^\s*(Wanted|Required|Upheld)By\s*=\s*\S/m.test(text)
         ? [
-            t`What starts ${unit.name} after a reboot? ${unit.path} has no WantedBy in [Install], so enabling it has no effect.`,
+            {
+              name: 'start-after-reboot',
+              text: t`What starts ${unit.name} after a reboot? ${unit.path} has no WantedBy in [Install], so enabling it has no effect.`,
+            },
           ]
         : []),
       ...(isAlone
         ? []
-        : [t`Can you run each server of ${unit.path} in a separate unit? The steps stop one server at a time.`]),
+        : [
+            {
+              name: 'shared-unit',
+              text: t`Can you run each server of ${unit.path} in a separate unit? The steps stop one server at a time.`,
+            },
+          ]),
     ],
   };
   return withSharedRelease(platform, base.sharing);

@@ -43,7 +43,7 @@ function platform({ mayBeContainer, role }: DeployedServer): UnreadInput[] {
   if (!mayBeContainer) return [];
   const servers = role === 'namesrv' ? 'NameServers' : `${role}s`;
   const question = t`Where do the ${servers} run? Your files point to containers, but do not show how these servers start, so their steps say "By hand". Add their manifest, Compose file, script or unit, with the command that runs mq${role}, and rehearse again.`;
-  return [{ question, placeholder: mqadminPlaceholder }];
+  return [{ name: 'container-start', question, placeholder: mqadminPlaceholder }];
 }
 
 /** Whether a server's pods can be stopped by changing `replicas`. */
@@ -55,7 +55,7 @@ function scaling(server: DeployedServer): UnreadInput[] {
   if (isScalable(server)) return [];
   const { resource, owner } = server.container!.workload.pods!;
   const question = t`How do you stop and start the ${resource} ${owner}? It has no replicas to scale, so its steps say "By hand". Run it as a StatefulSet and rehearse again for exact commands.`;
-  return [{ question }];
+  return [{ name: 'unscalable-pods', question }];
 }
 
 /** Whether the plan stops the broker's group as a whole, although scaling down would also stop pods of other groups. */
@@ -74,14 +74,14 @@ export function stopsOtherGroups(
 function mixedGroups(server: DeployedServer, context: PlatformContext): UnreadInput[] {
   if (!stopsOtherGroups(server, context)) return [];
   const question = t`How do you keep one pod of ${server.container!.workload.pods!.owner} stopped? Scaling down would stop other groups too, so its steps say "By hand". Give each group its own StatefulSets and rehearse again for exact commands.`;
-  return [{ question }];
+  return [{ name: 'mixed-groups', question }];
 }
 
 function autoscaling({ container }: DeployedServer): UnreadInput[] {
   const { autoscaler, owner } = container?.workload.pods ?? {};
   if (autoscaler === undefined) return [];
   const question = t`How many pods does ${owner} have now? The steps assume ${container!.count}. Keep the autoscaler ${autoscaler} from changing that number until the last step.`;
-  return [{ question }];
+  return [{ name: 'autoscaler', question }];
 }
 
 function image(server: DeployedServer, { to, joins, isUpgraded }: PlatformContext): UnreadInput[] {
@@ -97,7 +97,7 @@ function binFolder(server: DeployedServer, { isUpgraded }: PlatformContext): Unr
   if (server.container === null || server.role === 'namesrv' || binFolderOf(server, isUpgraded) !== null) return [];
   const { workload } = server.container;
   const question = t`Where is mqshutdown in the containers of ${imageKeyOf(workload)}? The steps need it to stop a ${server.role} cleanly. Make the command in ${workload.path} run mq${server.role} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.`;
-  return [{ question, placeholder: binFolderPlaceholder }];
+  return [{ name: 'shutdown-command', question, placeholder: binFolderPlaceholder }];
 }
 
 function address({ name, file, container, address: guess, isHostKnown }: DeployedServer): UnreadInput[] {
@@ -105,7 +105,7 @@ function address({ name, file, container, address: guess, isHostKnown }: Deploye
   const placeholder = `<host of ${name}>:${port}`;
   if (container?.workload.kind === 'operator' && host === container.name) {
     const question = t`Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. Read them from kubectl get pods -o wide before each step.`;
-    return [{ question, placeholder, guess }];
+    return [{ name: 'pod-addresses', question, placeholder, guess }];
   }
   if (!isHostKnown) {
     const question = t`Which host runs ${name}? No file names it, so the steps say "On ${name}". Rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
@@ -115,8 +115,10 @@ function address({ name, file, container, address: guess, isHostKnown }: Deploye
   if (key === undefined) return [];
   const question = setAtStart(key, file);
   return [
-    { question, placeholder: `<address of ${name}>`, guess },
-    ...(key === 'listenPort' ? [{ question, placeholder: 'sport = :<listenPort>', guess: `sport = :${port}` }] : []),
+    { name: 'address-at-start', question, placeholder: `<address of ${name}>`, guess },
+    ...(key === 'listenPort'
+      ? [{ name: 'address-at-start', question, placeholder: 'sport = :<listenPort>', guess: `sport = :${port}` }]
+      : []),
   ];
 }
 
@@ -174,5 +176,7 @@ function confPath(server: DeployedServer, { commandValues }: PlatformContext): U
   const isKnown = launch !== null && installationOf(launch).conf !== null;
   if (!commandValues.has('conf') || server.container !== null || isKnown) return [];
   const question = t`Where are the configuration files on their hosts? Some commands need their paths. Add the scripts or units that name them with -c, and rehearse again.`;
-  return [{ question, placeholder: `<path of ${server.file.path} on its host>`, guess: server.file.path }];
+  return [
+    { name: 'conf-paths', question, placeholder: `<path of ${server.file.path} on its host>`, guess: server.file.path },
+  ];
 }

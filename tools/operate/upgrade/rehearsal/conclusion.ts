@@ -34,6 +34,14 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
     isUnproven && t`Rehearse all steps on Apache RocketMQ.`,
   ].filter((change) => change !== false);
   return changes.length === 0
-    ? { kind: 'go ahead', text: t`Go ahead: the rehearsal passed, and nothing is left to fix or decide.`, changes }
+    ? { kind: 'go ahead', text: goAheadText(facts, outcome), changes }
     : { kind: 'after changes', text: t`Go ahead only after these changes:`, changes };
+}
+
+function goAheadText({ settlement }: Facts, outcome: RehearsalOutcome): string {
+  if (outcome === 'lossy')
+    return t`Go ahead, although the trial failover lost acknowledged messages. The notes list what you accepted.`;
+  return settlement.accepted.length > 0
+    ? t`Go ahead: the rehearsal passed. The decisions and risks that you accepted still apply; the notes list them.`
+    : t`Go ahead: the rehearsal passed, and nothing is left to fix or decide.`;
 }

@@ -43,13 +43,15 @@ export async function rehearseRollback(
   context: RollbackContext,
   trial: OpenTrial | null,
 ): Promise<{ readonly result: RollbackResult; readonly elections?: readonly Election[] }> {
-  let elections: Election[];
+  const { userSite, load, signal } = context;
+  let elections: Election[] | undefined;
   try {
     elections = trial === null ? [] : await endTrial(context, trial);
+    await load.awaitFlow(userSite.site.groups(false), seedMessages);
   } catch (thrown) {
-    if (context.signal.aborted) throw thrown;
-    const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips the trial. ${context.userSite.withUserPaths(errorText(thrown))}`;
-    return { result: { ms: 0, failure, messageCheck: null } };
+    if (signal.aborted || trial === null) throw thrown;
+    const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips the trial. ${userSite.withUserPaths(errorText(thrown))}`;
+    return { result: { ms: 0, failure, messageCheck: null }, elections };
   }
   return { result: await rollBack(context), elections };
 }
@@ -69,7 +71,6 @@ async function endTrial(
 async function rollBack({ userSite, runner, load, onProgress }: RollbackContext): Promise<RollbackResult> {
   const groups = userSite.site.groups(false);
   onProgress('rolling back every step, in reverse order');
-  await load.awaitFlow(groups, seedMessages);
   const fromMs = Date.now();
   try {
     await runner.rollBack();

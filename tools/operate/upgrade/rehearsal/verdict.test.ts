@@ -76,6 +76,9 @@ test('a message that is lost or overdue after the rollback fails the rehearsal',
     wayBack: { ms: 1, failure: null, messageCheck: { ...messageCheck, ...check } },
   });
   expect(after({ lost: [{}] as unknown as MessageCheck['lost'] }), 1, 'The rollback lost 1 acknowledged message.');
+  const failover = { groups: [], skipped: [], elections: [{ group: 'g', stoppedMs: 900 }] };
+  const lost = [{}] as unknown as MessageCheck['lost'];
+  expect({ ...after({ lost }), failover }, 1, 'The trial election or the rollback lost 1 acknowledged message.');
   const violations = [{ check: 'timer-on-time', rows: [], text: 'late' }] as unknown as MessageCheck['violations'];
   expect(after({ violations }), 1, '1 check failed', /^Failed check timer-on-time, after the rollback: late$/m);
 });

@@ -41,9 +41,7 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
           t`${translatedCount(lostCount(messageCheck), 'acknowledged message was', 'acknowledged messages were')} lost.`,
         ]),
     ...(skipped === 0 ? [] : [t`Consumers did not receive ${translatedCount(skipped, 'stored message')}.`]),
-    ...(lostCount(afterRollback) === 0
-      ? []
-      : [t`The rollback lost ${translatedCount(lostCount(afterRollback), 'acknowledged message')}.`]),
+    ...(lostCount(afterRollback) === 0 ? [] : [lateLossText(lostCount(afterRollback), result)]),
     ...(cut.length === 0 ? [] : [t`Messages from your stores were lost: ${cut.map(({ of }) => of).join(', ')}.`]),
     ...(missing.length === 0
       ? []
@@ -97,6 +95,14 @@ export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
   const trials = [...(failover?.groups ?? []), ...(failover?.disconnected ?? [])];
   if (isStopped || trials.some(({ lost }) => lost === null)) return 'unfinished';
   return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
+}
+
+/** The messages are not compared between the election and the rollback, so either can have lost them. */
+function lateLossText(count: number, { failover }: RehearsalResult): string {
+  const messages = translatedCount(count, 'acknowledged message');
+  return (failover?.elections ?? []).length === 0
+    ? t`The rollback lost ${messages}.`
+    : t`The trial election or the rollback lost ${messages}.`;
 }
 
 function endOf({ outcome, steps }: PlanResult, total: number): string[] {

@@ -25,7 +25,7 @@ import { operationsOf } from '../../../lab/upgrade/site.ts';
 import { leftoverChecks } from './leftover-checks.ts';
 import { plannedFailoverMessages } from './planned-failovers.ts';
 import { type Acceptance, upgradePrefix } from '../../doctor/accepted.ts';
-import { settle, type Settlement } from '../guarantees/acceptance.ts';
+import { type OpenPoint, settle, type Settlement } from '../guarantees/acceptance.ts';
 import { hostLossDecisions } from '../guarantees/host-losses.ts';
 
 /** The parts of a runbook other than the numbered steps. */
@@ -100,15 +100,17 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const ofFailovers = plannedFailoverMessages(files);
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
   const named = (name: string, texts: Iterable<string>) => Array.from(texts, (text) => ({ name, text }));
-  // Questions about releases and unread commands are not among these, because the steps depend on their answers.
+  const once = (points: readonly OpenPoint[]) => new Map(points.map((point) => [point.text, point])).values();
+  // Questions that an option or a file answers are not among these, because the steps depend on their answers.
   const decisions = [
     ...announced.decisions,
     ...ofFailovers.decisions,
     ...named('spare-replicas', spareReplicaDecisions(files)),
     ...named('host-loss', hostLossDecisions(files)),
-    ...named('platform', new Set(touched.flatMap(({ platform }) => platform.questions))),
+    ...once(touched.flatMap(({ platform }) => platform.questions)),
     ...named('early-switch', earlySwitchDecisions(files)),
     ...named('stores', storeQuestions(files)),
+    ...once(unread.flatMap(({ name, question }) => (name === undefined ? [] : { name, text: question }))),
   ];
   const losses = issues
     .filter(({ harm }) => harm === 'lost')
@@ -134,7 +136,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...decisions
         .filter(({ name }) => settlement.open.includes(name))
         .map(({ name, text }) => `${text} (${upgradePrefix}${name})`),
-      ...new Set(unread.map(({ question }) => question)),
+      ...new Set(unread.flatMap(({ name, question }) => (name === undefined ? question : []))),
     ],
     settlement,
     addedIssues: addedIssueTexts(issues),

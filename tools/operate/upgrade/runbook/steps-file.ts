@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { maskedSettingValue } from '../../../base/secrets.ts';
+import { acceptedTexts } from '../guarantees/acceptance.ts';
 import { currentLanguage, languages, translated } from '../../../base/text/language.ts';
 import { keyChanges } from '../../../lab/upgrade/instructions/key-changes.ts';
 import { roles } from '../../../lab/settings/role.ts';
@@ -126,7 +127,7 @@ const content = z.strictObject({
   cleanup: instructions.optional(),
   /** The guarantees that the plan changes, with their new values. Absent in version 1. */
   changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })).optional(),
-  /** Reasons not to begin: the dangers, and any advice against the target release. */
+  /** Reasons not to begin: the dangers, any advice against the target release, and what `--accept` has settled. */
   warnings: z.array(z.string()).optional(),
   /** What the operator has to decide, and the errors to fix in the files, before the first step. */
   decisions: z.array(z.string()).optional(),
@@ -241,9 +242,12 @@ export function stepsOf(
       preparation: around.preparation.flatMap(({ hand }) => hand.map(stored)),
       beforeRollback: around.beforeRollback.map(stored),
       cleanup: around.cleanup.map(stored),
-      warnings: [...around.dangers, ...around.risks, ...(around.isAdvisedAgainst ? [around.advice!] : [])].map(
-        displayText,
-      ),
+      warnings: [
+        ...around.dangers,
+        ...around.risks,
+        ...(around.isAdvisedAgainst ? [around.advice!] : []),
+        ...acceptedTexts(around.settlement),
+      ].map(displayText),
       decisions: around.decisions.map(displayText),
       fixFirst: (around.fixFirst ?? []).map(displayText),
       rollbackWarnings: around.backWarnings.map(({ instruction, steps }) => ({

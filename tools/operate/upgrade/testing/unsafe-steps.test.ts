@@ -129,5 +129,8 @@ test('the runbook edits the installed unit, checks the running release, and warn
   const stepOf = (title: string) => runbook.steps.find((step) => step.title === title)!;
   assert.match(stepOf('Start slave').after[0]!.expected, /shows the new release/);
   assert.match(stepOf('Stop slave').rollbackAfter[0]!.expected, /shows the old release/);
-  assert.match(runbook.decisions.join('\n'), /^Do not delete or replace \/opt\/mq .* uses \/opt\/mq\/slave\.$/m);
+  assert.match(
+    runbook.decisions.join('\n'),
+    /^Do not delete or replace \/opt\/mq .* uses \/opt\/mq\/slave\. \(upgrade\/old-folder-in-use\)$/m,
+  );
 });
