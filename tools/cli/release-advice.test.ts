@@ -126,3 +126,20 @@ test('releases takes the current release from an image, as the doctor does', asy
   assert.match(advice, /Compared with 4\.9\./);
   assert.equal(advice, (await report(files)).releaseAdvice[0]!.text);
 });
+
+test('files that are already edited for controller mode get its release, although 4.x ignores the edit', async () => {
+  const args = [sample('broker-0.conf'), sample('broker-1.conf'), '--from', '4.9.7'];
+  const { take, advice } = await comparison(...args);
+  assert.equal(take, (await comparison(sample('production'))).take);
+  assert.equal(advice, (await report(...args, '--version', take)).releaseAdvice[0]!.text);
+  assert.doesNotMatch(await printed('releases', ...args), /move to \d/);
+});
+
+test('advice without the file of a broker says that it does not cover brokers', async () => {
+  assert.match(await printed('releases', ...controllers), /does not cover brokers/);
+  assert.match((await report(...controllers, '--version', '5.3.3')).releaseAdvice[0]!.text, /does not cover brokers/);
+});
+
+test('a release with a leading v gets the same advice', async () => {
+  assert.deepEqual(await comparison('--from', 'v5.3.3'), await comparison('--from', '5.3.3'));
+});

@@ -26,10 +26,10 @@ interface Options {
 
 function releases(
   given: readonly string[],
-  { from: named, goal, host = [], hostsByFolder, all, json }: Options,
+  { from: typed, goal, host = [], hostsByFolder, all, json }: Options,
 ): string {
-  if (named !== undefined && valid(named) === null)
-    throw new SetupError(`--from takes a release such as 5.3.3, not "${named}".`);
+  const named = typed === undefined ? undefined : valid(typed);
+  if (named === null) throw new SetupError(`--from takes a release such as 5.3.3, not "${typed}".`);
   if (goal !== undefined && !goals.includes(goal))
     throw new SetupError(`--goal takes ${goals.join(' or ')}, not "${goal}".`);
   const standIn = given.length > 0 ? undefined : standIns[major(named ?? defaultVersion) < 5 ? 'old' : 'new'];

@@ -46,7 +46,7 @@ export function renderReleases(
     '',
     ...row('Assumed', assumed),
     ...row('Change', changeTexts(advice.best)),
-    ...row('Caution', cautionTexts(advice.best)),
+    ...row('Caution', cautionTexts(advice)),
     ...rivalsOf(advice)
       .slice(0, reasonsMax)
       .flatMap((rival) => row('Why not', [`${rival.version}:`, reasonAgainst(rival, advice)])),
@@ -101,6 +101,8 @@ function choicesOf(present: Deployment, advice: Advice): Choice[] {
     measured: release.layout === undefined ? undefined : measurementOf(release),
   });
   const sameMode = controllerMode === 'entered' ? adviceFor(present, from, 'new-release')! : advice;
+  // Files that are already edited for controller mode cannot keep their mode on a new release.
+  const keepsMode = sameMode.controllerMode !== 'entered';
   const moves = [
     sameMode.best,
     ...rivalsOf(sameMode)
@@ -109,7 +111,7 @@ function choicesOf(present: Deployment, advice: Advice): Choice[] {
   ];
   const rows = [
     choice('stay on', { ...sameMode.best, ...best.current }),
-    ...moves.filter(({ version }) => version !== from).map((one) => choice('move to', one)),
+    ...moves.filter(({ version }) => version !== from && keepsMode).map((one) => choice('move to', one)),
   ];
   if (controllerMode === 'kept')
     return [

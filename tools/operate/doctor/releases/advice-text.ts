@@ -12,7 +12,7 @@ import type { Migration, ReleaseHits } from './release-hits.ts';
 
 /** The answer, what to change, and its conditions. */
 export function adviceText(advice: Advice): string {
-  return [answerText(advice), ...changeTexts(advice.best), ...cautionTexts(advice.best)].reduce(followedBy);
+  return [answerText(advice), ...changeTexts(advice.best), ...cautionTexts(advice)].reduce(followedBy);
 }
 
 /** `adviceText` with the command that explains it; null if the running release is unknown. */
@@ -46,11 +46,12 @@ export function changeTexts({ settings, migrations }: ReleaseHits): string[] {
   return [...migrations.map((name) => texts[name]), ...(set.length === 0 ? [] : [t`Set ${set.join(t` and `)}.`])];
 }
 
-/** What a reader who is told to use this release must also know. */
-export function cautionTexts(release: ReleaseHits): string[] {
+/** What a reader who is told to use the best release must also know. */
+export function cautionTexts({ best: release, hasBrokers }: Advice): string[] {
   const { version, current } = release;
   const grave = graveIssues(release).filter(({ always, avoid }) => always !== true || avoid?.settings === undefined);
   return [
+    ...(hasBrokers ? [] : [t`This advice does not cover brokers, which can need another release. Add their files.`]),
     ...(lt(version, current.version) ? [t`A downgrade of stores that ${current.version} created is untested.`] : []),
     ...grave
       .slice(0, 1)

@@ -1,12 +1,12 @@
 // The one place that chooses a release. `releases`, the doctor and `rehearse` only print its result.
-import { compare } from 'semver';
+import { compare, major } from 'semver';
 import { memoized } from '../../../base/memoized.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { comparedReleases } from './better-release.ts';
 import { asRelease } from './known-issues.ts';
 import { leastHarmful } from './ranking.ts';
 import type { ReleaseHits } from './release-hits.ts';
-import { asControllerModeDeployment, entersControllerMode } from './upgraded-files.ts';
+import { asControllerModeDeployment, entersControllerMode, withPreparedMode } from './upgraded-files.ts';
 
 export const goals = ['controller-mode', 'new-release'] as const;
 export type Goal = (typeof goals)[number];
@@ -21,6 +21,7 @@ export interface Advice {
   readonly releases: readonly ReleaseHits[];
   /** Whether the brokers use controller mode now, will after the upgrade, or stay outside it. */
   readonly controllerMode: 'kept' | 'entered' | 'unused';
+  readonly hasBrokers: boolean;
 }
 
 /**
@@ -30,12 +31,17 @@ export interface Advice {
 export function adviceFor(present: Deployment, from: string, goal?: Goal | Deployment): Advice | null {
   const migrates = goal === undefined ? entersControllerMode(present) : goal === 'controller-mode';
   const planned =
-    typeof goal === 'object' ? goal : migrates ? asControllerModeDeployment(asRelease(present, from)) : present;
+    typeof goal === 'object'
+      ? goal
+      : migrates
+        ? asControllerModeDeployment(asRelease(present, from))
+        : withPreparedMode(present);
   const releases = comparedReleases(planned, from, present);
   if (releases.every(({ isOlder }) => isOlder === true)) return null;
-  const [before, after] = [present, planned].map(({ controllerModeBrokers }) => controllerModeBrokers.length > 0);
+  const before = present.controllerModeBrokers.some(({ facts }) => major(facts.from ?? facts.version) >= 5);
+  const after = planned.controllerModeBrokers.length > 0;
   const controllerMode = after ? (before ? 'kept' : 'entered') : 'unused';
-  return { from, best: leastHarmful(releases)!, releases, controllerMode };
+  return { from, best: leastHarmful(releases)!, releases, controllerMode, hasBrokers: planned.brokers.length > 0 };
 }
 
 /** The oldest release that the input names as running; null if it names none. */

@@ -63,6 +63,13 @@ export function entersControllerMode({ controllers, brokers, controllerModeBroke
   return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
 }
 
+/** 4.x ignores `enableControllerMode`, so files that already have the line enter that mode with any upgrade to 5.x. */
+export function withPreparedMode(deployment: Deployment): Deployment {
+  if (deployment.brokers.every(({ release }) => release === 'new')) return deployment;
+  const upgraded = asRelease(deployment, defaultVersion);
+  return upgraded.controllerModeBrokers.length > 0 ? upgraded : deployment;
+}
+
 /** The deployment after a migration to controller mode, before a release is chosen: synchronous groups stay synchronous. */
 export function asControllerModeDeployment(deployment: Deployment): Deployment {
   const migrated = new Map(
