@@ -23,13 +23,15 @@ export function folderHosts(files: readonly string[], given: readonly string[]):
   for (const folders of all)
     for (const [i, name] of folders.entries())
       parents.set(name, (parents.get(name) ?? new Set()).add(folders.slice(0, i).join(path.sep)));
+  const timesParent = Map.groupBy(
+    [...parents.values()].flatMap((own) => Array.from(own)),
+    String,
+  );
   const isRepeated = (name: string) => parents.get(name)!.size > 1;
   // A name tells no hosts apart if each of several numbered folders holds nothing else, as in mq-0/2026-12 and mq-1/2026-12.
   const fillsParents = (name: string) =>
     [...parents.get(name)!].every(
-      (parent) =>
-        /\d/.test(path.basename(parent)) &&
-        parents.entries().every(([other, own]) => other === name || !own.has(parent)),
+      (parent) => /\d/.test(path.basename(parent)) && timesParent.get(parent)!.length === 1,
     );
   // Two of these signs mark the folder of a process or a purpose, such as broker-a or settings.
   const isWithinHost = (name: string) =>
