@@ -1967,6 +1967,8 @@
   "{0} 在哪里运行？你的文件涉及容器，但没有表明这些服务如何启动，因此其步骤标为“手动操作”。请补充含有 mq{1} 启动命令的清单、Compose 文件、脚本或 unit，然后重新演练。"
 "How do you stop and start the {0} {1}? It has no replicas to scale, so its steps say \"By hand\". Run it as a StatefulSet and rehearse again for exact commands.":
   "如何停止和启动 {0} {1}？它没有可伸缩的副本数，因此其步骤标为“手动操作”。如需准确的命令，请改用 StatefulSet 并重新演练。"
+"How many pods does {0} have now? The steps assume {1}, and can remove any others. If that is wrong, set replicas in {2}:{3}, and rehearse again.":
+  "{0} 现在有多少个 Pod？各步骤假定为 {1} 个，并可能删除其余的 Pod。如果不符，请在 {2}:{3} 中设置 replicas，再重新演练。"
 "How many pods does {0} have now? The steps assume {1}. Keep the autoscaler {2} from changing that number until the last step.":
   "{0} 现在有多少个 Pod？各步骤假定为 {1} 个。在最后一步完成之前，不要让自动伸缩器 {2} 改变这个数量。"
 "How do you keep one pod of {0} stopped? Scaling down would stop other groups too, so its steps say \"By hand\". Give each group its own StatefulSets and rehearse again for exact commands.":

@@ -17,6 +17,7 @@ export function unreadInputsOf(server: DeployedServer, context: PlatformContext)
     platform,
     scaling,
     autoscaling,
+    podCount,
     mixedGroups,
     image,
     binFolder,
@@ -82,6 +83,14 @@ function autoscaling({ container }: DeployedServer): UnreadInput[] {
   if (autoscaler === undefined) return [];
   const question = t`How many pods does ${owner} have now? The steps assume ${container!.count}. Keep the autoscaler ${autoscaler} from changing that number until the last step.`;
   return [{ name: 'autoscaler', question }];
+}
+
+function podCount(server: DeployedServer): UnreadInput[] {
+  const { pods, otherCount } = server.container?.workload ?? {};
+  if (server.joins || pods === undefined || otherCount === undefined) return [];
+  if (pods.autoscaler !== undefined || !isScalable(server)) return [];
+  const question = t`How many pods does ${pods.owner} have now? The steps assume ${server.container!.count}, and can remove any others. If that is wrong, set replicas in ${pods.size.path}:${pods.size.line}, and rehearse again.`;
+  return [{ name: 'pod-count', question }];
 }
 
 function image(server: DeployedServer, { to, joins, isUpgraded }: PlatformContext): UnreadInput[] {

@@ -1,6 +1,7 @@
 // Refuses files that do not show the topology. The order of the steps and the downtime depend on the groups, their
 // sizes and their masters. An unknown value in a command can be left to the operator, but the topology cannot be
 // guessed.
+import { dirname } from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
@@ -13,6 +14,7 @@ export function assertServersCounted({ files, workloads }: Deployment, leftOut: 
     throw new SetupError(
       `${scaled.path}:${scaled.line}: how many containers does ${scaled.name} have? A variable decides that, so the steps cannot be written. Rehearse with a copy that has the number itself.`,
     );
+  assertSavedBrokersPlaced(files.filter(({ role }) => role === 'broker'));
   const unread = leftOut.filter(({ container }) => container !== undefined);
   // Unrecognized containers are acceptable if there is a configuration for each: the topology is then known, and their steps are manual.
   const unplaced = files.filter(
@@ -23,6 +25,25 @@ export function assertServersCounted({ files, workloads }: Deployment, leftOut: 
   const releases = [...new Set(unread.flatMap(({ container }) => container!.release ?? []))];
   throw new SetupError(
     `${unread[0]!.path}:${unread[0]!.line}: which servers run in ${names}${releases.length === 0 ? '' : ` (release ${releases.join(', ')})`}? These files do not have a configuration for each container, so the steps cannot be written. Give each one a command such as "sh mqbroker -c /etc/broker.conf", and pass that file too. If a container runs no server, add its script.`,
+  );
+}
+
+/** A saved broker without a pod contradicts an assumed number of pods. Steps that scale to that number would leave it stopped. */
+function assertSavedBrokersPlaced(brokers: readonly ConfFile[]): void {
+  const assumed = brokers.filter(
+    ({ facts: { generatedBy, workload } }) => generatedBy && workload?.pods && workload.otherCount !== undefined,
+  );
+  const folders = new Set(assumed.map(({ path }) => dirname(path)));
+  const stray = brokers.find(
+    ({ path, facts }) => (facts.workload ?? facts.start) == null && folders.has(dirname(path)),
+  );
+  if (stray === undefined) return;
+  const places = assumed.map(({ facts }) => {
+    const { owner, size } = facts.workload!.pods!;
+    return `${owner} (${size.path}:${size.line})`;
+  });
+  throw new SetupError(
+    `${stray.path} belongs to no pod. The manifests leave the number of pods open, so the steps cannot be written. Set replicas of ${[...new Set(places)].sort().join(', ')} to the number that runs.`,
   );
 }
 

@@ -117,3 +117,11 @@ test('saved settings and a unit give the steps for a template with a condition',
   const { printed } = await dryRunOf({ ...files, ...saved }, upgrade);
   assert.match(printed, /On 10\.8\.0\.4, stop[^[]*systemctl stop mq/);
 });
+
+test('an assumed number of pods is an open decision, and is refused if more brokers run', async () => {
+  const unsized = { 'mq.yaml': manifest.replaceAll('  replicas: 2\n', '') };
+  await assert.rejects(dryRunOf({ ...unsized, ...saved }, upgrade), /belongs to no pod\. .*Set replicas of masters/);
+  const ofFirstGroup = Object.fromEntries(Object.entries(saved).filter(([, text]) => text.includes('part-0')));
+  const { printed } = await dryRunOf({ ...unsized, ...ofFirstGroup }, upgrade);
+  assert.match(printed, /^How many pods does masters have now\? The steps assume 1,.*\(upgrade\/pod-count\)$/m);
+});
