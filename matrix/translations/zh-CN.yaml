@@ -45,6 +45,8 @@
   "解决每一条关于你的文件或方案的警告。"
 "Fix the errors that your files already have.":
   "修正文件中已有的错误。"
+"Rehearse again, until every step and trial has a result. A --profile with short timeouts can leave a trial without one.":
+  "重新演练，直到每个步骤和试验都有结果。超时较短的 --profile 可能使试验没有结果。"
 "Settle the open decisions.":
   "处理完待决事项。"
 "Apply the workarounds for the known issues that this upgrade adds, or accept those risks.":

@@ -22,7 +22,7 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
   const doNot = (text: string): Conclusion => ({ kind: 'do not', text, changes: [] });
   if (outcome === 'failed') return doNot(t`Do not go ahead: the rehearsal failed.`);
   if (isAdvisedAgainst) return doNot(t`Do not go ahead with this release: see the release advice.`);
-  const isUnproven = outcome === 'not run' || outcome === 'unfinished' || ownServer !== null;
+  const isUnproven = outcome === 'not run' || ownServer !== null;
   const changes = [
     dangers.length > 0 && t`Resolve each warning about your files or the plan.`,
     fixFirst.length > 0 && t`Fix the errors that your files already have.`,
@@ -31,6 +31,8 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
     outcome === 'lossy' &&
       !settlement.acceptsTrialLoss &&
       t`Prevent the loss that the trial failover showed, or accept it.`,
+    outcome === 'unfinished' &&
+      t`Rehearse again, until every step and trial has a result. A --profile with short timeouts can leave a trial without one.`,
     isUnproven && t`Rehearse all steps on Apache RocketMQ.`,
   ].filter((change) => change !== false);
   return changes.length === 0
