@@ -29,7 +29,7 @@ Feature: Upgrade from DLedger to controller mode
   Rule: A drained DLedger group starts empty and keeps its topics and consumer groups
     A message of an emptied store counts as stored if it was delivered before.
 
-    @id:dledger-emptied
+    @id:dledger-emptied @guide
     Scenario: emptying a DLedger group while another group takes the traffic loses no message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
       When the operator forbids writes to the group

@@ -32,7 +32,8 @@ Apache's guide to deploying controller mode (主备自动切换模式部署) mak
 
 ${totals.join('\n')}
 
-"Reference" is Switchlab's own server, and "patched" has [our patches](../patches.md). Runs shorten the timeouts, except in the scenarios on defaults. To get these [verdicts](../results.md#statements)
+"Reference" is Switchlab's own server, and "patched" has [our patches](../patches.md). Most scenarios shorten the timeouts, and make masters
+wait for their slaves. To get these [verdicts](../results.md#statements)
 yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.
 
 ## The compatibility table
