@@ -1,5 +1,6 @@
 import { outputArguments } from '../base/paths/user-folder.ts';
 import { shellQuoted } from '../base/text/own-command.ts';
+import type { FaultSet } from '../suite/campaign/simulated/vocabulary.ts';
 import type { Shard } from '../suite/report/types.ts';
 import type { FailoverOptions } from './campaign-failovers.ts';
 
@@ -17,6 +18,7 @@ export interface CampaignOptions extends FailoverOptions {
   readonly fixes?: string | true;
   readonly shard?: Shard;
   readonly simulated?: true;
+  readonly faults?: FaultSet;
   readonly failOn?: 'new';
   readonly replay?: string;
   readonly knownFailing?: string;

@@ -5,6 +5,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
 import { SetupError } from '../base/errors.ts';
+import { projectRoot } from '../base/paths/project-root.ts';
 import { userFolder } from '../base/paths/user-folder.ts';
 import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 import { prepareRules } from '../lab/cluster/prepare-rules.ts';
@@ -13,7 +14,7 @@ import { untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { assertSimulatable, buildSimulator } from '../lab/simulation/build.ts';
 import { preferMemoryForScratch } from '../lab/simulation/simulator.ts';
-import { type Build, patchedIssues, ruledOutIssues } from '../lab/targets/build-issues.ts';
+import { type Build, patchedIssues, ruledOutIssues, seriesOf } from '../lab/targets/build-issues.ts';
 import { fixFilesFor, selectFixes } from '../lab/targets/fixes.ts';
 import { inheritedRelease, type Target } from '../lab/targets/target.ts';
 import { parseList, parseOneTarget } from '../lab/targets/targets.ts';
@@ -28,8 +29,9 @@ import { schedulesOf } from '../suite/campaign/simulated/seeds.ts';
 import { renderSimulatedSummary, simulatedExitCode } from '../suite/campaign/simulated/summary.ts';
 import { readUserCluster } from '../suite/campaign/simulated/user-cluster.ts';
 import { simulatedIssuesOf } from '../model/known-issues/simulated-issues.ts';
-import { profiles, type SimulatedSchedule } from '../suite/campaign/simulated/vocabulary.ts';
+import { faultSets, profiles, type SimulatedSchedule } from '../suite/campaign/simulated/vocabulary.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
+import { hardwareText, switchlabCommit } from '../suite/conformance/provenance.ts';
 import { screenOf } from '../suite/conformance/screen.ts';
 import { type CampaignOptions, commandLine } from './campaign-options.ts';
 
@@ -49,6 +51,12 @@ export function withSimulationOptions(program: Command): void {
       ).conflicts(['shard', 'parallel']),
     )
     .addOption(
+      new Option(
+        '--faults <set>',
+        'with --simulated: all faults (default), only ordinary ones, or one at a time',
+      ).choices(faultSets),
+    )
+    .addOption(
       new Option('--fail-on <what>', 'with --simulated: fail only for what the unchanged release does not have')
         .choices(['new'])
         .conflicts('replay'),
@@ -63,6 +71,7 @@ export async function runSimulated(
 ): Promise<number> {
   const {
     conf,
+    faults = 'all',
     profile,
     replay,
     seed,
@@ -74,8 +83,10 @@ export async function runSimulated(
   const given = { ...user?.cluster, ...(profile !== undefined && { profile: simulatedProfile(profile) }) };
   const stored =
     replay === undefined || /^\d{1,10}$/.test(replay) ? undefined : readSchedule(path.resolve(userFolder(), replay));
-  if (stored !== undefined && (conf ?? profile) !== undefined)
-    throw new SetupError(`${replay} has its own settings and profile: remove --conf and --profile.`);
+  if (stored !== undefined && (conf ?? profile ?? options.faults) !== undefined)
+    throw new SetupError(`${replay} has its own faults, settings and profile: remove --faults, --conf and --profile.`);
+  if (faults === 'single' && user === undefined)
+    throw new SetupError('--faults single measures one configuration. Name its folder with --conf.');
   const folder = runFolderOf(options.name);
   await using _held = await holdCampaign(folder);
   preferMemoryForScratch();
@@ -86,16 +97,18 @@ export async function runSimulated(
     (await untilAborted(buildSimulator(parseOneTarget(`apache:${inheritedRelease(target)}`)), interrupted));
   await untilAborted(prepareRules([target], { ...changes, labDefect: null }), interrupted);
   const build = await untilAborted(buildSimulator(target), interrupted);
-  const space = spaceOf(target, build, given, user === undefined && patchedIssues([target], changes).length > 0);
+  // With ordinary faults, a stock release gets the patched build's settings, so that a seed gives both the same schedule.
+  const isProtected = user === undefined && (faults === 'ordinary' || patchedIssues([target], changes).length > 0);
+  const space = spaceOf(target, build, given, isProtected, faults);
   const setup = { build, ...issuesOf(target, changes), stop: interrupted, interrupted };
   const [commands, journal, screen] = [commandsFor(options), new CampaignJournal(folder), screenOf(process.stdout)];
   for (const note of [...(user?.notes ?? []), ...build.notes]) screen.say(note);
   if (replay !== undefined)
     return await replayOne(stored ?? generateSchedule(Number(replay), space), setup, folder, commands);
-  const identity = hash('sha1', JSON.stringify([build.digest, baseline?.digest, given, setup.issues]));
+  const identity = hash('sha1', JSON.stringify([build.digest, baseline?.digest, given, setup.issues, faults]));
   if (journal.entries.some(({ simulated }) => simulated?.build !== identity))
     throw new SetupError(
-      `The campaign ${options.name} ran on real processes, or with another build, configuration or list of known issues. Choose another --name.`,
+      `The campaign ${options.name} ran on real processes, or with another build, configuration, --faults or list of known issues. Choose another --name.`,
     );
   const stop = withTimeLimit(interrupted, options.for * 1000);
   await searchInSimulation({
@@ -103,6 +116,16 @@ export async function runSimulated(
     stop,
     journal,
     identity,
+    origin: {
+      target: target.name,
+      series: seriesOf(target, changes),
+      seed,
+      faults,
+      profile,
+      conf: conf && path.relative(projectRoot, path.resolve(userFolder(), conf)),
+      hardware: hardwareText(),
+      commit: switchlabCommit() ?? undefined,
+    },
     baseline,
     schedules: schedulesOf(seed, shard, space),
     workers,
@@ -148,7 +171,7 @@ function memoryForWorkers(): number {
   return Math.max(1, Math.floor(process.availableMemory() / 1.5e9));
 }
 
-function commandsFor({ target, fixes, conf, profile, knownFailing }: CampaignOptions): Commands {
+function commandsFor({ target, fixes, faults, conf, profile, knownFailing }: CampaignOptions): Commands {
   return {
     replay: (replay) =>
       switchlabCommand(
@@ -157,7 +180,7 @@ function commandsFor({ target, fixes, conf, profile, knownFailing }: CampaignOpt
           simulated: true,
           target,
           fixes,
-          ...(!replay.endsWith('.json') && { conf, profile }),
+          ...(!replay.endsWith('.json') && { faults, conf, profile }),
           knownFailing,
           replay,
         }),

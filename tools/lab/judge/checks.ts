@@ -113,6 +113,11 @@ export function isLoss(violation: Identified): boolean {
   return lossKindOf(violation) !== undefined;
 }
 
+/** A replica that was only behind might have caught up. */
+export function isDivergence({ check, id }: Identified): boolean {
+  return (check === 'replica-log' || check === 'replica-queues') && id !== 'behind';
+}
+
 /** Whether the master lacks a message that was acknowledged or delivered. */
 export function isMissingMessage(violation: Identified): boolean {
   return isLoss(violation) || violation.check === 'given-out-stays';

@@ -26,6 +26,8 @@ const lastingMs = 4_000;
 export class SimulatedCheck {
   readonly readings: Reading[] = [];
   readonly tails = new LogTails();
+  /** The keys of the acknowledged messages that were lost as the settings allow. */
+  readonly allowed = new Set<string>();
   readonly #judge = new Judge();
   readonly #decided = new Set<string>();
   readonly #expiry = new ExpiringLogs();
@@ -136,7 +138,10 @@ export class SimulatedCheck {
   #record(reading: Reading): Violation[] {
     this.readings.push(reading);
     const { fates, violations } = this.#judge.next(reading);
-    for (const [key, fate] of fates) if (fate.class !== 'unchecked') this.#decided.add(key);
+    for (const [key, fate] of fates) {
+      if (fate.class !== 'unchecked') this.#decided.add(key);
+      if (fate.class === 'allowed') this.allowed.add(key);
+    }
     return [...violations];
   }
 

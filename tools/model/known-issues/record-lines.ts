@@ -12,7 +12,12 @@ import { z } from 'zod';
 import { SetupError } from '../../base/errors.ts';
 
 /** Glob patterns of those files, relative to the project. */
-export const recordFiles = ['matrix/failovers.ndjson', 'matrix/searches.ndjson', 'matrix/results/*.ndjson'];
+export const recordFiles = [
+  'matrix/failovers.ndjson',
+  'matrix/searches.ndjson',
+  'matrix/simulations.ndjson',
+  'matrix/results/*.ndjson',
+];
 
 const fields = z.record(z.string(), z.unknown());
 const amendment = z.strictObject({

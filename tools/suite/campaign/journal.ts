@@ -12,11 +12,21 @@ import { inCurrentWording } from './former-causes.ts';
 import type { TimedProgress } from './progress.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
+import type { FaultSet } from './simulated/vocabulary.ts';
+import type { WriteStop } from './simulated/write-stops.ts';
 import { oldAction, oldFindingCheck } from '../report/old-formats.ts';
 import { type Action, stepText } from './action.ts';
 
 /** The most schedules to rerun for one flaky finding. A race in the servers reproduces reliably in none. */
 const unsteadyMost = 5;
+
+/** What a simulated search tested, so that it can be published. */
+export interface SimulatedOrigin extends Pick<RunOrigin, 'target' | 'series' | 'seed' | 'hardware' | 'commit'> {
+  readonly faults: FaultSet;
+  /** The folder of `--conf`, relative to the project. */
+  readonly conf?: string;
+  readonly profile?: string;
+}
 
 /** One line of `played.ndjson`: the result of a schedule. */
 export interface JournalEntry extends Partial<TimedProgress> {
@@ -45,6 +55,8 @@ export interface JournalEntry extends Partial<TimedProgress> {
     readonly unchecked?: number;
     /** The unchanged release fails in the same way. */
     readonly isInherited?: true;
+    readonly origin?: SimulatedOrigin;
+    readonly stops?: readonly WriteStop[];
   };
   /** Why a simulation has no verdict. */
   readonly error?: string;

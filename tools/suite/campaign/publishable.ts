@@ -1,12 +1,14 @@
 // Converts the folder of a campaign into published records. Each function throws `SetupError` if readers could not repeat it.
-import { isSameBuild } from '../../model/known-issues/builds.ts';
+import { isSameBuild, isSuperseded } from '../../model/known-issues/builds.ts';
 import type { Failover } from '../../model/known-issues/failovers.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
+import { modeFolders, modes, type RecordedSimulation } from '../../model/known-issues/simulations.ts';
 import { assertCommitted, refusal, testedBuild } from '../published/publishable.ts';
 import type { RunOrigin } from '../report/origin.ts';
 import { failoversOf, type MeasuredCluster } from './failovers/journal.ts';
 import type { CampaignJournal } from './journal.ts';
 import { type CheckedEntry, searchFigures } from './search-record.ts';
+import { simulatedFigures } from './simulated/figures.ts';
 
 export function publishableSearch({
   folder: run,
@@ -24,10 +26,44 @@ export function publishableSearch({
   for (const { commit } of origins) assertCommitted({ run }, [commit]);
   return {
     ...builds[0]!,
+    ...provenanceOf(origins),
+    ...searchFigures(entries),
+  };
+}
+
+export function publishableSimulation({
+  folder: run,
+  entries,
+}: Pick<CampaignJournal, 'folder' | 'entries'>): RecordedSimulation {
+  const origins = entries.flatMap(({ simulated }) => simulated?.origin ?? []);
+  if (origins.length < entries.length) throw refusal({ run }, 'its journal is too old to say what it tested');
+  // A campaign resumes only with the same build, files and faults.
+  const { target, series, faults, conf, profile } = origins[0]!;
+  const [release, mode] = [/^apache:([\d.]+)$/.exec(target)?.[1], modes.find((one) => modeFolders[one] === conf)];
+  if (release === undefined) throw refusal({ run }, 'it must test a release from Maven');
+  const build = series === undefined ? { release } : { release, patches: [], series };
+  if (isSuperseded(build)) throw refusal({ run }, 'its patches are not the whole current series');
+  if (profile !== undefined) throw refusal({ run }, 'it ran with --profile');
+  if (!(faults === 'ordinary' && conf === undefined) && !(faults === 'single' && mode !== undefined))
+    throw refusal(
+      { run },
+      `it needs --faults ordinary without --conf, or --faults single with --conf ${Object.values(modeFolders).join(' or ')}`,
+    );
+  for (const { commit } of origins) assertCommitted({ run }, [commit]);
+  return {
+    ...build,
+    mode,
+    started: new Date(entries[0]!.startedMs!).toISOString(),
+    ...provenanceOf(origins),
+    ...simulatedFigures(entries),
+  };
+}
+
+function provenanceOf(origins: readonly Pick<RunOrigin, 'seed' | 'commit' | 'hardware'>[]) {
+  return {
     seeds: [...new Set(origins.map(({ seed }) => seed))],
     commits: [...new Set(origins.map(({ commit }) => commit!))],
     hardware: [...new Set(origins.map(({ hardware }) => hardware))].join(' or '),
-    ...searchFigures(entries),
   };
 }
 

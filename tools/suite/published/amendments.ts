@@ -15,11 +15,13 @@ import {
 } from '../../model/known-issues/record-lines.ts';
 import { readResult } from '../../model/known-issues/recorded-results.ts';
 import { searchSchema } from '../../model/known-issues/searches.ts';
+import { simulationSchema } from '../../model/known-issues/simulations.ts';
 import { markdownText } from '../report/text/markdown.ts';
 
 const readers: Readonly<Record<string, (value: object) => unknown>> = {
   'matrix/failovers.ndjson': (value) => failoverSchema.parse(value),
   'matrix/searches.ndjson': (value) => searchSchema.parse(value),
+  'matrix/simulations.ndjson': (value) => simulationSchema.parse(value),
 };
 
 /**

@@ -1,4 +1,5 @@
 // What the records of runs, searches and failovers keep of a scenario's failures.
+import { isDivergence } from '../../lab/judge/checks.ts';
 import { failureParts } from '../../model/known-issues/signature.ts';
 import { failedSteps, isExplained } from '../report/decide.ts';
 import { detailsOfStep } from '../report/failure-details.ts';
@@ -12,11 +13,8 @@ export function failedChecksOf(scenario: ScenarioResult): string[] {
   return [...new Set(partsOf(scenario).map(({ kind, check, id }) => [check ?? kind, id].filter(Boolean).join(' ')))];
 }
 
-/** A replica that was only behind might have caught up. */
 export function haveReplicasDiverged(scenario: ScenarioResult): boolean {
-  return partsOf(scenario).some(
-    ({ check, id }) => (check === 'replica-log' || check === 'replica-queues') && id !== 'behind',
-  );
+  return partsOf(scenario).some(isDivergence);
 }
 
 /** Whether messages were missing that no known issue explains, even if they may only have been late. */

@@ -16,9 +16,10 @@ import { type Build, buildName, isSameBuild, patchedBuild } from '../../model/kn
 import { recordFailovers } from '../../model/known-issues/failovers.ts';
 import { recordRun, referenceRelease } from '../../model/known-issues/recorded-results.ts';
 import { recordSearches, totalsOf } from '../../model/known-issues/searches.ts';
+import { recordSimulations } from '../../model/known-issues/simulations.ts';
 import { measuredClusters } from '../campaign/failovers/journal.ts';
 import { CampaignJournal } from '../campaign/journal.ts';
-import { publishableEvents, publishableSearch } from '../campaign/publishable.ts';
+import { publishableEvents, publishableSearch, publishableSimulation } from '../campaign/publishable.ts';
 import { currentHashes } from '../conformance/current-hashes.ts';
 import { readReport } from '../report/outputs/write.ts';
 import { amend } from './amendments.ts';
@@ -53,7 +54,13 @@ async function publishSearch(folder: string): Promise<void> {
   // Opening the journal trims its last line, which a running campaign may be writing.
   const user = await processUsing(folder);
   if (user !== null) throw new SetupError(`${folder} is in use by ${user}. Publish it when the campaign has ended.`);
-  const search = publishableSearch(new CampaignJournal(folder));
+  const journal = new CampaignJournal(folder);
+  if (journal.entries[0]?.simulated) {
+    const simulation = publishableSimulation(journal);
+    recordSimulations([simulation]);
+    return console.error(`Recorded ${counted(simulation.checks, 'simulated check')} on ${buildName(simulation)}.`);
+  }
+  const search = publishableSearch(journal);
   recordSearches([search]);
   const { checked, losses } = totalsOf([search]);
   console.error(

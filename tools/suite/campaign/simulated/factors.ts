@@ -47,8 +47,14 @@ const ofControllerMode: Values = {
 
 export type ClusterFactors = Omit<SimulatedSchedule, 'seed' | 'actions'>;
 
-export function drawCluster(random: Random): ClusterFactors {
-  const group = pick(random, groups);
+/** A cluster in controller mode with the whole workload. */
+export function drawBusyCluster(random: Random): ClusterFactors {
+  const elected = groups.filter((group) => layouts[group]!.roles === 'elected');
+  return { ...drawCluster(random, elected), workload: { without: [], isAlone: true }, pending: retries };
+}
+
+export function drawCluster(random: Random, among = groups): ClusterFactors {
+  const group = pick(random, among);
   const { roles, replicas } = layouts[group]!;
   const values: Values = {
     ...ofAllBrokers,

@@ -11,8 +11,10 @@ import { dependOnClocks, type WorkloadPart } from '../../../lab/traffic/workload
 import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
 import { enumerateCases, type FaultCase } from '../enumerations.ts';
 import { workaroundSettings } from '../search-plan.ts';
-import { type ClusterFactors, drawCluster, pick, times } from './factors.ts';
+import { type ClusterFactors, drawBusyCluster, drawCluster, pick, times } from './factors.ts';
+import { drawSingleFaults } from './single-faults.ts';
 import {
+  type FaultSet,
   heldThread,
   largeMessage,
   layouts,
@@ -23,6 +25,7 @@ import {
 } from './vocabulary.ts';
 
 export interface SimulatedSpace {
+  readonly faults: FaultSet;
   readonly cases: readonly FaultCase[];
   /** The failpoints that the build has. */
   readonly failpoints: readonly string[];
@@ -55,14 +58,18 @@ const ofHosts: readonly FaultName[] = ['killed', 'terminated', 'power-loss', 'pa
 const command = (text: string): Operation => ({ kind: 'command', command: text });
 const atOnce = (operation: Operation): Action => ({ ...operation, at: null });
 
-/** @param isPatched adds the settings that the patches rely on */
+/** @param isProtected adds the recommended settings, on which the patches rely */
 export function spaceOf(
   target: Target,
   build: Pick<SimulatorBuild, 'failpoints'>,
   given: SimulatedSpace['given'] = {},
-  isPatched = false,
+  isProtected = false,
+  faults: FaultSet = 'all',
 ): SimulatedSpace {
-  const isPossible = (action: Action) => action.kind !== 'hold' || build.failpoints.includes(action.point);
+  const hasAll = faults === 'all';
+  const points = hasAll ? build.failpoints : [];
+  const isPossible = (action: Action) =>
+    action.kind === 'hold' ? points.includes(action.point) : hasAll || action.kind !== 'damage';
   const cases = enumerateCases(target, null).filter(
     ({ isArtificial, actions }) => !isArtificial && actions.every(isPossible),
   );
@@ -71,17 +78,20 @@ export function spaceOf(
     [],
   );
   return {
+    faults,
     cases,
-    rareParts: typedTopicsIssue ? ['typed-topics'] : [],
-    failpoints: build.failpoints,
+    rareParts: hasAll && typedTopicsIssue ? ['typed-topics'] : [],
+    failpoints: points,
     given,
-    settings: workaroundSettings([], isPatched),
+    settings: workaroundSettings([], isProtected),
   };
 }
 
 export function generateSchedule(seed: number, space: SimulatedSpace): SimulatedSchedule {
   const random = seededRandom(seed);
-  const cluster = { ...drawCluster(random), ...space.given };
+  const hasAll = space.faults === 'all';
+  const cluster = { ...(hasAll ? drawCluster(random) : drawBusyCluster(random)), ...space.given };
+  if (space.faults === 'single') return { seed, ...drawSingleFaults(random, cluster) };
   const layout = layouts[cluster.group]!;
   // Each cluster has only a few kinds of fault. They then meet often, and many clusters lack the trigger of any one known issue.
   const moves = Array.from({ length: 2 + random.int(5) }, () => drawMove(random, layout, space));
@@ -91,7 +101,7 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
   const actions = times(rounds, null).flatMap(() =>
     random.next() < caseShare
       ? pick(random, pick(random, enumerations)).actions
-      : drawSequence(random, moves, layout, bounds),
+      : drawSequence(random, moves, layout, bounds, hasAll),
   );
   if (random.int(2) === 0) actions.unshift(...drawLaggingFailover(random, layout, bounds));
   const hasClockJump = moves.some((move) => move.kind === 'fault' && move.fault === 'clock-jump');
@@ -124,9 +134,10 @@ function drawMove(random: Random, { roles, replicas, controllers }: Layout, spac
   const points = failpoints.filter(
     ({ name, reachedBy }) => reachedBy.includes(role) && space.failpoints.includes(name),
   );
+  const names = faultNames.filter((name) => space.faults === 'all' || name !== 'clock-jump');
   const ofAll = [
     ...times(9, faultOf([broker], pick(random, usualFaults))),
-    ...times(5, faultOf([broker], pick(random, faultNames))),
+    ...times(5, faultOf([broker], pick(random, names))),
     ...times(
       3,
       faultOf([broker], pick(random, ['stalled-replication', 'stalled-replication', 'small-packets'] as const)),
@@ -153,11 +164,12 @@ function drawSequence(
   moves: readonly Operation[],
   { roles }: Layout,
   boundsMs: readonly number[],
+  mayHold: boolean,
 ): Action[] {
   const oneIn = (count: number) => random.int(count) === 0;
   const sometimes = (count: number, ...operations: Operation[]) => (oneIn(count) ? operations.map(atOnce) : []);
   const wait = (): Operation => ({ kind: 'wait', ms: 1 + random.int(pick(random, boundsMs)) });
-  const [hasHolds, isIdle] = [oneIn(3), oneIn(3)];
+  const [hasHolds, isIdle] = [oneIn(3) && mayHold, oneIn(3)];
   const triggers = [...(roles === 'elected' ? roleEvents : []), ...(hasHolds ? times(4, heldThread) : [])];
   const steps = Array.from({ length: 1 + random.int(5) }, (_, i) => [
     ...(i > 0 ? sometimes(2, { kind: 'recovery', who: pick(random, [allFaultedServers, 'it']) }, wait()) : []),

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '../../../base/text/units.ts';
-import { isLoss } from '../../../lab/judge/checks.ts';
+import { isDivergence, isLoss } from '../../../lab/judge/checks.ts';
 import type { Screen } from '../../conformance/screen.ts';
-import type { CampaignFinding, CampaignJournal } from '../journal.ts';
+import type { CampaignFinding, CampaignJournal, SimulatedOrigin } from '../journal.ts';
 import type { SimulatorBuild } from '../../../lab/simulation/build.ts';
 import { failsOnBaseline } from './baseline.ts';
 import { type Commands, writeEvidence } from './evidence.ts';
@@ -11,6 +11,7 @@ import { type JudgedRun, Runner, type SimulatedSetup } from './runner.ts';
 import { shrinkFinding } from './shrink-finding.ts';
 import { injectedIn, playedPart } from './simulate.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
+import { writeStopsOf } from './write-stops.ts';
 
 interface SearchOptions extends SimulatedSetup {
   readonly journal: CampaignJournal;
@@ -19,6 +20,7 @@ interface SearchOptions extends SimulatedSetup {
   readonly identity: string;
   /** With it, a failure is a finding only if this build does not have it too. */
   readonly baseline?: SimulatorBuild;
+  readonly origin: SimulatedOrigin;
   readonly workers: number;
   readonly commands: Commands;
   readonly screen: Screen;
@@ -72,13 +74,13 @@ class Search {
   }
 
   async #runNext(runner: Runner): Promise<JudgedRun> {
-    const { journal, schedules, identity, screen } = this.#options;
+    const { journal, schedules, identity, origin, screen } = this.#options;
     let schedule = schedules.next().value;
     while (this.#seedsDone.has(schedule.seed)) schedule = schedules.next().value;
     const startedMs = Date.now();
     const judged = await runner.run(schedule);
     const { run, ...verdict } = judged;
-    const { violations = [], played = [], digest } = run ?? {};
+    const { violations = [], played = [], sends = [], digest, unchecked, allowed } = run ?? {};
     const injected = injectedIn(played);
     const isInherited = verdict.verdict === 'fail' && (await this.#isInherited(judged));
     const finding = verdict.verdict === 'fail' && !isInherited ? this.#findingFor(judged) : undefined;
@@ -87,12 +89,21 @@ class Search {
       schedule: { ...schedule, actions: [] },
       ...verdict,
       ...(finding && { cause: { ...verdict.cause!, text: finding.cause } }),
-      simulated: { build: identity, digest, unchecked: run?.unchecked, ...(isInherited && { isInherited }) },
+      simulated: {
+        build: identity,
+        digest,
+        unchecked,
+        origin,
+        stops: writeStopsOf(schedule.actions, played, sends),
+        ...(isInherited && { isInherited }),
+      },
       masters: [],
       cases: [],
       faults: injected.flat().length,
       injected,
       failed: violations.map(({ check }) => check),
+      diverged: violations.some(isDivergence),
+      allowed,
       loss: violations.some(isLoss) ? 'yes' : verdict.verdict === 'pass' ? 'no' : 'unknown',
       startedMs,
       endedMs: Date.now(),

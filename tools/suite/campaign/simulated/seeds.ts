@@ -17,8 +17,10 @@ export function* schedulesOf(
   space: SimulatedSpace,
 ): Generator<SimulatedSchedule, never> {
   const covered = new Set<string>();
+  // The choice depends on the cluster, and single faults must not.
+  const length = space.faults === 'single' ? 1 : candidates;
   for (let count = 0; ; count++) {
-    const drawn = Array.from({ length: candidates }, (_, i) => {
+    const drawn = Array.from({ length }, (_, i) => {
       const own = createHash('sha1')
         .update([seed, shard?.index ?? 1, count, i].join())
         .digest()

@@ -30,6 +30,8 @@ export interface SimulatedRun {
   readonly sends: readonly WorkloadSend[];
   /** The number of acknowledged messages on which no check has decided. */
   readonly unchecked: number;
+  /** The number that were lost as the settings allow. */
+  readonly allowed: number;
   readonly endMs: number;
   readonly digest: string;
   /** Has the servers' files, and after a failure their logs, until the simulator's next run. */
@@ -60,6 +62,7 @@ export async function simulate(
     readings: group.check.readings,
     sends: group.workload.sends,
     unchecked: group.check.unchecked,
+    allowed: group.check.allowed.size,
     endMs,
     digest,
     folder,

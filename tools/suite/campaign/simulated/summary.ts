@@ -1,11 +1,14 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { tableLines } from '../../../base/text/table.ts';
 import { counted } from '../../../base/text/units.ts';
 import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
+import { clustersWith, type SimulatedFigures } from '../../../model/known-issues/simulations.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry } from '../journal.ts';
 import { campaignExitCode } from '../outcome.ts';
 import { progressLines } from '../progress.ts';
 import { type Commands, readStory } from './evidence.ts';
+import { simulatedFigures } from './figures.ts';
 
 /** A longer story is cut at its beginning. Its file has all of it. */
 const storyLines = 45;
@@ -16,17 +19,19 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
   const { entries, findings, reruns } = results;
   const replays = reruns.filter(({ of }) => of === 'replay');
   const count = (verdict: string) => entries.filter((entry) => entry.verdict === verdict).length;
-  const checks = entries.reduce((sum, { injected = [] }) => sum + injected.length, 0);
+  const figures = simulatedFigures(entries);
   const unchecked = entries.reduce((sum, { simulated }) => sum + (simulated?.unchecked ?? 0), 0);
   const section = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
   return [
     `${counted(findings.length, 'new violation')} seen in simulation.`,
-    `${counted(entries.length, 'cluster')} with ${counted(checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
+    `${counted(entries.length, 'cluster')} with ${counted(figures.checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
+    `Protected messages were lost in ${counted(clustersWith(figures, 'lost'), 'cluster')}, and others, as the settings allow, in ${clustersWith(figures, 'allowed')} more. Most consecutive checks without a failure: ${figures.longestRun}.`,
     ...(unchecked === 0
       ? []
       : [`Not checked, because a failure ended their cluster: ${counted(unchecked, 'message')}.`]),
     ...progressLines(entries, [], reruns),
     `${replays.filter(({ isSame }) => isSame).length} of ${counted(replays.length, 'sampled seed')} replayed exactly.`,
+    ...section('Writes stopped, in simulated seconds:', stopLines(figures)),
     ...section(
       'Violations, which only real processes can prove:',
       findings.flatMap((finding, i) => findingLines(finding, i + 1, results)),
@@ -49,6 +54,19 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
 
 export function simulatedExitCode(results: Results): number {
   return campaignExitCode(results) || (errorLines(results).length > 0 ? 2 : 0);
+}
+
+function stopLines({ stops }: SimulatedFigures): string[] {
+  const seconds = (ms: number | null) => (ms === null ? 'no end' : (ms / 1000).toFixed(1));
+  const rows = Object.entries(stops).map(([round, { count, medianMs, longestMs }]) => [
+    round,
+    String(count),
+    seconds(medianMs),
+    seconds(longestMs),
+  ]);
+  return rows.length === 0
+    ? []
+    : tableLines([['Faults', 'Times', 'Median', 'Longest'], ...rows], { isRight: (column) => column > 0 });
 }
 
 function findingLines(

@@ -11,6 +11,13 @@ export interface SimulatedSchedule extends Schedule {
 
 export const profiles = ['documented', 'tuned'];
 
+/**
+ * The values of `--faults`. `ordinary` holds no thread, changes no stored file and moves no clock. `single` has one fault at a time, and
+ * gives every mode of replication the same ones.
+ */
+export const faultSets = ['all', 'ordinary', 'single'] as const;
+export type FaultSet = (typeof faultSets)[number];
+
 export const randomHolds = 'threads are held at random methods';
 export const largeMessage = 'the workload sends a large message';
 export const outsiderElection = 'an operator tries to elect a replica outside the SyncStateSet';

@@ -1,0 +1,55 @@
+// Sums up the journal of a simulated search, for its summary and for `matrix/simulations.ndjson`.
+import type { Outcome, SimulatedFigures } from '../../../model/known-issues/simulations.ts';
+import type { JournalEntry } from '../journal.ts';
+
+export function simulatedFigures(entries: readonly JournalEntry[]): SimulatedFigures {
+  let [checks, run, longestRun] = [0, 0, 0];
+  for (const { injected = [], verdict } of entries) {
+    checks += injected.length;
+    run = verdict === 'pass' ? run + injected.length : 0;
+    longestRun = Math.max(longestRun, run);
+  }
+  return { clusters: entries.length, checks, longestRun, failures: failuresIn(entries), stops: stopsIn(entries) };
+}
+
+function outcomeOf({ loss, allowed, diverged, failed, verdict }: JournalEntry): Outcome {
+  if (loss === 'yes') return 'lost';
+  if (allowed) return 'allowed';
+  if (diverged) return 'diverged';
+  if (failed?.includes('recovery')) return 'unrecovered';
+  return verdict === 'inconclusive' ? 'unknown' : 'other';
+}
+
+function failuresIn(entries: readonly JournalEntry[]): SimulatedFigures['failures'] {
+  const kindOf = (entry: JournalEntry) => ({
+    outcome: outcomeOf(entry),
+    issues: (entry.knownIssues ?? []).toSorted(),
+    ...(entry.verdict === 'fail' && ({ unexplained: true } as const)),
+  });
+  const failed = entries.filter(({ verdict, allowed }) => verdict !== 'pass' || allowed);
+  return Array.from(Map.groupBy(failed, (entry) => JSON.stringify(kindOf(entry))).values(), (same) => ({
+    ...kindOf(same[0]!),
+    seeds: same.map(({ schedule }) => schedule.seed!),
+  }));
+}
+
+function stopsIn(entries: readonly JournalEntry[]): SimulatedFigures['stops'] {
+  const all = entries.flatMap(({ simulated }) => simulated?.stops ?? []);
+  // The name of an enumerated case begins with its enumeration. Each case alone is too rare for a figure.
+  const byRound = Map.groupBy(all, ([round]) => round.split(':')[0]!);
+  const rows = [...byRound.keys()].sort().map((round) => {
+    const own = byRound.get(round)!;
+    const ended = own.flatMap(([, ms]) => ms ?? []).sort((a, b) => a - b);
+    const count = own.length;
+    return [
+      round,
+      {
+        count,
+        unended: count - ended.length,
+        medianMs: ended[count >> 1] ?? null,
+        longestMs: ended[count - 1] ?? null,
+      },
+    ] as const;
+  });
+  return Object.fromEntries(rows);
+}
