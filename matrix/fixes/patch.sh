@@ -4,18 +4,17 @@
 set -eu
 export LC_ALL=C
 release=5.5.1
-modules='store broker'
 here=$(CDPATH='' cd -- "$(dirname "$0")" && pwd)
 
 usage() {
   cat <<END
 Usage: sh patch.sh --distribution <folder> <copy> [issue...]   writes a patched copy of a distribution of $release
        sh patch.sh --jars <jars> <folder> [issue...]           writes only the patched jars
-       sh patch.sh --series [issue...]                         prints the patches for "git am"
-       sh patch.sh <issue> [<jars> <folder>]                   prints one patch for "git apply", and compiles its classes
+       sh patch.sh --series [issue...]                         prints the patches and their tests for "git am"
+       sh patch.sh <issue> [<jars> <folder>]                   prints one fix for "git apply", and compiles its classes
 
 Without issues, all patches apply. Needs a JDK and mvn. The issues are:
-$(sed -n 's/^Fixes: /  /p' "$here"/series/*.edit)
+$(sed -n 's/^Fixes: /  /p' "$here"/series/*.edit | sort -u)
 END
 }
 
@@ -43,16 +42,16 @@ has_checksum() {
 
 select_patches() {
   mkdir selected
-  if [ "$*" = drafts ]; then
-    for patch in "$here"/series/*.edit "$here"/drafts/*.edit; do cp -f "$patch" selected; done
-    modules=$(files_of selected/*.edit | cut -d / -f 1 | uniq)
-    return
+  if [ $# = 0 ] || [ "$*" = drafts ]; then
+    cp "$here"/series/*.edit selected
+    for patch in "$here"/drafts/*.edit; do [ $# = 0 ] || [ ! -f "$patch" ] || cp -f "$patch" selected; done
+  else
+    for issue; do
+      grep -lxF "Fixes: $issue" "$here"/series/*.edit > matches || fail "There is no patch for \"$issue\". --help lists the issues."
+      while IFS= read -r patch; do cp -f "$patch" selected; done < matches
+    done
   fi
-  [ $# -gt 0 ] || cp "$here"/series/*.edit selected
-  for issue; do
-    patch=$(grep -lxF "Fixes: $issue" "$here"/series/*.edit) || fail "There is no patch for \"$issue\". --help lists the issues."
-    cp "$patch" selected
-  done
+  modules=$({ printf 'broker\nstore\n' && files_of selected/*.edit; } | cut -d / -f 1 | sort -u)
 }
 
 fetch_sources() {
@@ -94,6 +93,21 @@ print_diff() (
   done
 )
 
+# Prints the JUnit classes that are named after a patch, and the base classes that no earlier patch has added.
+print_tests() (
+  name=$(basename "$1" .edit | sed 's/^[0-9]*//; s/-//g')
+  cd "$here/tests"
+  for test in $(find . -iname "${name}Test.java" | cut -c 3- | sort); do
+    for file in "${test%/*}"/*TestBase.java "$test"; do
+      if [ ! -f "$file" ] || grep -qsxF "$file" "$work/added"; then continue; fi
+      echo "$file" >> "$work/added"
+      # Apache's build requires the license header that each of its sources has.
+      sed '/\*\//q' "$work/sources/org/apache/rocketmq/store/CommitLog.java" | cat - "$file" |
+        diff -u -L /dev/null -L "b/$file" /dev/null - || [ $? = 1 ]
+    done
+  done
+)
+
 series_digest() {
   cat selected/*.edit | sha256 | cut -c 1-8
 }
@@ -108,6 +122,7 @@ print_series() {
     sed '/^@file /,$d' "$patch"
     echo ---
     print_diff "$patch" "$@"
+    print_tests "$patch"
     echo
     set -- "$@" "$patch"
   done
@@ -220,6 +235,10 @@ case ${1:-} in
     select_patches "$1"
     fetch_sources
     if [ $# -ge 3 ]; then compile "$(absolute "$2")" "$(absolute "$3")"; fi
-    print_diff selected/*.edit
+    set --
+    for patch in selected/*.edit; do
+      print_diff "$patch" "$@"
+      set -- "$@" "$patch"
+    done
     ;;
 esac

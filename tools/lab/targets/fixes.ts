@@ -8,6 +8,7 @@ import { didYouMean } from '../../base/text/nearest.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import { drafts, sourcePatches } from '../../model/known-issues/patches.ts';
+import { simulatedIssuesOf } from '../../model/known-issues/simulated-issues.ts';
 import { patchesFor } from './patched-release.ts';
 import { inheritedRelease, type Target } from './target.ts';
 
@@ -17,6 +18,11 @@ export const fixFile = (id: string): string => path.join(folder, `${id}.btm`);
 
 /** The ids of the known issues that have rules or a source patch. */
 export function fixIds(): string[] {
+  return selectableIds().filter((id) => knownIssues().some((issue) => issue.id === id));
+}
+
+/** The same, and those of the patched issues that only a simulation has shown. */
+export function selectableIds(): string[] {
   return [...new Set([...ruleIds(), ...sourcePatches().flatMap(({ fixes }) => fixes)])].sort();
 }
 
@@ -38,7 +44,9 @@ function needsFix(target: Target, id: string): boolean {
 function hasIssue(target: Target, id: string): boolean {
   if (target.patches?.includes(id)) return false;
   const release = inheritedRelease(target);
-  return release !== null && knownIssues().some((issue) => issue.id === id && releaseMayHaveIssue(release, issue));
+  if (release === null) return false;
+  const known = knownIssues().find((issue) => issue.id === id);
+  return known ? releaseMayHaveIssue(release, known) : simulatedIssuesOf(release, []).some((issue) => issue.id === id);
 }
 
 /**
@@ -46,7 +54,7 @@ function hasIssue(target: Target, id: string): boolean {
  * @param asked ids separated by commas, `patches` for all source patches and no rules, `drafts`, or true for all fixes that a target needs
  */
 export function selectFixes(asked: string | true, targets: readonly Target[]): string[] {
-  const all = fixIds();
+  const all = selectableIds();
   const needed = all.filter((id) => targets.some((target) => needsFix(target, id)));
   const names = [...new Set(targets.map(({ name }) => name))].join(', ');
   if (asked === true) {

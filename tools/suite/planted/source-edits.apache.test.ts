@@ -39,9 +39,7 @@ void describe('a patched distribution of 5.5.1', { skip }, () => {
   test('lists its patches, keeps the other files, and leaves the original unchanged', () => {
     assert.deepEqual(
       distTarget(at('patched')).patches,
-      sourcePatches()
-        .flatMap(({ fixes }) => fixes)
-        .sort(),
+      [...new Set(sourcePatches().flatMap(({ fixes }) => fixes))].sort(),
     );
     assert.equal(readFileSync(at('patched/NOTICE'), 'utf8'), 'notice');
     assert.equal(distTarget(at('patched')).series, seriesDigest());
@@ -56,8 +54,8 @@ void describe('a patched distribution of 5.5.1', { skip }, () => {
     await assert.rejects(patch('--distribution', at('fork'), at('copy')), /has other classes/);
   });
 
-  test('has a series that git am applies to the sources', async () => {
-    for (const module of ['store', 'broker']) {
+  test('has a series that git am applies to the sources, with a test in each patch', async () => {
+    for (const module of ['store', 'broker', 'controller', 'common', 'remoting']) {
       const cwd = at('checkout', module, 'src/main/java');
       mkdirSync(cwd, { recursive: true });
       const artifact = `-Dartifact=org.apache.rocketmq:rocketmq-${module}:5.5.1:jar:sources`;
@@ -71,6 +69,8 @@ void describe('a patched distribution of 5.5.1', { skip }, () => {
     await git('commit', '-m', 'release');
     await git('am', '--whitespace=error', at('patched/PATCHES.mbox'));
     assert.equal(Number((await git('rev-list', '--count', 'HEAD')).stdout), 1 + sourcePatches().length);
+    const added = await git('log', '--format=%x00', '--name-only', '--diff-filter=A', `-${sourcePatches().length}`);
+    for (const files of added.stdout.split('\0').slice(1)) assert.match(files, /src\/test\/java\/.*Test\.java$/m);
   });
 
   test('has every failpoint, and matches the rules of the other fixes', async () => {
