@@ -9,6 +9,7 @@ import { buildSimulator } from '../lab/simulation/build.ts';
 import { skipWithoutSimulator } from '../lab/simulation/simulator.fixture.ts';
 import { parseOneTarget } from '../lab/targets/targets.ts';
 import { type SimulatedIssue, simulatedIssues } from '../model/known-issues/simulated-issues.ts';
+import { lastingFaultMs, modeFolders } from '../model/known-issues/simulations.ts';
 import { failsOnBaseline } from '../suite/campaign/simulated/baseline.ts';
 import { isFault } from '../suite/campaign/action.ts';
 import { CampaignJournal } from '../suite/campaign/journal.ts';
@@ -78,6 +79,17 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
     await campaign(folder.path, ...own, '--replay', String(schedule.seed));
     assert.match(readFileSync(`${folder.path}/own/replay-${simulated!.digest}/story.txt`, 'utf8'), /profile tuned/);
     assert.equal((await campaign(folder.path, '--name', 'own', '--fixes', 'patches')).exitCode, 3);
+  });
+
+  test('with single faults, a master with a fixed role stops writes for as long as it is down', async () => {
+    await using folder = await temporaryFolder();
+    const own = ['--conf', modeFolders['fixed roles'], '--name', 'own', '--parallel', '1', '--for', '1s'];
+    const { stdout } = await campaign(folder.path, ...own, '--faults', 'single');
+    assert.match(stdout, /Writes stopped[^]*--faults single/);
+    const { stops = [] } = new CampaignJournal(`${folder.path}/own`).entries[0]!.simulated!;
+    const outages = stops.filter(([round]) => /^master (killed|terminated|power-loss|paused)$/.test(round));
+    assert.ok(outages.length > 0 && outages.every(([, ms]) => ms! > lastingFaultMs - 1_000), String(stops));
+    assert.equal((await campaign(folder.path, ...own, '--faults', 'ordinary')).exitCode, 3);
   });
 
   test('a failure is inherited only if the baseline has it too, and it is no issue that was ruled out', async (t) => {

@@ -8,6 +8,8 @@ for (const [args, message] of [
   ['--simulated --target 5.5.1 --fixes', /cannot apply Byteman rules/],
   ['--simulated --target 5.5.1 --replay absent.json', /absent\.json/],
   ['--simulated --target 5.5.1 --known-failing absent.txt', /absent\.txt/],
+  ['--simulated --target 5.5.1 --faults single', /with --conf/],
+  ['--faults ordinary', /need --simulated/],
   ['--replay 7', /need --simulated/],
 ] as const)
   test(`campaign ${args} is refused before anything starts`, async () => {

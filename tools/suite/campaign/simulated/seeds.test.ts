@@ -1,20 +1,24 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { projectRoot } from '../../../base/paths/project-root.ts';
 import { failpoints } from '../../../lab/faults/failpoint.ts';
 import { faultNames } from '../../../lab/faults/faults.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
+import { modeFolders } from '../../../model/known-issues/simulations.ts';
 import { faultKind, isFault } from '../action.ts';
 import { pairsIn } from './factors.ts';
 import { generateSchedule, spaceOf } from './generate.ts';
 import { readSchedule } from './schedule-file.ts';
 import { schedulesOf } from './seeds.ts';
-import { layouts, missingSteps, withoutMissingSteps } from './vocabulary.ts';
+import { readUserCluster } from './user-cluster.ts';
+import { randomHolds, layouts, missingSteps, withoutMissingSteps } from './vocabulary.ts';
 
-const space = spaceOf(parseOneTarget('apache:5.5.1'), { failpoints: failpoints.map(({ name }) => name) });
-function first(length: number, seed = 1, index = 1) {
-  const schedules = schedulesOf(seed, { index, of: 2 }, space);
+const build = { failpoints: failpoints.map(({ name }) => name) };
+const space = spaceOf(parseOneTarget('apache:5.5.1'), build);
+function first(length: number, seed = 1, index = 1, from = space) {
+  const schedules = schedulesOf(seed, { index, of: 2 }, from);
   return Array.from({ length }, () => schedules.next().value);
 }
 
@@ -58,4 +62,34 @@ test('a schedule for controller mode can always be reduced to the steps of real 
   const elected = tenMinutes.filter(({ group }) => layouts[group]!.roles === 'elected');
   assert.ok(elected.some((schedule) => missingSteps(schedule).length > 0));
   assert.deepEqual(elected.map(withoutMissingSteps).flatMap(missingSteps), []);
+});
+
+test('ordinary faults are all but holds, damage and clock jumps, and avoid no part of the workload', () => {
+  const schedules = first(250, 1, 1, spaceOf(parseOneTarget('apache:5.3.3'), build, {}, true, 'ordinary'));
+  const kinds = new Set(schedules.flatMap(({ actions }) => actions.filter(isFault).map(faultKind)));
+  assert.deepEqual(
+    kinds.symmetricDifference(new Set(faultNames)),
+    new Set(['clock-jump', 'planned-switch', 'forced-election']),
+  );
+  assert.ok(!JSON.stringify(schedules).includes(randomHolds));
+  for (const { group, workload, pending, settings } of schedules)
+    assert.deepEqual(
+      [layouts[group]!.roles, workload!.without, pending !== undefined, settings.allAckInSyncStateSet],
+      ['elected', [], true, 'true'],
+    );
+});
+
+test('single faults and their workload are the same in every mode', () => {
+  const byMode = Object.values(modeFolders).map((folder) => {
+    const { cluster } = readUserCluster(`${projectRoot}/${folder}`);
+    return first(20, 1, 1, spaceOf(parseOneTarget('apache:5.5.1'), build, cluster, false, 'single'));
+  });
+  assert.deepEqual(
+    byMode.map(([one]) => layouts[one!.group]!.roles),
+    ['fixed', 'dledger', 'elected'],
+  );
+  const [fixed, ...others] = byMode.map((some) =>
+    some.map(({ seed, actions, workload, pending }) => [seed, actions, workload, pending]),
+  );
+  assert.deepEqual(others, [fixed, fixed]);
 });

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { CampaignFinding, CampaignJournal } from '../journal.ts';
+import type { CampaignFinding, CampaignJournal, SimulatedOrigin } from '../journal.ts';
 import type { Schedule } from '../schedule.ts';
 import { shrink, tailsOf } from '../shrink.ts';
 import { type Commands, writeEvidence } from './evidence.ts';
@@ -46,4 +46,9 @@ export async function shrinkFinding(finding: CampaignFinding, { journal, runner,
   let shown = 0;
   for (let i = 1; i <= seedsEach.ofResult; i++) if (await rerun(smallest, smallest.seed + i)) shown++;
   journal.note({ ...finding, schedule: smallest, shown, plays: seedsEach.ofResult, isExamined: true });
+}
+
+/** Whether a search shrinks its findings. With single faults, it spends all its time on the measurement. */
+export function isShrunk(origin: SimulatedOrigin | undefined): boolean {
+  return origin?.faults !== 'single';
 }

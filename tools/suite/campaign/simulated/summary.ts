@@ -9,6 +9,7 @@ import { campaignExitCode } from '../outcome.ts';
 import { progressLines } from '../progress.ts';
 import { type Commands, readStory } from './evidence.ts';
 import { simulatedFigures } from './figures.ts';
+import { isShrunk } from './shrink-finding.ts';
 
 /** A longer story is cut at its beginning. Its file has all of it. */
 const storyLines = 45;
@@ -79,7 +80,12 @@ function findingLines(
   const state = isExamined
     ? `The shrunk schedule also fails with ${shown} of ${plays} other seeds.`
     : 'Resume the campaign to shrink it further.';
-  const lines = [state, cluster, ...(story.length > storyLines ? ['…'] : []), ...story.slice(-storyLines)];
+  const lines = [
+    ...(isShrunk(results.entries[0]?.simulated?.origin) ? [state] : []),
+    cluster,
+    ...(story.length > storyLines ? ['…'] : []),
+    ...story.slice(-storyLines),
+  ];
   return ['', `${number}. ${cause} (${counted(clusters, 'cluster')})`, ...lines.map((line) => `   ${line}`)];
 }
 
