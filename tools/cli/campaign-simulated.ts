@@ -13,7 +13,7 @@ import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { assertSimulatable, buildSimulator } from '../lab/simulation/build.ts';
-import { preferMemoryForScratch } from '../lab/simulation/simulator.ts';
+import { preferMemoryForScratch, tunedFor } from '../lab/simulation/simulator.ts';
 import { type Build, patchedIssues, ruledOutIssues, seriesOf } from '../lab/targets/build-issues.ts';
 import { fixFilesFor, selectFixes } from '../lab/targets/fixes.ts';
 import { inheritedRelease, type Target } from '../lab/targets/target.ts';
@@ -113,6 +113,7 @@ export async function runSimulated(
   const stop = withTimeLimit(interrupted, options.for * 1000);
   await searchInSimulation({
     ...setup,
+    build: tunedFor(options.for, build),
     stop,
     journal,
     identity,

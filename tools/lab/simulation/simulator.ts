@@ -12,6 +12,7 @@ import type { Step, StepResult } from './protocol.ts';
 export class SimulatorError extends Error {}
 
 const hostsFile = 'hosts';
+const optimizedFromSeconds = 300;
 
 const jvmOptions = [
   '-XX:+UnlockDiagnosticVMOptions',
@@ -57,6 +58,12 @@ const jvmOptions = [
     'io.netty.processId': 1,
   }).map(([key, value]) => `-D${key}=${value}`),
 ];
+
+/** Adds the C2 compiler if the simulator will run long enough to gain from it. Histories do not depend on the compiler. */
+export function tunedFor(seconds: number, build: SimulatorBuild): SimulatorBuild {
+  const optimizing = ['-XX:TieredStopAtLevel=4', '-XX:Tier3DelayOn=1', '-XX:CICompilerCount=2'];
+  return seconds < optimizedFromSeconds ? build : { ...build, options: [...build.options, ...optimizing] };
+}
 
 /** Servers rewrite small files all the time, which is faster in memory. Containers often have too little there. */
 export function preferMemoryForScratch(): void {
