@@ -31,4 +31,4 @@
 - title: Upgrade notes
   original: 升级注意事项
   statements:
-    [CTL-UPG-01, CTL-UPG-02, CTL-UPG-03, CTL-UPG-04, CTL-UPG-05, CTL-UPG-06]
+    [CTL-UPG-01, CTL-UPG-02, CTL-UPG-03, CTL-UPG-04, CTL-UPG-16, CTL-UPG-05, CTL-UPG-06]

@@ -147,7 +147,7 @@
     - { id: CTL-UPG-01, page: deploy, text: NameServers can be upgraded one by one under traffic }
     - { id: CTL-UPG-02, page: deploy, text: standalone controllers give clusters with old NameServers failover }
     - { id: CTL-UPG-03, page: deploy, text: stopped replicas with equal logs can be restarted in controller mode with their data }
-    - { id: CTL-UPG-04, page: deploy, text: 'with unequal logs, it is enough to start the old master first; any other order may lose messages' }
+    - { id: CTL-UPG-04, page: deploy, text: 'with unequal logs, the old master must start first, or messages may be lost' }
     - { id: CTL-UPG-05, page: deploy, text: controller mode cannot use the data of DLedger brokers }
     - { id: CTL-UPG-06, page: deploy (cn), text: drained DLedger brokers start empty with topics and groups kept }
     - { id: CTL-UPG-07, page: deploy (en), text: new brokers are added alongside drained DLedger brokers }
@@ -159,6 +159,7 @@
     - { id: CTL-UPG-13, page: deploy, text: the old master starts first and is waited for }
     - { id: CTL-UPG-14, page: deploy, text: the slaves start when the master is elected }
     - { id: CTL-UPG-15, page: deploy, text: any other order needs equal logs }
+    - { id: CTL-UPG-16, page: deploy, text: 'by implication, a group with unequal logs can fail over once its old master has started first' }
 
 - family: CTL-DSN
   about: elections, epochs and replication

@@ -60,7 +60,7 @@ Feature: Upgrade from classic master/slave to controller mode
     The guide offers this order as a way into controller mode, so the group must also be able to fail over afterwards. Where it
     cannot, make the logs equal first: starting a slave first is never better.
 
-    @id:upgrade-master-first @guide
+    @id:upgrade-master-first @guide @CTL-UPG-16
     Scenario: no message is lost when the old master starts first after an upgrade
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-master-first"
       When the operator stops the slaves

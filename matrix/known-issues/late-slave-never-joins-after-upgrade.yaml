@@ -1,6 +1,6 @@
 title: A slave that was behind when its group switched to controller mode never gets in sync, so the group cannot fail over.
 harm: stopped
-breaks: [CTL-UPG-04]
+breaks: [CTL-UPG-16]
 role: broker
 hits:
   modes: [controller]
