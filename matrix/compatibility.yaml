@@ -8,7 +8,7 @@ nameservers:
 brokers:
   old: old broker
   controller-mode: new broker, controller mode
-  fixed-role: new broker, classic master/slave
+  fixed-role: new broker, fixed roles
 cells:
   - { requirement: CTL-CMP-01, broker: old, nameservers: old, online: true, switches: false }
   - { requirement: CTL-CMP-02, broker: old, nameservers: old-and-controller, online: true, switches: false }

@@ -88,8 +88,8 @@
 - family: CTL-PAR
   about: which setting has an effect in which mode
   requirements:
-    - { id: CTL-PAR-01, page: deploy, text: 'classic master/slave: a SYNC_MASTER waits until inSyncReplicas replicas have the message' }
-    - { id: CTL-PAR-02, page: deploy, text: 'classic master/slave: no other of these parameters has an effect' }
+    - { id: CTL-PAR-01, page: deploy, text: 'fixed roles: a SYNC_MASTER waits until inSyncReplicas replicas have the message' }
+    - { id: CTL-PAR-02, page: deploy, text: 'fixed roles: no other of these parameters has an effect' }
     - { id: CTL-PAR-03, page: deploy, text: 'acting master: enableAutoInSyncReplicas lets the required number of replicas fall to minInSyncReplicas' }
     - { id: CTL-PAR-04, page: deploy, text: 'acting master: haMaxGapNotInSync is the maximum lag of an in-sync slave, in bytes' }
     - { id: CTL-PAR-05, page: deploy, text: 'controller mode: inSyncReplicas applies unless allAckInSyncStateSet is on' }
@@ -117,10 +117,10 @@
     - { id: CTL-CMP-06, page: deploy, text: 'controller-mode broker with old NameServer and standalone controllers: works, with failover' }
     - { id: CTL-CMP-07, page: deploy, text: 'controller-mode broker with new NameServer and embedded controller: works, with failover' }
     - { id: CTL-CMP-08, page: deploy, text: 'a broker in controller mode stays offline with a new NameServer and no controller' }
-    - { id: CTL-CMP-09, page: deploy, text: 'classic master/slave broker with old NameServer: works, without failover' }
-    - { id: CTL-CMP-10, page: deploy, text: 'classic master/slave broker with old NameServer and standalone controllers: works, without failover' }
-    - { id: CTL-CMP-11, page: deploy, text: 'classic master/slave broker with new NameServer and embedded controller: works, without failover' }
-    - { id: CTL-CMP-12, page: deploy, text: 'classic master/slave broker with new NameServer and no controller: works, without failover' }
+    - { id: CTL-CMP-09, page: deploy, text: 'fixed-role broker with old NameServer: works, without failover' }
+    - { id: CTL-CMP-10, page: deploy, text: 'fixed-role broker with old NameServer and standalone controllers: works, without failover' }
+    - { id: CTL-CMP-11, page: deploy, text: 'fixed-role broker with new NameServer and embedded controller: works, without failover' }
+    - { id: CTL-CMP-12, page: deploy, text: 'fixed-role broker with new NameServer and no controller: works, without failover' }
     - { id: CTL-CMP-13, page: deploy, text: 'clients need no change, and continue after a failover' }
     - { id: CTL-CMP-14, page: deploy, text: routes look the same from NameServers with and without the mode }
     - id: CTL-CMP-15

@@ -100,7 +100,7 @@ audit:
   avoids: [disconnected-master, writes-during-shutdown]
 note: >-
   The measured failovers have the losses on 5.5.1, with and without minInSyncReplicas=2. No network fault is needed: a slave that is
-  elected closes its connection, possibly before the master learns of the election. The logs of a loss in
-  rollback-of-plan/controllers-out-of-nameservers show that sequence, after a restarted controller had replaced a healthy master
-  (heartbeats-skip-returning-controller). That result is published as unexplained, because it does not record which broker lost the messages.
-  With that election forced, the plan lost 16 messages and 2 delayed ones on 5.5.1, and none with the fix (one run each).
+  elected closes its connection, possibly before the master learns of the election. With such an election forced during a rollback,
+  5.5.1 lost 16 messages and 2 delayed ones, and none with the fix (one run each).
+# The logs of a loss in rollback-of-plan/controllers-out-of-nameservers show that sequence, after heartbeats-skip-returning-controller.
+# That result is published as unexplained, because it does not record which broker lost the messages.

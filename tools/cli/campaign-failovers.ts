@@ -5,7 +5,7 @@ import { counted } from '../base/text/units.ts';
 import { type EventName, eventNames, type Layout, layouts, wantedEvents } from '../model/known-issues/failovers.ts';
 import { measureFailovers, type WantedCells } from '../suite/campaign/failovers/measure.ts';
 import { failoversExitCode, unexplainedLines } from '../suite/campaign/failovers/outcome.ts';
-import { lineTable } from '../suite/published/long-lived-table.ts';
+import { lineTable } from '../suite/published/failover-tables.ts';
 import { positiveInteger } from './arguments.ts';
 
 export interface FailoverOptions {

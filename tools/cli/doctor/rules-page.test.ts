@@ -17,3 +17,10 @@ test('every rule has its id as a heading, and no scenario has a line number', ()
   );
   assert.doesNotMatch(page, /\.feature:\d/);
 });
+
+test('every case has a row, or a link to its known issue', () => {
+  const sections = page.split('\n## ').slice(1);
+  for (const [i, { id, cases }] of rules.entries())
+    for (const name of Object.keys(cases))
+      assert.ok(sections[i]!.includes(`\n| ${name} |`) || sections[i]!.includes(`[${name}](`), `${id}/${name}`);
+});

@@ -42,3 +42,8 @@ test('the Chinese upgrade guide has the commands and links of the English one, i
   assert.deepEqual(commandsIn(translation), commandsIn(guide));
   assert.deepEqual(pagesIn(translation), pagesIn(guide.replaceAll('.zh-CN.md', '.md')));
 });
+
+test('the Chinese analysis has the links of the English one, in the same order', () => {
+  const linksOf = (page: string) => pagesIn(read(page).replaceAll('.zh-CN.md', '.md'));
+  assert.deepEqual(linksOf('docs/analysis.zh-CN.md'), linksOf('docs/analysis.md'));
+});

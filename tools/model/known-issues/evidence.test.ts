@@ -80,7 +80,7 @@ test('runs accumulate, a run that is recorded again replaces itself, and a bad l
 test('the track record and the evidence agree on which issues are reproduced', () => {
   const page = trackRecordPage();
   for (const one of knownIssues())
-    assert.equal(page.includes(`| \`${one.id}\` |`), evidenceOf(one).level === 'reproduced', one.id);
+    assert.equal(page.includes(`| [\`${one.id}\`]`), evidenceOf(one).level === 'reproduced', one.id);
 });
 
 test('an issue that was reported to Apache is confirmed only once Apache has fixed it', () => {

@@ -72,7 +72,7 @@ const settingsText = ({ layout, isLongLived }: MeasuredChoice) =>
     ? t`allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and ${translated(layouts[layout])}`
     : t`allAckInSyncStateSet = true and ${translated(layouts[layout])}`;
 
-export function outcomeText({ total, diverging, unchecked, losing, stalling, unexplained }: MeasuredChoice): string {
+function outcomeText({ total, diverging, unchecked, losing, stalling, unexplained }: MeasuredChoice): string {
   const withoutLoss =
     diverging + unchecked === 0
       ? t`lost no message in ${total} measured failovers`

@@ -176,10 +176,7 @@ const stockChoices = memoized((all: readonly Failover[]) =>
   choicesOf(all.filter((one) => isStock(one) && !(one.longLived?.hasTypedTopics && dropsTypedTopics(one.release)))),
 );
 
-/** The same for those who have typed topics. */
-export function choicesWithTypedTopics(all = recordedFailovers()): MeasuredChoice[] {
-  return choicesOf(all.filter((one) => isStock(one) && !dropsTypedTopics(one.release)));
-}
+
 
 export function patchedChoices(all = recordedFailovers()): MeasuredChoice[] {
   return choicesOf(all.filter((one) => isSameBuild(one, patchedBuild())));
@@ -233,6 +230,6 @@ function hasEveryEvent(line: readonly Failover[]): boolean {
 }
 
 /** Runs on new clusters had other settings and a lighter load, so they count only until long-lived clusters have had every event. */
-function decisive(line: readonly Failover[]): readonly Failover[] {
+export function decisive(line: readonly Failover[]): readonly Failover[] {
   return hasEveryEvent(line) ? line.filter(({ longLived }) => longLived !== undefined) : line;
 }

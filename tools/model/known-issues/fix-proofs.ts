@@ -47,8 +47,4 @@ function trialOf(issue: KnownIssue, fixes: readonly string[], runs: readonly Rec
   return { fixes, outcomes, decided: outcomes.filter((outcome) => outcome !== 'undecided') };
 }
 
-export function isProven([without, withFix]: ReturnType<typeof fixTrials>): boolean {
-  const always = ({ decided }: FixTrial, wanted: ProofOutcome) =>
-    decided.length >= proofRuns && decided.every((outcome) => outcome === wanted);
-  return always(without, 'reproduced') && always(withFix, 'passed');
-}
+

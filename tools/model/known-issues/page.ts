@@ -1,17 +1,17 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { evidenceOf, evidenceText, isConfirmed } from './evidence.ts';
-import { type HarmLevel, harmLevels, type KnownIssue, knownIssues, rangeText, workaroundText } from './known-issue.ts';
-import { upstreamStatus } from './upstream.ts';
+import { type Evidence, evidenceOf, evidenceText, isConfirmed } from './evidence.ts';
+import { type HarmLevel, harmLevels, type KnownIssue, knownIssues, rangeText} from './known-issue.ts';
+import { trackerLinks } from './upstream.ts';
 
 export const pageFile = path.join(projectRoot, 'docs/reference/known-issues.md');
 export const suspectedIssuesFile = path.join(projectRoot, 'docs/reference/suspected-issues.md');
 
 const modeNames = {
-  controller: 'controller mode',
-  'fixed-roles': 'master and slave',
-  dledger: 'DLedger mode',
+  controller: 'controller',
+  'fixed-roles': 'fixed roles',
+  dledger: 'DLedger',
   single: 'single masters',
 } as const;
 
@@ -38,10 +38,11 @@ ordinary failure, whatever its timing. Only these two can make an older release 
 [measured failovers](failovers.md), and the confirmed issues by their harm. Suspected ones break ties, and \`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows
 that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` give the same advice.
 
-"Releases" lists the releases whose code has the issue. The issue's file has its cause and its location in the source. The
+"Releases" lists the releases whose code has the issue. Unless "Upstream" has a report or a fix, we know of none. Where the evidence is Apache's
+fix or the source code, we have not reproduced the issue. Its file has its cause and its location in the source. The
 [track record](track-record.md) lists the issues that you can reproduce with a command.
 
-${sectionsOf(issues, 'What happens', (issue) => [['Evidence', evidenceText(evidenceOf(issue))]])}
+${sectionsOf(issues, 'What happens', (issue) => [['Evidence', evidenceCell(evidenceOf(issue))]])}
 `;
 }
 
@@ -55,6 +56,11 @@ The [known issues](known-issues.md) are those that were seen.
 
 ${sectionsOf(knownIssues().filter(isSuspected), 'What we suspect', () => [])}
 `;
+}
+
+function evidenceCell(evidence: Evidence): string {
+  if (evidence.level !== 'read') return evidenceText(evidence);
+  return evidence.isFixedUpstream ? "Apache's fix" : 'source code';
 }
 
 type Cells = (readonly [heading: string, text: string])[];
@@ -78,22 +84,30 @@ function sectionsOf(issues: readonly KnownIssue[], subject: string, moreCells: (
 }
 
 function cellsOf(issue: KnownIssue, subject: string): Cells {
-  const { title, affected, fixed, hits, requirement, id } = issue;
+  const { title, affected, fixed, hits, id } = issue;
   const isEverywhere = hits.modes.length === Object.keys(modeNames).length;
-  const where = isEverywhere ? 'all modes' : hits.modes.map((mode) => modeNames[mode]).join(', ');
+  const where = isEverywhere ? 'all' : hits.modes.map((mode) => modeNames[mode]).join(', ');
   const set = Object.entries(hits.settings).map(
-    ([key, value]) => `\`${key}\` ${['set', 'unset', 'changed'].includes(String(value)) ? value : `= ${value}`}`,
+    ([key, value]) => ['set', 'unset', 'changed'].includes(String(value)) ? `\`${key}\` ${value}` : `\`${key}=${value}\``,
   );
   return [
-    ['Releases', `${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}`],
-    [subject, `${title} ${issueLink(id, requirement)}`],
+    ['Releases', rangeText(affected)],
+['Fixed in', fixed ?? ''],
+    [subject, `${title} ${issueLink(id)}`],
     [
-      'Applies to',
+      'Modes and settings',
       [where, ...(hits.replicas === undefined ? [] : [`${hits.replicas} replicas or more`]), ...set].join('; '),
     ],
-    ['Workaround', workaroundText(issue) ?? ''],
-    ['Upstream', upstreamStatus(issue)],
+    ['Workaround', linkedWorkaround(issue) ?? ''],
+    ['Upstream', trackerLinks(issue)],
   ];
+}
+
+/** The workaround for a generated page, with a link to each of its procedures. */
+export function linkedWorkaround({ avoid }: KnownIssue): string | null {
+  if (avoid === null) return null;
+  const steps = Object.entries(avoid.procedures ?? {}).map(([id, condition]) => `${condition}, follow [${id}](../reference/procedures.md#${id}).`);
+  return [avoid.text, ...steps].join(' ');
 }
 
 /** A link from a generated page to the issue's file. */

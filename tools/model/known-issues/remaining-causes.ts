@@ -2,7 +2,7 @@ import { evidenceOf } from './evidence.ts';
 import { issuesDespite, type KnownIssue, knownIssues, releaseMayHaveIssue } from './known-issue.ts';
 import { fixedRelease, sourcePatches } from './patches.ts';
 
-export const losesInControllerMode = (issue: KnownIssue): boolean =>
+const losesInControllerMode = (issue: KnownIssue): boolean =>
   issue.harm === 'lost' && issue.hits.modes.includes('controller') && releaseMayHaveIssue(fixedRelease, issue);
 
 /** The known causes of data loss in controller mode that no source patch removes. */

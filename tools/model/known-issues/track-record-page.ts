@@ -2,8 +2,9 @@ import path from 'node:path';
 import { satisfies } from 'semver';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { evidenceOf, evidenceText } from './evidence.ts';
-import { type KnownIssue, knownIssues, rangeText } from './known-issue.ts';
+import { evidenceOf} from './evidence.ts';
+import { type KnownIssue, knownIssues} from './known-issue.ts';
+import { issueLink } from './page.ts';
 import { isFixedIn, type Proof, type ProofOutcome, proofsOf } from './track-record.ts';
 import { referenceLink } from './upstream.ts';
 
@@ -37,9 +38,9 @@ export function trackRecordPage(): string {
   const others = knownIssues().filter((issue) => issue.upstream === undefined && isReproduced(issue));
   const open = upstreamBugs().filter((issue) => !isReproduced(issue));
   const openRows = open.map((issue) => [
-    bug(issue),
-    releases(issue),
-    issue.notReproduced ?? `Not attempted. Evidence so far: ${evidenceText(evidenceOf(issue)).split(',')[0]}.`,
+    issueLink(issue.id),
+referenceLink(issue),
+issue.notReproduced ?? 'Not attempted.',
   ]);
   return `# Track record
 
@@ -52,7 +53,7 @@ Each selected bug was reported or fixed upstream, affects 5.0.0 or a later relea
 model-labelled: a language model applied these criteria. A bug counts as reproduced when its scenario fails on a real release with the
 bug's signature: the expected step and kind of failure.
 
-To rerun a row, use its id:
+[Known issues](known-issues.md) describes each bug, with its releases. To rerun a row, use its id:
 
 \`\`\`sh
 npm run conformance -- --track-record truncated-messages-come-back
@@ -69,17 +70,17 @@ ${reproducedTable(upstreamBugs().filter(isReproduced))}
 
 ## Not reproduced
 
-${markdownTable(['Bug', 'Releases', 'Reason'], openRows).join('\n')}
+${markdownTable(['Bug', 'Upstream', 'Reason'], openRows).join('\n')}
 ${others.length === 0 ? '' : `\n## Other known issues that are reproduced\n\n${reproducedTable(others)}\n`}`;
 }
 
 function reproducedTable(issues: readonly KnownIssue[]): string {
   const rows = issues.map((issue) => {
     const affected = proofsOf(issue).filter(({ release }) => satisfies(release, issue.affected));
-    const onFixed = tally(controlsOf(issue), 'passed') || (issue.fixed === null ? '' : 'not run');
-    return [bug(issue), releases(issue), `\`${issue.id}\``, tally(affected, 'reproduced'), onFixed];
+    const onFixed = tally(controlsOf(issue), 'passed') || (issue.fixed === null ? 'unfixed' : 'not run');
+    return [issueLink(issue.id, `\`${issue.id}\``), issue.upstream === undefined ? '' : referenceLink(issue), tally(affected, 'reproduced'), onFixed];
   });
-  return markdownTable(['Bug', 'Releases', 'Id', 'Reproduced', 'Passes after the fix'], rows).join('\n');
+  return markdownTable(['Bug', 'Upstream', 'Reproduced', 'Passes after the fix'], rows).join('\n');
 }
 
 /** Counts the decisive runs with the wanted outcome per release, such as `5.3.3: 3 of 3`. */
@@ -90,10 +91,4 @@ function tally(runs: readonly Proof[], wanted: ProofOutcome): string {
     return `${release}: ${decided.length === 0 ? 'no result' : `${count} of ${decided.length}`}`;
   });
   return parts.join('; ');
-}
-
-const bug = (issue: KnownIssue) => `${issue.title} ${referenceLink(issue)}`;
-
-function releases({ affected, fixed }: KnownIssue): string {
-  return `${rangeText(affected)}${fixed === null ? ', not fixed' : `, fixed in ${fixed}`}`;
 }

@@ -19,6 +19,12 @@ export function upstreamStatus(issue: Links): string {
   return isReported ? links : `no report known; ${links}`;
 }
 
+/** The links of `upstreamStatus` that lead to reports, changes and advisories. */
+export function trackerLinks(issue: Links): string {
+  const urls = issue.fixed === null ? issue.references : issue.references.slice(0, 1);
+  return urls.filter((url) => /\/(?:issues|pull)\/|CVE-/.test(url)).map((url) => referenceLink(issue, url)).join(', ');
+}
+
 function kindOf(url: string, { upstream, introducedBy, fixed }: Links): string {
   if (url.endsWith(`/pull/${introducedBy}`)) return 'introduced by';
   if (url.includes('CVE-')) return 'advisory';

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { instructionsFor, proceduresText, unknownScope } from './instructions.ts';
-import { procedureIds } from './procedure.ts';
+import { instructionsFor, modesText, proceduresText, unknownScope } from './instructions.ts';
+import { type BrokerMode, procedureIds } from './procedure.ts';
 import { proceduresPageName } from './references.ts';
 
 export const proceduresFile = path.join(projectRoot, proceduresPageName);
@@ -10,8 +10,12 @@ const columns = 120;
 
 export function proceduresPage(): string {
   const sections = procedureIds.map((id) => {
-    const [text] = proceduresText([instructionsFor(id, unknownScope)!], columns);
-    return `## ${id}\n\n\`\`\`text\n${text}\n\`\`\``;
+    const block = (mode: BrokerMode | null) => `\`\`\`text\n${proceduresText([instructionsFor(id, { mode, release: null })!], columns)[0]}\n\`\`\``;
+    // Where every mode has a script of its own, one list for all invites running the wrong one.
+    const { scripts } = instructionsFor(id, unknownScope)!;
+    const isSplit = scripts.length > 1 && scripts.every(({ modes }) => modes.length === 1);
+    const lists = isSplit ? scripts.map(({ modes }) => `### For ${modesText(modes)}\n\n${block(modes[0]!)}`) : [block(null)];
+    return `## ${id}\n\n${lists.join('\n\n')}`;
   });
   return `# Procedures that change a store
 

@@ -12,7 +12,7 @@ import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
 import type { RunReport } from '../report/types.ts';
-import { withTable } from './pages.ts';
+import { withTables } from './pages.ts';
 import { publishableRun } from './publishable.ts';
 import { unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { compactResult } from './record.ts';
@@ -47,8 +47,7 @@ const searchOf = (fields: Partial<Search>): Search => ({
   ...fields,
 });
 function pageOf(runs: readonly RecordedRun[], searches: readonly Search[] = []): string {
-  const published = publishedBuilds(hashes, runs);
-  return resultsPage(published, searches);
+  return resultsPage(hashes, runs, searches);
 }
 const publish = (fields: Partial<RunReport>) =>
   publishableRun(
@@ -123,21 +122,17 @@ test('the results page has one row for each cause, and names a loss that has non
     { scenario: 'killed-after-truncation', verdict: 'fail', loss: 'yes' },
   ];
   const [, losses, others] = pageOf([runOf({}, ...results), runOf({ release: '5.3.3' }, {})]).split('\n## ');
-  const rows = losses!.split('\n').filter((line) => line.startsWith('| A '));
+  const rows = losses!.split('\n').filter((line) => line.startsWith('| ['));
   assert.equal(rows.length, 1);
-  assert.match(rows[0]!, /\| 2 \| not affected \| `disconnected-master-acknowledges-nothing` \| no report found/);
+  assert.match(rows[0]!, /\| 2 \| unaffected \| `disconnected-master-acknowledges-nothing` \|/);
   assert.match(losses!, /`killed-after-truncation` on 5\.5\.1, which \*\*lost messages/);
   assert.match(others!, /silent-slave-stalls-sends.* \| 2 \| not seen \|/);
 });
 
-test('the results page lists the losses that have no patch, no rules, or incomplete rules', () => {
-  const [ofPatches, ofRules] = pageOf([runOf({}, {})])
-    .split('\n## ')
-    .slice(-3);
-  assert.equal(ofPatches!.match(/^- /gm)!.length, unpatchedCauses().length);
-  assert.match(ofRules!, /\[No rules\]\S*timer-progress-overtakes-log/);
-  assert.match(ofRules!, /\[The rules are incomplete\]\S*replaced-master-skips-its-slaves/);
-  assert.doesNotMatch(ofPatches! + ofRules!, /lone-master-acknowledges/);
+test('the results page lists the losses that have no patch', () => {
+  const section = pageOf([runOf({}, {})]).split('\n## ').at(-2)!;
+  for (const { id } of unpatchedCauses()) assert.ok(section.includes(`[${id}]`), id);
+  assert.doesNotMatch(section, /lone-master-acknowledges/);
 });
 
 test('the row of a build adds up only its own searches, and names only the settings that all of them had', () => {
@@ -150,7 +145,7 @@ test('the row of a build adds up only its own searches, and names only the setti
   ];
   const page = pageOf([runOf({}, {})], searches);
   assert.ok(page.includes(`${seriesDigest()} | 2 | 80 | 1 | 0 | 0 | 4 | unknown | 47 |`));
-  assert.match(page, /1 × \[lone-master.* \| `b=2`;/);
+  assert.match(page, /1 × \[lone-master.*\n- Run with: `b=2`;/);
 });
 
 test('every build shows its diverged replicas and allowed losses, which are unknown in an old search', () => {
@@ -163,10 +158,12 @@ test('every build shows its diverged replicas and allowed losses, which are unkn
   }
 });
 
-test('only the marked block of a README is replaced, and a README without one is an error', () => {
-  const readme = (table: string) => `a\n<!-- table: generated -->\n${table}\n<!-- end of table -->\nb`;
-  assert.equal(withTable(readme('old\n\nlines'), 'new $&'), readme('new $&'));
-  assert.throws(() => withTable('a', 'new'), /README/);
+test('only the marked blocks of a page are replaced, and a missing marker or table is an error', () => {
+  const block = (name: string, table: string) => `a\n<!-- generated: ${name} -->\n${table}\n<!-- end -->\nb`;
+  const tables = { x: 'new $&', y: 'other' };
+  assert.equal(withTables(block('x', 'old\n\nlines') + block('y', ''), tables), block('x', tables.x) + block('y', tables.y));
+  for (const text of ['a', `<!-- generated: x -->\nprose\n${block('y', '')}`]) assert.throws(() => withTables(text, tables), /needs the lines/);
+  assert.throws(() => withTables(block('z', ''), tables), /no table "z"/);
 });
 
 test('a scenario that ran only the old release does not count', () => {
@@ -202,6 +199,11 @@ test('the search of an earlier series has a row of its own', () => {
   assert.match(page, /\| 5\.5\.1 with patches older \(an earlier series\) \| 1 \| 40 \|/);
 });
 
-test('the results page says so if no scenario has run with all fixes', () => {
-  assert.match(resultsPage([], []), /No scenario has a published\srun with all of them/);
+test('the runs of an earlier series keep their totals, and those with Byteman rules are not shown', () => {
+  const runs = [runOf({}, {}), runOf({ patches, series: 'older' }, lost)];
+  const page = pageOf(runs);
+  assert.match(page, /older \(an earlier series\) \|.* 1 \| 0 \|\n\n\*\*The present series.* has no published run/);
+  assert.doesNotMatch(page, /lone-master-acknowledges/);
+  assert.doesNotMatch(pageOf([...runs, runOf(patched, {})]), /has no published run/);
+  assert.equal(pageOf([...runs, runOf({ fixes: ['a'] }, lost)], [searchOf({ fixes: ['a'] })]), page);
 });

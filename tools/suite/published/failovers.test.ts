@@ -15,7 +15,8 @@ import {
 } from '../../model/known-issues/failovers.ts';
 import type { RunReport } from '../report/types.ts';
 import { failoversPage } from './failovers-page.ts';
-import { findingsTable } from './findings-table.ts';
+import { findingsTable, stopsTable } from './analysis-tables.ts';
+import { lineTable } from './failover-tables.ts';
 import { publishableFailovers } from './publishable.ts';
 
 const failures = Object.keys(measuredFailures);
@@ -59,9 +60,15 @@ test('the advice says so if the best release lost messages, or if the settings w
   assert.match(measuredText('2', 'three', all), /^Failovers of 2 were not measured/);
 });
 
-test('the table shows every run, and a failure without one as not run', () => {
-  const all = [measured('1')[0]!, measured('1', { lost: 7, stopped: 'unending' })[0]!];
-  assert.ok(failoversPage(all).includes('| 1, pair | 0, **7** lost<br>2, **∞** s | not run |'));
+/** The cells of a line's first event, by their headings. */
+function firstRow(line: readonly Failover[]): Record<string, string> {
+  const [headings, , cells] = lineTable(line).map((row) => row.slice(2, -2).split(' | '));
+  return Object.fromEntries(headings!.map((heading, i) => [heading, cells![i]!]));
+}
+
+test('the page counts every run, and has no row for an event without one', () => {
+  const page = failoversPage([measured('1')[0]!, measured('1', { lost: 7, stopped: 'unending' })[0]!]);
+  assert.ok(page.includes('| master killed | 2 | 1 | 7 | 2 | 2 | 1 |\n\n'), page);
 });
 
 const longLived = { ordinal: 1, hasTypedTopics: false, lostTopics: 0, oneCopy: 30_000 };
@@ -101,7 +108,7 @@ test('replicas that differ rank like a loss, and the advice and the table name t
   const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
   const own = [...events('1', 1), ...diverged];
   assert.match(measuredAnswer(own), /^The least harmful .* in 9 .* replicas diverged in 2\.$/);
-  assert.ok(failoversPage(own).includes('events: 3<br>lost: 0, ? in 2 (**replicas diverged in 2**)'));
+  assert.partialDeepStrictEqual(firstRow(own), { Failovers: '3', 'With loss': '0', Diverged: '2' });
   assert.equal(measuredChoices([...own, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
 });
 
@@ -110,11 +117,11 @@ test('events with an unknown stop do not displace a run in which writes did not 
   assert.match(measuredAnswer(all), /did not resume in 1/);
 });
 
-test('typed topics do not rank a release that is known to drop them, and the page names the choice without that bug', () => {
+test('typed topics do not rank a release that is known to drop them, and have a row of their own', () => {
   const typed = events('5.3.3', 1, { lost: 5, longLived: { ...longLived, hasTypedTopics: true } });
   const all = [...typed, ...events('5.3.3', 1), ...measured('5.5.1', { lost: 1 })];
   assert.equal(measuredChoices(all)[0]!.release, '5.3.3');
-  assert.match(failoversPage(all), /without that bug is 5\.5\.1/);
+  assert.match(findingsTable(all), /`message\.type` \| 7 \| 7 .*\n\| 5\.3\.3 \| 7 \| 0 /);
 });
 
 test('the advice names the best stock choice beside the current patches, and ignores other patches', () => {
@@ -124,24 +131,40 @@ test('the advice names the best stock choice beside the current patches, and ign
     /least harmful stock choice is 5\.5\.0 .* patches \w{8} .* lost no message in 7 /,
   );
   const superseded = [...stock, ...events('5.5.1', 1, { ...patched, series: 'other' })];
-  assert.equal(failoversPage(superseded), failoversPage(stock));
+  assert.equal(measuredAnswer(superseded), measuredAnswer(stock));
 });
 
-test('a cell of long-lived clusters sums the losses, and shows what is unknown or never ended', () => {
+test('the failovers of an earlier series never pass for those of the present one', () => {
+  const earlier = [...events('5.5.1', 2, { ...patched, series: 'last', started: '2026-02-01T00:00:00Z' }), ...events('5.5.1', 1, { ...patched, series: 'first' })];
+  assert.deepEqual(findingsTable(earlier).split('\n').slice(2), [
+    '| 5.5.1 with our patches | not measured | - | - | - |',
+    '| 5.5.1 with an earlier series of our patches | 14 | 0 | 0 | 0 |',
+  ]);
+  assert.doesNotMatch(stopsTable(earlier, 'en'), /patches/);
+  assert.match(failoversPage(earlier), /last \(an earlier series\)[^#]*has no measured failover/);
+  const all = [...earlier, ...events('5.5.1', 1, patched)];
+  assert.deepEqual(findingsTable(all).split('\n').slice(2), ['| 5.5.1 with our patches | 7 | 0 | 0 | 0 |']);
+  assert.doesNotMatch(failoversPage(all), /has no measured failover/);
+  assert.equal(failoversPage([...all, ...events('5.5.1', 1, { fixes: ['x'] })]), failoversPage(all));
+});
+
+test('a stop that never ended is the longest', () => {
+  assert.match(stopsTable([...events('1', 1), ...events('1', 1, { stopped: 'unending' })], 'en'), /Killed \| ∞/);
+});
+
+test('a row of long-lived clusters sums the losses, and shows what is unknown or never ended', () => {
   const cell: Partial<Failover>[] = [
     { lost: 7, stopped: 9000 },
     { stopped: 'unending' },
     { lost: 'unknown', longLived: { ...longLived, lostTopics: 8, oneCopy: 'unending' } },
     { lost: 'unknown' },
   ];
-  const page = failoversPage(cell.map((fields) => events('1', 1, fields)[0]!));
-  const text =
-    'events: 3<br>lost: **7 in 1**, ? in 1<br>topics: **8 in 1**<br>stop: 9/9 s, **∞** in 1<br>one copy: 30/30 s, **∞** in 1';
-  assert.ok(page.includes(`| 1, pair, no typed topics<br>most events on one cluster: 1 | ${text} | not run |`), page);
+  assert.deepEqual(firstRow(cell.map((fields) => events('1', 1, fields)[0]!)), {
+Event: 'master killed', Failovers: '4', 'With loss': '2', Unknown: '1', 'Messages lost': '7', 'Topics lost': '8', 'Median stop (s)': '2', 'Longest stop (s)': '9', 'Not resumed': '1', 'One copy, median (s)': '30', 'One copy, longest (s)': '30', 'Left with one copy': '1' });
 });
 
 test('the time with one copy is unknown if overload spoiled the measurement', () => {
-  assert.ok(failoversPage(events('1', 1, { stopped: 'unknown' })).includes('stop: ? in 1<br>one copy: ? in 1 |'));
+  assert.deepEqual(firstRow(events('1', 1, { stopped: 'unknown' })), { Event: 'master killed', Failovers: '1', 'With loss': '0', 'Not timed': '1' });
 });
 
 test('only rows of a measured layout with default timeouts are published, and only once', async () => {
@@ -192,5 +215,5 @@ test('every build is counted by one rule, and what a record cannot tell is unkno
     '| 5.5.1 | 8 | 1 | 1 | 4 |',
     '| 5.5.1 with our patches | 8 | 1 | 1 | 4 |',
   ]);
-  assert.match(failoversPage(all), /messages missing in 1.*lost as the settings allow: 51/);
+  assert.partialDeepStrictEqual(firstRow(all.slice(0, kinds.length)), { 'With missing messages': '1', 'Messages lost as allowed': '51' });
 });

@@ -4,14 +4,14 @@ import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from '../../model/known-issues/page.ts';
-import { referenceRuns } from '../../model/known-issues/recorded-results.ts';
+import { allRecordedRuns, referenceRuns } from '../../model/known-issues/recorded-results.ts';
 import { recordedSearches } from '../../model/known-issues/searches.ts';
 import { trackRecordFile, trackRecordPage } from '../../model/known-issues/track-record-page.ts';
 import { proceduresFile, proceduresPage } from '../../model/procedures/page.ts';
 import { causePages } from './cause-pages.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
-import { findingsTable } from './findings-table.ts';
+import { dledgerResults, dledgerTable, findingsTable, type PageLanguage, stopsTable } from './analysis-tables.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from './standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
@@ -29,26 +29,34 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [proceduresFile, proceduresPage()],
     [errorCodesFile, errorCodesPage()],
     [trackRecordFile, trackRecordPage()],
-    [resultsPageFile, resultsPage(published, recordedSearches())],
+    [resultsPageFile, resultsPage(hashes.apache, allRecordedRuns(), recordedSearches())],
     [failoversPageFile, failoversPage()],
     ...causePages(),
     [statementsPageFile, statementsPage(columns)],
     [runsPageFile, runsPage(columns)],
     [featuresPageFile, featuresPage()],
-    readmeWith('README.md', findingsTable(recordedFailovers())),
-    readmeWith('README.zh-CN.md', findingsTable(recordedFailovers(), 'zh')),
+    ...writtenPages(['README.md', 'docs/analysis.md'], 'en', hashes),
+...writtenPages(['README.zh-CN.md', 'docs/analysis.zh-CN.md'], 'zh', hashes),
   ]);
 }
 
-function readmeWith(readme: string, table: string): [string, string] {
-  const file = path.join(projectRoot, readme);
-  return [file, withTable(readFileSync(file, 'utf8'), table)];
+function writtenPages(pages: readonly string[], language: PageLanguage, hashes: CurrentHashes): [string, string][] {
+  const tables = {
+    failovers: findingsTable(recordedFailovers(), language),
+    stops: stopsTable(recordedFailovers(), language),
+    dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
+  };
+  return pages.map((page) => path.join(projectRoot, page)).map((file) => [file, withTables(readFileSync(file, 'utf8'), tables)]);
 }
 
-export function withTable(text: string, table: string): string {
-  const block = /(?<=<!-- table\b.*-->\n)[^]*?(?=<!-- end of table -->)/;
-  assert(block.test(text), 'a README needs the lines <!-- table --> and <!-- end of table -->');
-  return text.replace(block, () => `${table}\n`);
+/** Replaces the text between each `<!-- generated: NAME -->` and `<!-- end -->` with the table of that name. */
+export function withTables(text: string, tables: Readonly<Record<string, string>>): string {
+  const [, ...blocks] = text.split('<!-- generated: ');
+  assert(blocks.length > 0 && blocks.every((block) => block.includes('<!-- end -->')), 'a table needs the lines <!-- generated: NAME --> and <!-- end -->');
+  return text.replaceAll(/(<!-- generated: (.*) -->\n)[^]*?(?=<!-- end -->)/g, (_, marker: string, name: string) => {
+    assert(Object.hasOwn(tables, name), `there is no table "${name}"`);
+    return `${marker}${tables[name]}\n`;
+  });
 }
 
 export function writePages(hashes: CurrentHashes): void {

@@ -152,9 +152,9 @@ test('the page lists data loss with a command, and never counts a scenario witho
   const page = statementsPage(
     statementColumns(publishedReleases([runOn('5.5.0', { ...always, steps: 'deviates', loss: 'yes' })]), []),
   );
-  assert.match(page, /\(CTL-REG-21\)\n\n- On 5\.5\.0: .*consumer-offsets-not-copied/);
+  assert.match(page, /\[CTL-REG-21\].*does not hold[^]*>CTL-REG-21 \| \[consumer-offsets-not-copied/);
   assert.match(page, /`npm run conformance -- offsets-survive-failover --target 5\.5\.0 --seed 1 --ending none`/);
-  assert.doesNotMatch(page, /\| holds/);
+  assert.doesNotMatch(page, /(\||<br>|otherwise) ?holds/);
 });
 
 test('recorded results name existing scenarios and known issues', () => {

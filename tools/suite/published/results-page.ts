@@ -1,26 +1,22 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { ruleIds } from '../../lab/targets/fixes.ts';
-import { buildName } from '../../model/known-issues/builds.ts';
-import { evidenceOf, titleWithEvidence } from '../../model/known-issues/evidence.ts';
+import { buildName, isStock, patchedBuild } from '../../model/known-issues/builds.ts';
+import { evidenceOf} from '../../model/known-issues/evidence.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import {
-  issuesDespite,
   type KnownIssue,
   knownIssues,
   releaseMayHaveIssue,
 } from '../../model/known-issues/known-issue.ts';
-import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
+import { isResultOf, type RecordedResult, type RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
-import { upstreamStatus } from '../../model/known-issues/upstream.ts';
-import { markdownText } from '../report/text/markdown.ts';
-import { patchOf } from '../../model/known-issues/patches.ts';
 import { causeLink } from './cause-link.ts';
 import { amendmentsTable } from './amendments.ts';
-import { losesInControllerMode, observedCauses, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
+import { observedCauses, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { searchesSection } from './searches-section.ts';
-import { hasFailed, missedMessages, type PublishedBuild, rankOf } from './standing.ts';
+import { earlierBuilds, presentBuilds } from './shown-builds.ts';
+import { hasFailed, missedMessages, type PublishedBuild, publishedBuild, rankOf, type ScenarioHashes } from './standing.ts';
 import { summaryTable } from './summary.ts';
 import { refersTo } from '../../model/known-issues/signature.ts';
 
@@ -34,7 +30,11 @@ interface Cause {
   readonly earlier: readonly (readonly RecordedResult[])[];
 }
 
-export function resultsPage(published: readonly PublishedBuild[], searches: readonly Search[]): string {
+export function resultsPage(hashes: ScenarioHashes, recorded: readonly RecordedRun[], searches: readonly Search[]): string {
+  const ofSuite = recorded.filter(({ purpose }) => purpose === 'suite');
+  const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
+  const superseded = earlierBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
+  const untested = published.every(({ runs }) => isStock(runs[0]!)) ? `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**` : '';
   const observed = observedCauses();
   const causes = knownIssues()
     .map((issue) => causeOf(issue, published))
@@ -42,27 +42,21 @@ export function resultsPage(published: readonly PublishedBuild[], searches: read
     .sort((a, b) => b.failures[0]!.length - a.failures[0]!.length);
   const releases = published.map(({ runs }) => buildName(runs[0]!));
   const [losing, others] = [causes.filter(losesData), causes.filter((cause) => !losesData(cause))];
-  const findingsOf = (cause: Cause) => countsOf(cause, published).concat(scenarioOf(cause));
-  const otherRows = others.map((cause) => [causeLink(cause.issue.id, cause.issue.id)].concat(findingsOf(cause)));
-  const lossRows = losing.map((cause) =>
-    [`${markdownText(cause.issue.title)} ${causeLink(cause.issue.id, 'Details')}`].concat(
-      findingsOf(cause),
-      upstreamStatus(cause.issue),
-    ),
-  );
+  const rowOf = (cause: Cause) => [linkTo(cause.issue), ...countsOf(cause, published), scenarioOf(cause)];
+  const table = (some: readonly Cause[]) => markdownTable(['Cause', ...releases, 'Scenario'], some.map(rowOf)).join('\n');
+  const { seen = [], read = [] } = Object.groupBy(unpatchedCauses(), (one) => (evidenceOf(one).level === 'read' ? 'read' : 'seen'));
   return `# Results of Apache RocketMQ releases
 
 *Generated from \`matrix/results\` and \`matrix/searches.ndjson\`.*
 
-This page shows why [scenarios](../conformance.md) failed on Apache's releases. The scenarios inject faults on purpose, and one cause can fail
-many of them, so the counts are neither failure rates nor numbers of bugs. The [statements](statements.md) and [runs](runs.md) have the details, and
-[measured failovers](failovers.md) compares the builds under ordinary failures.
+These tables count the [scenarios](../conformance.md) that failed on real processes. The [analysis](../analysis.md) draws the conclusions, and the
+[statements](statements.md) and [runs](runs.md) have the details.
 
-${summaryTable(published).join('\n')}
+${summaryTable([...published, ...superseded]).join('\n')}${untested}
 
 Every build is counted by one rule. A result is current if the scenario's steps, files and profile have not changed since, and a scenario counts with
-its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. Patches count only for the series that they were run with. The runs with
-[Byteman rules](../targets.md#fixes-and-planted-regressions) had different sets of rules, and say nothing about the [source patches](../patches.md).
+its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. An earlier series of patches
+says nothing about the present one, and has only its totals here.
 
 **A zero does not mean that a build is safe.** [Endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
 that [a scenario's settings allow](../results.md#lost-messages) are not counted.
@@ -75,16 +69,15 @@ npm run conformance -- <scenario> --target apache:<release>
 
 ## Causes of data loss
 
-These can lose messages or the progress of consumers. The columns of the builds count failed scenarios, with or without a loss, and a
+These can lose messages or the progress of consumers. [Known issues](known-issues.md) describes every cause, with its workaround and upstream report.
+The columns of the builds count failed scenarios, with or without a loss, and a
 scenario can have several causes. "Earlier" means that only results which are not current show the cause. "Not seen" refers to the published runs of the suite only.
 
-${markdownTable(['Cause', ...releases, 'Scenario', 'Upstream'], lossRows).join('\n')}
+${table(losing)}
 ${unexplainedOf(published)}
 ## Other causes
 
-[Known issues](known-issues.md) describes these, with their workarounds.
-
-${markdownTable(['Cause', ...releases, 'Scenario'], otherRows).join('\n')}
+${table(others)}
 
 ## Searches
 
@@ -92,16 +85,13 @@ ${searchesSection(searches)}
 
 ## What the patches leave
 
-Of the ${observed.stock} causes of data loss in controller mode that affect ${fixedRelease} and were seen on a server, ${observed.patched} have no [source patch](../patches.md).
-This list also has those that were only read in the source or in a report. The page of each patched cause says what its patch leaves.
+Of the ${observed.stock} causes of data loss in controller mode that affect ${fixedRelease} and were seen on a server, ${observed.patched} have no [patch](../patches.md):
+${seen.map(linkTo).join(', ') || 'none'}.
 
-${unpatchedCauses()
-  .map((issue) => `- ${markdownText(titleWithEvidence(issue))} ${causeLink(issue.id, 'Details')}`)
-  .join('\n')}
+These have no patch either, but were only read in the source or in a report:
+${read.map(linkTo).join(', ') || 'none'}.
 
-## What the fixes leave
-
-${leftByFixes(published)}
+The page of each patched cause says how its patch was tested, and what it leaves.
 
 ## Retractions and corrections
 
@@ -123,26 +113,7 @@ function causeOf(issue: KnownIssue, published: readonly PublishedBuild[]): Cause
   };
 }
 
-function leftByFixes(published: readonly PublishedBuild[]): string {
-  const fixes = ruleIds();
-  const complete = published
-    .flatMap(({ runs }) => runs)
-    .filter((run) => !run.patches && fixes.every((id) => run.fixes?.includes(id)));
-  const scenarios = new Set(complete.flatMap(({ results }) => results.map(({ scenario }) => scenario)));
-  const left = issuesDespite(fixes).filter(losesInControllerMode);
-  const observed = left.filter((issue) => evidenceOf(issue).level !== 'read');
-  const items = observed.map(
-    (issue) =>
-      `- ${markdownText(titleWithEvidence(issue))} ${causeLink(issue.id, fixes.includes(issue.id) ? 'The rules are incomplete' : 'No rules')}${patchOf(issue.id) ? ', but a source patch exists' : ''}.`,
-  );
-  const covered = scenarios.size === 0 ? 'No scenario has' : `Only ${scenarios.size} scenarios have`;
-  return `Each of the ${fixes.length} [fixes](../targets.md#fixes-and-planted-regressions) by Byteman rules confirms a cause in one scenario. ${covered} a published
-run with all of them. These causes of data loss remain with them in controller mode on ${fixedRelease}:
-
-${items.join('\n')}
-
-Another ${left.length - observed.length} were only read in the source or in a report.`;
-}
+const linkTo = ({ id }: KnownIssue) => causeLink(id, id);
 
 const losesData = ({ issue }: Cause) => issue.harm === 'lost';
 
@@ -150,9 +121,9 @@ function countsOf({ issue, failures, earlier }: Cause, published: readonly Publi
   return published.map(({ release, runs }, index) => {
     const { length } = failures[index]!;
     if (length > 0) return String(length);
-    if (runs.some(({ fixes = [], patches = [] }) => [...fixes, ...patches].includes(issue.id))) return 'fix applied';
+    if (runs.some(({ patches }) => patches?.includes(issue.id))) return 'patched';
     if (earlier[index]!.length > 0) return 'earlier';
-    return releaseMayHaveIssue(release, issue) ? 'not seen' : 'not affected';
+    return releaseMayHaveIssue(release, issue) ? 'not seen' : 'unaffected';
   });
 }
 

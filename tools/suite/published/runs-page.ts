@@ -31,7 +31,7 @@ ${table(['Result', 'Scenarios', 'One of them'], auditRows)}
 
 ## Runs
 
-${table(['Date', 'Target', 'Scenarios', 'Minutes', 'Profile', 'Seed', 'Commit of Switchlab', 'Hardware'], runRows)}
+${runTables(columns).join('\n\n')}
 `;
 }
 
@@ -62,9 +62,19 @@ function resultText({ verdict, loss, issues = [] }: Standing): string {
   return `${state}${verdict === 'fail' ? ', unexplained' : ''}${causes}`;
 }
 
-function runRows({ build }: Column): string[][] {
-  return build.runs.map(({ started, target, profile, seed, hardware, minutes, results }) => {
-    const commits = [...new Set(results.flatMap(({ commit }) => commit ?? []))].join(', ');
-    return [started.slice(0, 10), target, results.length, minutes, profile, seed, commits, hardware].map(String);
+/** One table for each machine. The runs of one day with the same options share a row. */
+function runTables(columns: readonly Column[]): string[] {
+  const all = columns.flatMap(({ name, build }) =>
+    build.runs.map((run) => ({ run, options: [name, run.started.slice(0, 10), run.target, run.profile, run.seed] })),
+  );
+  const heading = ['Build', 'Date', 'Target', 'Profile', 'Seed', 'Scenarios', 'Minutes', 'Commits of Switchlab'];
+  return Array.from(Map.groupBy(all, ({ run }) => run.hardware), ([hardware, own]) => {
+    const rows = Array.from(Map.groupBy(own, ({ options }) => options.join()).values(), (same) => {
+      const results = same.flatMap(({ run }) => run.results);
+      const minutes = same.reduce((sum, { run }) => sum + (run.minutes ?? 0), 0);
+      const commits = new Set(results.flatMap(({ commit }) => commit ?? []));
+      return [...same[0]!.options, results.length, minutes, [...commits].join(', ')].map(String);
+    });
+    return `On ${hardware}:\n\n${markdownTable(heading, rows).join('\n')}`;
   });
 }

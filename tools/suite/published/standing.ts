@@ -68,15 +68,20 @@ export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
   }));
 }
 
-/** The columns of the published pages. In each, a scenario stands with the worst result of its present text. */
+/** The results of the suite on each build that is not superseded. */
 export function publishedBuilds(hashes: ScenarioHashes, runs = allRecordedRuns()): PublishedBuild[] {
+  return byBuild(runs.filter(({ purpose }) => purpose === 'suite')).map((own) => publishedBuild(hashes, own));
+}
+
+/** Combines the runs of one build. A scenario stands with the worst result of its present text. */
+export function publishedBuild(hashes: ScenarioHashes, runs: readonly RecordedRun[]): PublishedBuild {
   const isCurrent = ({ scenario, hash }: RecordedResult) => hash !== undefined && hash === hashes.get(scenario);
-  return byBuild(runs.filter(({ purpose }) => purpose === 'suite')).map((own) => ({
-    release: own[0]!.release,
-    runs: own,
-    standings: standingsOf(own.map((run) => Object.assign({}, run, { results: run.results.filter(isCurrent) }))),
-    earlier: own.flatMap(({ results }) => results.filter((one) => !isCurrent(one))),
-  }));
+  return {
+    release: runs[0]!.release,
+    runs,
+    standings: standingsOf(runs.map((run) => Object.assign({}, run, { results: run.results.filter(isCurrent) }))),
+    earlier: runs.flatMap(({ results }) => results.filter((one) => !isCurrent(one))),
+  };
 }
 
 export function standingsOf(runs: readonly RecordedRun[]): Map<string, Standing> {

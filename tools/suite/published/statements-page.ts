@@ -4,6 +4,7 @@ import { markdownTable } from '../../base/text/table.ts';
 import { issueLink } from '../../model/known-issues/page.ts';
 import { pageUrl } from '../../model/known-issues/upstream.ts';
 import { documentedWords, readCompatibilityTable } from '../report/compatibility.ts';
+import type { Contradiction } from '../report/statements/judge.ts';
 import { guideTag, isOfGuide, type Section, type Statement, statementSections } from '../report/statements/sections.ts';
 import { countsText } from '../report/statements/summary.ts';
 import { markdownText } from '../report/text/markdown.ts';
@@ -32,7 +33,8 @@ Apache's guide to deploying controller mode (主备自动切换模式部署) mak
 
 ${totals.join('\n')}
 
-"Reference" is Switchlab's own server, and "patched" has [our patches](../patches.md). Most scenarios shorten the timeouts, and make masters
+"Reference" is Switchlab's own server, and "patched" has the present series of [our patches](../patches.md), if that has results. A verdict that names no build applies to all of them.
+Most scenarios shorten the timeouts, and make masters
 wait for their slaves. To get these [verdicts](../results.md#statements)
 yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.
 
@@ -55,13 +57,15 @@ ${guide.map((one) => sectionText(one, columns)).join('\n\n')}
 
 ## Other sources
 
-These statements come from the documents in Apache's repository, other pages of its website, and its bug reports.
+These statements come from the documents in Apache's repository, other pages of its website, and its bug reports. An id links to its source.
 
 ${others.map((one) => sectionText(one, columns)).join('\n\n')}
 
 ### What does not hold of these
 
-${contradicted(others, columns)}
+Each command reproduces the first cause, on the newest stock release where the statement does not hold.
+
+${causesTable(others, columns)}
 
 ## What was not tested
 
@@ -77,14 +81,20 @@ function verdictText({ verdicts }: Column, id: string): string {
   return verdict === 'not tested' ? `[${verdict}](#what-was-not-tested)` : `[**${verdict}**](#${id.toLowerCase()})`;
 }
 
+/** The verdicts of all builds in one cell, which names builds only if they differ. */
+function jointVerdict(columns: Columns, id: string): string {
+  const byVerdict = Map.groupBy(columns, (one) => verdictText(one, id));
+  if (byVerdict.size === 1) return verdictText(columns[0]!, id);
+  const holdsOnSome = byVerdict.delete('holds');
+  const exceptions = Array.from(byVerdict, ([verdict, same]) => `${verdict} on ${namesOf(same).join(', ')}`);
+  return [...exceptions, ...(holdsOnSome ? ['otherwise holds'] : [])].join('; ');
+}
+
 function compatibility(columns: Columns): string {
   const { brokers, nameservers, cells } = readCompatibilityTable();
   const cellText = (broker: string, setup: string) => {
     const cell = cells.find((one) => one.broker === broker && one.nameservers === setup)!;
-    const verdicts = [...Map.groupBy(columns, (one) => verdictText(one, cell.requirement))].map(
-      ([verdict, same]) => `${verdict} on ${namesOf(same).join(', ')}`,
-    );
-    return [`**${documentedWords(cell)}**`, ...verdicts].join('<br>');
+    return `**${documentedWords(cell)}**<br>${jointVerdict(columns, cell.requirement)}`;
   };
   const rows = Object.entries(brokers).map(([broker, name]) =>
     [name].concat(Object.keys(nameservers).map((setup) => cellText(broker, setup))),
@@ -94,24 +104,22 @@ function compatibility(columns: Columns): string {
 
 function sectionText(section: Section, columns: Columns): string {
   const { title, original, statements } = section;
-  const rows = statements.map((one) => {
-    const source = isOfGuide(section) ? '' : `, from ${sourceText(one)}`;
-    return [`${markdownText(one.text)} (${one.id}${source})`].concat(
-      columns.map((column) => verdictText(column, one.id)),
-      scenarioLinks(one, statementsPageFile),
-    );
-  });
-  return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(['Statement', ...namesOf(columns), 'Scenarios'], rows)}`;
+  const rows = statements.map((one) => [
+    `${markdownText(one.text)} (${isOfGuide(section) ? one.id : withSource(one)})`,
+    jointVerdict(columns, one.id),
+    scenarioLinks(one, statementsPageFile),
+  ]);
+  return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(['Statement', 'Verdict', 'Scenarios'], rows)}`;
 }
 
-function sourceText({ page }: Statement): string {
+function withSource({ id, page }: Statement): string {
   const url = pageUrl(page);
-  return url === null ? markdownText(page) : `[${markdownText(page)}](${url})`;
+  return url === null ? `${id}, from ${markdownText(page)}` : `[${id}](${url})`;
 }
 
 function contradicted(sections: readonly Section[], columns: Columns): string {
   const entries = statementsIn(sections).flatMap(({ id, text }) => {
-    const failing = columns.filter(({ verdicts }) => verdicts.get(id)!.verdict === 'does not hold');
+    const failing = failingOn(id, columns);
     const causes = [...Map.groupBy(failing, ({ verdicts }) => verdicts.get(id)!.reason).values()].map((same) =>
       causeText(id, same),
     );
@@ -124,23 +132,43 @@ function contradicted(sections: readonly Section[], columns: Columns): string {
 
 /** The main cause, which these builds share, with the command for the newest stock release among them. */
 function causeText(id: string, columns: Columns): string {
-  const shown = columns.findLast(({ name, build }) => name === build.release) ?? columns[0]!;
-  const { when, issue, outcome } = shown.verdicts.get(id)!.contradictions[0]!;
-  const further = columns.flatMap(({ name, verdicts }) => {
-    const links = verdicts
-      .get(id)!
-      .contradictions.slice(1)
-      .map((one) =>
-        one.issue === undefined ? `[${one.outcome.scenario}, unexplained](runs.md)` : issueLink(one.issue.id),
-      );
-    return links.length === 0 ? [] : `<sub>Other causes on ${name}: ${[...new Set(links)].join(', ')}.</sub>`;
-  });
+  const { when, issue, outcome } = mainContradiction(id, columns);
+  const others = causeLinks(id, columns).slice(1);
+  const further = others.length === 0 ? [] : [`<sub>Other causes: ${others.join(', ')}.</sub>`];
   const link = issue === undefined ? '' : ` (${issueLink(issue.id, 'known issue')})`;
   return [
     `- On ${namesOf(columns).join(', ')}: ${markdownText(when)}${link}`,
     `\`${outcome.command}\``,
     ...further,
   ].join('<br>\n  ');
+}
+
+function causesTable(sections: readonly Section[], columns: Columns): string {
+  const rows = statementsIn(sections).flatMap(({ id }) => {
+    const failing = failingOn(id, columns);
+    if (failing.length === 0) return [];
+    const { command } = mainContradiction(id, failing).outcome;
+    return [[`<a id="${id.toLowerCase()}"></a>${id}`, causeLinks(id, failing).join(', '), `\`${command}\``]];
+  });
+  return table(['Statement', 'Causes', 'Command'], rows);
+}
+
+const failingOn = (id: string, columns: Columns) => columns.filter(({ verdicts }) => verdicts.get(id)!.verdict === 'does not hold');
+
+function mainContradiction(id: string, columns: Columns): Contradiction {
+  const shown = columns.findLast(({ name, build }) => name === build.release) ?? columns[0]!;
+  return shown.verdicts.get(id)!.contradictions[0]!;
+}
+
+/** Every cause on any of these builds, the main one first. */
+function causeLinks(id: string, columns: Columns): string[] {
+  const all = [mainContradiction(id, columns), ...columns.flatMap(({ verdicts }) => verdicts.get(id)!.contradictions)];
+  const { counterexample } = columns[0]!.verdicts.get(id)!.statement;
+  const links = all.map(({ issue, when, outcome: { scenario } }) => {
+    if (issue !== undefined) return issueLink(issue.id);
+    return when === counterexample?.when ? markdownText(when) : `[${scenario}, unexplained](runs.md)`;
+  });
+  return [...new Set(links)];
 }
 
 function untested(columns: Columns): string {

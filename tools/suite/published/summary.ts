@@ -1,9 +1,9 @@
 import { markdownTable } from '../../base/text/table.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { buildName } from '../../model/known-issues/builds.ts';
 import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios, type DefinedScenario } from '../report/scenarios/scenario-ids.ts';
 import { excludedTagsOf } from '../report/scenarios/excluded-scenarios.ts';
+import { shownName } from './shown-builds.ts';
 import { missedMessages, type PublishedRelease, type Standing } from './standing.ts';
 
 /** The scenarios that a run of the whole suite on a release selects. */
@@ -49,7 +49,7 @@ export function summaryTable(published: readonly PublishedRelease[]): string[] {
     const counts = verdicts.map((verdict) => results.filter((result) => result.verdict === verdict).length);
     const losing = results.filter(({ loss }) => loss === 'yes').length;
     const missing = results.filter((one) => one.results.some(missedMessages)).length;
-    return [buildName(build.runs[0]!), own.length, results.length, ...counts, losing, missing].map(String);
+    return [shownName(build.runs[0]!), own.length, results.length, ...counts, losing, missing].map(String);
   });
   return markdownTable(headings, rows);
 }

@@ -10,6 +10,7 @@ import {
   measuredChoices,
   patchedChoices,
 } from '../../../model/known-issues/failovers.ts';
+import { fixedRelease } from '../../../model/known-issues/patches.ts';
 import { observedCauses } from '../../../model/known-issues/remaining-causes.ts';
 import {
   answerText,
@@ -116,9 +117,7 @@ function choicesOf(present: Deployment, advice: Advice): Choice[] {
   if (controllerMode === 'kept')
     return [
       ...rows,
-      ...patchedChoices()
-        .slice(0, 1)
-        .map((measured) => ({ name: `${measured.release} patched`, measured })),
+      { name: `${fixedRelease} patched`, measured: patchedChoices()[0] },
     ];
   const elected = controllerMode === 'entered' ? advice : adviceFor(present, from, 'controller-mode');
   return elected?.controllerMode === 'entered' ? [...rows, choice('controller mode on', elected.best)] : rows;
@@ -142,9 +141,9 @@ function limitsOf(choices: readonly Choice[], { controllerMode, best }: Advice):
   const layouts = new Set(choices.flatMap(({ measured }) => measured?.layout ?? []));
   const isOther = best.layout !== undefined && (best.layout === null || !layouts.has(best.layout));
   const groups = Array.from(layouts, (layout) => (layout === 'pair' ? 'pairs' : 'groups of three')).join(' and ');
-  return [
-    controllerMode === 'kept'
-      ? `Our unofficial patches leave ${observedCauses().patched} of ${observedCauses().stock} observed causes.`
+const { stock, patched } = observedCauses();
+return [controllerMode === 'kept'
+      ? `Our unofficial patches target ${stock - patched} of ${stock} observed causes.`
       : 'Controller mode (--goal) was tested most; whether it is safer is unmeasured.',
     ...(layouts.size === 0
       ? []

@@ -2,7 +2,7 @@ import type { RuleCase } from '../../rule.ts';
 
 const ignored = {
   reason: 'RocketMQ reads only the keys that its configuration classes define, and silently ignores all other lines.',
-  proof: { scenario: 'server-default/broker-enableControllerMode' },
+  proof: 'no scenario uses such a file; the effect is the same as that of a missing line, or of another value',
 } as const;
 
 export const keyCases = {

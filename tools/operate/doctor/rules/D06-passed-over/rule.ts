@@ -62,7 +62,7 @@ export const rule: Rule = {
       consequence: 'RocketMQ does not recognize these keys, so the settings silently keep their defaults.',
       remedy: 'Save the file as UTF-8 without a byte-order mark.',
       reason: 'RocketMQ reads its file byte by byte, as ISO-8859-1.',
-      proof: { scenario: 'server-default/broker-enableControllerMode' },
+      proof: 'no scenario uses such a file; the effect is the same as that of a missing line, or of another value',
     },
   },
   check: ({ files }) =>

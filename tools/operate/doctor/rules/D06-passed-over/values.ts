@@ -155,7 +155,7 @@ function twice(file: ConfFile): Diagnostic[] {
 
 const like = {
   reason: 'RocketMQ reads everything after the separator as the value, and silently ignores a value of the wrong type.',
-  proof: { scenario: 'server-default/broker-enableControllerMode' },
+  proof: 'no scenario uses such a file; the effect is the same as that of a missing line, or of another value',
 } as const;
 
 export const valueCases = {

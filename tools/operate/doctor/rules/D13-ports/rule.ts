@@ -121,7 +121,7 @@ export const rule: Rule = {
       remedy: "Assign unused ports to the members, such as 40911 to 40913, in every member's dLegerPeers.",
       reason:
         'A broker in DLedger mode listens on the port in its dLegerPeers entry, in addition to listenPort and listenPort - 2.',
-      proof: "Switchlab's own server has no DLedger commit log",
+      proof: 'no scenario starts a DLedger group with this error',
     },
   },
   check: (deployment) => [...findProblems(deployment), ...neighbours(deployment)],

@@ -169,7 +169,7 @@ function remedyOf(issue: KnownIssue): string {
   return key === undefined ? workaround : `Check whether this applies to your use of ${key}. ${workaround}`;
 }
 
-function caseOf({ id, requirement }: KnownIssue): string {
+export function caseOf({ id, requirement }: KnownIssue): string {
   return requirement?.replace('CTL-', '').toLowerCase() ?? id;
 }
 

@@ -14,7 +14,7 @@ export const rule: Rule = {
         'When the master is down, this NameServer reports no master to clients. Ordered consumption stops, and consumer offsets are not stored.',
       remedy: `Set ${ofNamesrv} = true on every NameServer, and restart them one at a time.`,
       link: 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/cn/SlaveActingMasterMode.md',
-      proof: 'no scenario lets a slave act as master',
+      proof: 'no scenario gives an acting master such a NameServer',
     },
   },
   check: ({ brokers, namesrvs }) => {

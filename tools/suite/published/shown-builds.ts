@@ -1,0 +1,15 @@
+// Selects the builds that the pages show. Byteman rules only confirm a cause, so their records are left out.
+import { type Build, buildName, byBuild, hasRules, isSuperseded } from '../../model/known-issues/builds.ts';
+
+/** The records of each stock release, and of today's patch series. */
+export function presentBuilds<T extends Build>(records: readonly T[]): T[][] {
+  return byBuild(records.filter((one) => !hasRules(one)));
+}
+
+/** The records of each earlier patch series, the last measured first. The pages show only their totals. */
+export function earlierBuilds<T extends Build & { readonly started: string }>(records: readonly T[]): T[][] {
+  const own = records.filter((one) => isSuperseded(one) && !hasRules(one));
+  return [...Map.groupBy(own.sort((a, b) => a.started.localeCompare(b.started)), buildName).values()].reverse();
+}
+
+export const shownName = (build: Build): string => buildName(build) + (isSuperseded(build) ? ' (an earlier series)' : '');
