@@ -17,13 +17,17 @@ const issueOf = (name: string) => knownIssues().find((issue) => caseOf(issue) ==
 /** `docs/reference/doctor-rules.md`: the facts of `doctor --rules`, each stated once, with an anchor for each rule id. */
 export function rulesPage(): string {
   const parts = rules.map(({ id, title, cases }) => {
-    const { own = [], ofIssues = [] } = Object.groupBy(Object.entries(cases), ([name]) => (id === 'D19' && issueOf(name) ? 'ofIssues' : 'own'));
+    const { own = [], ofIssues = [] } = Object.groupBy(Object.entries(cases), ([name]) =>
+      id === 'D19' && issueOf(name) ? 'ofIssues' : 'own',
+    );
     return { id, title, own, ofIssues };
   });
   const proofs = parts.flatMap(({ own }) => own.map(([, { proof }]) => proof));
   const footnotes = [...new Set(proofs.filter((proof) => typeof proof === 'string'))];
   const paragraphs = [
-    ...parts.flatMap(({ id, title, own, ofIssues }) => [`## ${id}`, `${title}.`, casesTable(own, footnotes)].concat(issueLists(ofIssues))),
+    ...parts.flatMap(({ id, title, own, ofIssues }) =>
+      [`## ${id}`, `${title}.`, casesTable(own, footnotes)].concat(issueLists(ofIssues)),
+    ),
     footnotes.map((text, i) => `[^${i + 1}]: ${text}`).join('\n'),
   ];
   return `# Doctor rules
@@ -47,15 +51,20 @@ function casesTable(cases: Cases, footnotes: readonly string[]): string {
       severity,
       finds,
       i > 0 && reason.includes(' ') ? 'same' : reason,
-      typeof proof === 'string' ? `none[^${footnotes.indexOf(proof) + 1}]` : `[${proof.scenario}](../../${scenarioOfProof(proof).uri})`,
+      typeof proof === 'string'
+        ? `none[^${footnotes.indexOf(proof) + 1}]`
+        : `[${proof.scenario}](../../${scenarioOfProof(proof).uri})`,
     ]),
   );
   return markdownTable(['Case', 'Severity', 'Finds', 'Reason', 'Proof'], rows).join('\n');
 }
 
 function issueLists(cases: Cases): string[] {
-  return Array.from(Map.groupBy(cases, ([, { severity }]) => severity), ([severity, same]) => {
-    const links = same.map(([name]) => issueLink(issueOf(name)!.id, name));
-    return `These [known issues](known-issues.md) are ${severity}s: ${links.join(', ')}.`;
-  });
+  return Array.from(
+    Map.groupBy(cases, ([, { severity }]) => severity),
+    ([severity, same]) => {
+      const links = same.map(([name]) => issueLink(issueOf(name)!.id, name));
+      return `These [known issues](known-issues.md) are ${severity}s: ${links.join(', ')}.`;
+    },
+  );
 }

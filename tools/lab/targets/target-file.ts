@@ -20,7 +20,7 @@ export type Placeholder = (typeof placeholders)[number];
 export const placeholderPattern = /\{(\w+)\}/g;
 
 /**
- * Reads a target file, whose keys are described in `docs/targets.md`. Throws `SetupError` with the line and key of each
+ * Reads a target file, whose keys are described in `configs/targets/wrapped-reference.yaml`. Throws `SetupError` with the line and key of each
  * error.
  */
 export function readTargetFile(file: string) {

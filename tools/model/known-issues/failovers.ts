@@ -176,8 +176,6 @@ const stockChoices = memoized((all: readonly Failover[]) =>
   choicesOf(all.filter((one) => isStock(one) && !(one.longLived?.hasTypedTopics && dropsTypedTopics(one.release)))),
 );
 
-
-
 export function patchedChoices(all = recordedFailovers()): MeasuredChoice[] {
   return choicesOf(all.filter((one) => isSameBuild(one, patchedBuild())));
 }

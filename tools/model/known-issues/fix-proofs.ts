@@ -46,5 +46,3 @@ function trialOf(issue: KnownIssue, fixes: readonly string[], runs: readonly Rec
   const outcomes = proofsOf(issue, runs).map(({ outcome }) => outcome);
   return { fixes, outcomes, decided: outcomes.filter((outcome) => outcome !== 'undecided') };
 }
-
-

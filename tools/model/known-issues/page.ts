@@ -2,7 +2,7 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { type Evidence, evidenceOf, evidenceText, isConfirmed } from './evidence.ts';
-import { type HarmLevel, harmLevels, type KnownIssue, knownIssues, rangeText} from './known-issue.ts';
+import { type HarmLevel, harmLevels, type KnownIssue, knownIssues, rangeText } from './known-issue.ts';
 import { trackerLinks } from './upstream.ts';
 
 export const pageFile = path.join(projectRoot, 'docs/reference/known-issues.md');
@@ -87,12 +87,12 @@ function cellsOf(issue: KnownIssue, subject: string): Cells {
   const { title, affected, fixed, hits, id } = issue;
   const isEverywhere = hits.modes.length === Object.keys(modeNames).length;
   const where = isEverywhere ? 'all' : hits.modes.map((mode) => modeNames[mode]).join(', ');
-  const set = Object.entries(hits.settings).map(
-    ([key, value]) => ['set', 'unset', 'changed'].includes(String(value)) ? `\`${key}\` ${value}` : `\`${key}=${value}\``,
+  const set = Object.entries(hits.settings).map(([key, value]) =>
+    ['set', 'unset', 'changed'].includes(String(value)) ? `\`${key}\` ${value}` : `\`${key}=${value}\``,
   );
   return [
     ['Releases', rangeText(affected)],
-['Fixed in', fixed ?? ''],
+    ['Fixed in', fixed ?? ''],
     [subject, `${title} ${issueLink(id)}`],
     [
       'Modes and settings',
@@ -106,7 +106,9 @@ function cellsOf(issue: KnownIssue, subject: string): Cells {
 /** The workaround for a generated page, with a link to each of its procedures. */
 export function linkedWorkaround({ avoid }: KnownIssue): string | null {
   if (avoid === null) return null;
-  const steps = Object.entries(avoid.procedures ?? {}).map(([id, condition]) => `${condition}, follow [${id}](../reference/procedures.md#${id}).`);
+  const steps = Object.entries(avoid.procedures ?? {}).map(
+    ([id, condition]) => `${condition}, follow [${id}](../reference/procedures.md#${id}).`,
+  );
   return [avoid.text, ...steps].join(' ');
 }
 

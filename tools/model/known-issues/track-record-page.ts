@@ -2,8 +2,8 @@ import path from 'node:path';
 import { satisfies } from 'semver';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { evidenceOf} from './evidence.ts';
-import { type KnownIssue, knownIssues} from './known-issue.ts';
+import { evidenceOf } from './evidence.ts';
+import { type KnownIssue, knownIssues } from './known-issue.ts';
 import { issueLink } from './page.ts';
 import { isFixedIn, type Proof, type ProofOutcome, proofsOf } from './track-record.ts';
 import { referenceLink } from './upstream.ts';
@@ -39,8 +39,8 @@ export function trackRecordPage(): string {
   const open = upstreamBugs().filter((issue) => !isReproduced(issue));
   const openRows = open.map((issue) => [
     issueLink(issue.id),
-referenceLink(issue),
-issue.notReproduced ?? 'Not attempted.',
+    referenceLink(issue),
+    issue.notReproduced ?? 'Not attempted.',
   ]);
   return `# Track record
 
@@ -78,7 +78,12 @@ function reproducedTable(issues: readonly KnownIssue[]): string {
   const rows = issues.map((issue) => {
     const affected = proofsOf(issue).filter(({ release }) => satisfies(release, issue.affected));
     const onFixed = tally(controlsOf(issue), 'passed') || (issue.fixed === null ? 'unfixed' : 'not run');
-    return [issueLink(issue.id, `\`${issue.id}\``), issue.upstream === undefined ? '' : referenceLink(issue), tally(affected, 'reproduced'), onFixed];
+    return [
+      issueLink(issue.id, `\`${issue.id}\``),
+      issue.upstream === undefined ? '' : referenceLink(issue),
+      tally(affected, 'reproduced'),
+      onFixed,
+    ];
   });
   return markdownTable(['Bug', 'Upstream', 'Reproduced', 'Passes after the fix'], rows).join('\n');
 }

@@ -22,7 +22,10 @@ export function upstreamStatus(issue: Links): string {
 /** The links of `upstreamStatus` that lead to reports, changes and advisories. */
 export function trackerLinks(issue: Links): string {
   const urls = issue.fixed === null ? issue.references : issue.references.slice(0, 1);
-  return urls.filter((url) => /\/(?:issues|pull)\/|CVE-/.test(url)).map((url) => referenceLink(issue, url)).join(', ');
+  return urls
+    .filter((url) => /\/(?:issues|pull)\/|CVE-/.test(url))
+    .map((url) => referenceLink(issue, url))
+    .join(', ');
 }
 
 function kindOf(url: string, { upstream, introducedBy, fixed }: Links): string {

@@ -10,11 +10,14 @@ const columns = 120;
 
 export function proceduresPage(): string {
   const sections = procedureIds.map((id) => {
-    const block = (mode: BrokerMode | null) => `\`\`\`text\n${proceduresText([instructionsFor(id, { mode, release: null })!], columns)[0]}\n\`\`\``;
+    const block = (mode: BrokerMode | null) =>
+      `\`\`\`text\n${proceduresText([instructionsFor(id, { mode, release: null })!], columns)[0]}\n\`\`\``;
     // Where every mode has a script of its own, one list for all invites running the wrong one.
     const { scripts } = instructionsFor(id, unknownScope)!;
     const isSplit = scripts.length > 1 && scripts.every(({ modes }) => modes.length === 1);
-    const lists = isSplit ? scripts.map(({ modes }) => `### For ${modesText(modes)}\n\n${block(modes[0]!)}`) : [block(null)];
+    const lists = isSplit
+      ? scripts.map(({ modes }) => `### For ${modesText(modes)}\n\n${block(modes[0]!)}`)
+      : [block(null)];
     return `## ${id}\n\n${lists.join('\n\n')}`;
   });
   return `# Procedures that change a store

@@ -1,7 +1,14 @@
 // The tables of the analysis and the READMEs, in both languages.
 import { markdownTable } from '../../base/text/table.ts';
 import { isStock, isSuperseded } from '../../model/known-issues/builds.ts';
-import { countFailovers, dropsTypedTopics, type EventName, eventNames, type Failover, measuredEvents } from '../../model/known-issues/failovers.ts';
+import {
+  countFailovers,
+  dropsTypedTopics,
+  type EventName,
+  eventNames,
+  type Failover,
+  measuredEvents,
+} from '../../model/known-issues/failovers.ts';
 import { fixedRelease } from '../../model/known-issues/patches.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
@@ -45,7 +52,10 @@ const words = {
 export type PageLanguage = keyof typeof words;
 
 const table = (headings: readonly string[], rows: readonly (readonly (number | string)[])[]) =>
-  markdownTable(headings, rows.map((row) => row.map(String))).join('\n');
+  markdownTable(
+    headings,
+    rows.map((row) => row.map(String)),
+  ).join('\n');
 const isOfPair = ({ layout, longLived }: Failover) => layout === 'pair' && longLived !== undefined;
 const losesTopics = ({ release, longLived }: Failover) => longLived!.hasTypedTopics && dropsTypedTopics(release);
 
@@ -68,23 +78,32 @@ export function stopsTable(all: readonly Failover[], language: PageLanguage): st
   const { stops, events } = words[language];
   const builds = byName(presentBuilds(all.filter((one) => isOfPair(one) && !losesTopics(one))).flat(), language);
   const cell = (own: readonly Failover[]) => (countFailovers(own).stalling > 0 ? '∞' : String(longestStop(own)));
-  const cellsOf = (name: EventName) => Array.from(builds.values(), (own) => cell(own.filter(({ failure }) => failure === name)));
-  return table([stops, ...builds.keys()], eventNames.map((name) => [events[name]].concat(cellsOf(name))));
+  const cellsOf = (name: EventName) =>
+    Array.from(builds.values(), (own) => cell(own.filter(({ failure }) => failure === name)));
+  return table(
+    [stops, ...builds.keys()],
+    eventNames.map((name) => [events[name]].concat(cellsOf(name))),
+  );
 }
 
 /** The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is irrelevant. */
 export function dledgerResults(runs: readonly RecordedRun[], hashes: ScenarioHashes): RecordedResult[] {
-  const scenarios = builtInScenarios().filter(({ steps }) => steps.some(({ text }) => text.includes('old brokers in a DLedger group')));
+  const scenarios = builtInScenarios().filter(({ steps }) =>
+    steps.some(({ text }) => text.includes('old brokers in a DLedger group')),
+  );
   const old = runs.flatMap(({ results }) => results).filter(({ releases }) => releases?.join() === dledgerRelease);
   return scenarios.flatMap(({ id }) => old.filter(({ scenario, hash }) => scenario === id && hash === hashes.get(id)));
 }
 
 export function dledgerTable(results: readonly RecordedResult[], language: PageLanguage): string {
-  const rows = Array.from(Map.groupBy(results, ({ scenario }) => scenario), ([id, own]) => {
-    const losing = own.filter(({ loss }) => loss === 'yes');
-    const unexplained = losing.filter(({ verdict }) => verdict !== 'deviates');
-    return [`\`${id}\``, own.length, losing.length, unexplained.length, own.filter((one) => !isDecided(one)).length];
-  });
+  const rows = Array.from(
+    Map.groupBy(results, ({ scenario }) => scenario),
+    ([id, own]) => {
+      const losing = own.filter(({ loss }) => loss === 'yes');
+      const unexplained = losing.filter(({ verdict }) => verdict !== 'deviates');
+      return [`\`${id}\``, own.length, losing.length, unexplained.length, own.filter((one) => !isDecided(one)).length];
+    },
+  );
   return table(words[language].dledger, rows);
 }
 

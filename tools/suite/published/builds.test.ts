@@ -130,7 +130,9 @@ test('the results page has one row for each cause, and names a loss that has non
 });
 
 test('the results page lists the losses that have no patch', () => {
-  const section = pageOf([runOf({}, {})]).split('\n## ').at(-2)!;
+  const section = pageOf([runOf({}, {})])
+    .split('\n## ')
+    .at(-2)!;
   for (const { id } of unpatchedCauses()) assert.ok(section.includes(`[${id}]`), id);
   assert.doesNotMatch(section, /lone-master-acknowledges/);
 });
@@ -161,8 +163,12 @@ test('every build shows its diverged replicas and allowed losses, which are unkn
 test('only the marked blocks of a page are replaced, and a missing marker or table is an error', () => {
   const block = (name: string, table: string) => `a\n<!-- generated: ${name} -->\n${table}\n<!-- end -->\nb`;
   const tables = { x: 'new $&', y: 'other' };
-  assert.equal(withTables(block('x', 'old\n\nlines') + block('y', ''), tables), block('x', tables.x) + block('y', tables.y));
-  for (const text of ['a', `<!-- generated: x -->\nprose\n${block('y', '')}`]) assert.throws(() => withTables(text, tables), /needs the lines/);
+  assert.equal(
+    withTables(block('x', 'old\n\nlines') + block('y', ''), tables),
+    block('x', tables.x) + block('y', tables.y),
+  );
+  for (const text of ['a', `<!-- generated: x -->\nprose\n${block('y', '')}`])
+    assert.throws(() => withTables(text, tables), /needs the lines/);
   assert.throws(() => withTables(block('z', ''), tables), /no table "z"/);
 });
 

@@ -7,12 +7,8 @@ import { markdownTable } from '../../base/text/table.ts';
 import { counted } from '../../base/text/units.ts';
 import { fixFile, fixIds, ruleIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
-import {
-  fixedRelease,
-  fixTrials,
-  patchTrial,
-} from '../../model/known-issues/fix-proofs.ts';
-import { type KnownIssue, knownIssues, rangeText} from '../../model/known-issues/known-issue.ts';
+import { fixedRelease, fixTrials, patchTrial } from '../../model/known-issues/fix-proofs.ts';
+import { type KnownIssue, knownIssues, rangeText } from '../../model/known-issues/known-issue.ts';
 import { issueLink, linkedWorkaround } from '../../model/known-issues/page.ts';
 import { patchOf, type SourcePatch } from '../../model/known-issues/patches.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
@@ -37,16 +33,16 @@ function causePage(issue: KnownIssue): string {
     allRecordedRuns().filter(({ patches }) => !patches?.includes(id)),
   );
   const stock = proofsOf(issue).flatMap(({ release, outcome }) => (release === fixedRelease ? outcome : []));
-const fixed = patch === undefined ? trials[1] : patchTrial(issue);
-  const hiding = (proof.hiddenBy ?? []).map((other) => `The command fixes [${other}](${other}.md), which would fail the scenario first. `);
+  const fixed = patch === undefined ? trials[1] : patchTrial(issue);
+  const hiding = (proof.hiddenBy ?? []).map(
+    (other) => `The command fixes [${other}](${other}.md), which would fail the scenario first. `,
+  );
   const others = hiding.length === 0 ? '' : ` --fixes ${trials[0].fixes.join()}`;
   const paragraphs = [
     `# ${title.replace(/\.$/, '')}`,
     `*Generated from ${issueLink(id, 'the known issue')}.*`,
     markdownTable(['', ''], factsOf(issue)).join('\n'),
-    issue.upstream === undefined
-      ? []
-      : `Others found this bug first: see ${referenceLink(issue)}.`,
+    issue.upstream === undefined ? [] : `Others found this bug first: see ${referenceLink(issue)}.`,
     '## What happens',
     cause,
     analysis.history.map((event, i) => `${i + 1}. ${event}`).join('\n'),
@@ -54,12 +50,12 @@ const fixed = patch === undefined ? trials[1] : patchTrial(issue);
     '## Reproduce it',
     analysis.reproduction ?? [],
     shell([`npm run conformance -- ${proof.scenario} --target ${fixedRelease} --no-endings${others}`]),
-    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}. With \`--fixes ${fixed.fixes.join()}\`, it ${tally(fixed.outcomes, 'passed')}.`,
+    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}. The ${patch ? 'patch, alone or in the series,' : 'fix'} ${tally(fixed.outcomes, 'passed')} (\`--fixes ${fixed.fixes.join()}\`).`,
     patch === undefined ? rulesSection(issue) : patchSection(issue, patch),
     patch && hasRules ? `Other releases get ${rulesLink(id)}, for tests only.` : [],
     '## For operators',
-linkedWorkaround(issue) ?? 'No workaround is known.',
-traceOf(id),
+    linkedWorkaround(issue) ?? 'No workaround is known.',
+    traceOf(id),
   ];
   return `${paragraphs.flat().join('\n\n')}\n`;
 }

@@ -6,7 +6,8 @@ import {
   type Failover,
   hasDiverged,
   hasLost,
-  hasLostTopics, mayHideLoss,
+  hasLostTopics,
+  mayHideLoss,
 } from '../../model/known-issues/failovers.ts';
 
 type Events = readonly Failover[];
@@ -57,12 +58,18 @@ export function totalsTable(lines: ReadonlyMap<string, Events>): string[] {
 /** One line, with a row for each event. */
 export function lineTable(line: Events): string[] {
   const rows = eventNames.map((name) => [name, line.filter(({ failure }) => failure === name)] as const);
-  return tableOf('Event', rows.filter(([, events]) => events.length > 0), { ...details, ...times });
+  return tableOf(
+    'Event',
+    rows.filter(([, events]) => events.length > 0),
+    { ...details, ...times },
+  );
 }
 
 /** @param optional columns that are left out if no row has anything to report in them */
 function tableOf(subject: string, rows: readonly (readonly [string, Events])[], optional: Columns): string[] {
-  const used = Object.entries(optional).filter(([, cell]) => rows.some(([, events]) => ![0, noFigure].includes(cell(events))));
+  const used = Object.entries(optional).filter(([, cell]) =>
+    rows.some(([, events]) => ![0, noFigure].includes(cell(events))),
+  );
   const columns = [...Object.entries(outcomes), ...used];
   return markdownTable(
     [subject, ...columns.map(([heading]) => heading)],
@@ -79,7 +86,10 @@ function sumOf(counts: readonly (Failover['lost'] | undefined)[]): number | stri
 
 /** Rounded up, and sorted. */
 function secondsOf(events: Events, duration: Duration): number[] {
-  return events.map(duration).flatMap((ms) => (typeof ms === 'number' ? Math.ceil(ms / 1000) : [])).sort((a, b) => a - b);
+  return events
+    .map(duration)
+    .flatMap((ms) => (typeof ms === 'number' ? Math.ceil(ms / 1000) : []))
+    .sort((a, b) => a - b);
 }
 
 const medianOf = (sorted: readonly number[]) => sorted[Math.floor(sorted.length / 2)] ?? noFigure;

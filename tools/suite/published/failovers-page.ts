@@ -2,7 +2,14 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { counted } from '../../base/text/units.ts';
 import { buildName, isSameBuild, patchedBuild } from '../../model/known-issues/builds.ts';
-import { decisive, type Failover, failoversPagePath, layouts, recordedFailovers, wantedEvents } from '../../model/known-issues/failovers.ts';
+import {
+  decisive,
+  type Failover,
+  failoversPagePath,
+  layouts,
+  recordedFailovers,
+  wantedEvents,
+} from '../../model/known-issues/failovers.ts';
 import { causeLink } from './cause-link.ts';
 import { lineTable, totalsTable } from './failover-tables.ts';
 import { earlierBuilds, presentBuilds, shownName } from './shown-builds.ts';
@@ -90,7 +97,10 @@ function lineName(one: Failover): string {
 }
 
 function notesOn(events: readonly Failover[]): string[] {
-  const noted = Map.groupBy(events.filter(({ note }) => note), (one) => `${buildName(one)}: ${one.note}`);
+  const noted = Map.groupBy(
+    events.filter(({ note }) => note),
+    (one) => `${buildName(one)}: ${one.note}`,
+  );
   const causes = Array.from(new Set(events.flatMap(({ issues = [] }) => issues)), (id) => causeLink(id, id));
   const hardware = [...new Set(events.map((one) => one.hardware))].join(' or ');
   const isMeasured = events.some((one) => isSameBuild(one, patchedBuild()));

@@ -135,7 +135,10 @@ test('the advice names the best stock choice beside the current patches, and ign
 });
 
 test('the failovers of an earlier series never pass for those of the present one', () => {
-  const earlier = [...events('5.5.1', 2, { ...patched, series: 'last', started: '2026-02-01T00:00:00Z' }), ...events('5.5.1', 1, { ...patched, series: 'first' })];
+  const earlier = [
+    ...events('5.5.1', 2, { ...patched, series: 'last', started: '2026-02-01T00:00:00Z' }),
+    ...events('5.5.1', 1, { ...patched, series: 'first' }),
+  ];
   assert.deepEqual(findingsTable(earlier).split('\n').slice(2), [
     '| 5.5.1 with our patches | not measured | - | - | - |',
     '| 5.5.1 with an earlier series of our patches | 14 | 0 | 0 | 0 |',
@@ -160,11 +163,28 @@ test('a row of long-lived clusters sums the losses, and shows what is unknown or
     { lost: 'unknown' },
   ];
   assert.deepEqual(firstRow(cell.map((fields) => events('1', 1, fields)[0]!)), {
-Event: 'master killed', Failovers: '4', 'With loss': '2', Unknown: '1', 'Messages lost': '7', 'Topics lost': '8', 'Median stop (s)': '2', 'Longest stop (s)': '9', 'Not resumed': '1', 'One copy, median (s)': '30', 'One copy, longest (s)': '30', 'Left with one copy': '1' });
+    Event: 'master killed',
+    Failovers: '4',
+    'With loss': '2',
+    Unknown: '1',
+    'Messages lost': '7',
+    'Topics lost': '8',
+    'Median stop (s)': '2',
+    'Longest stop (s)': '9',
+    'Not resumed': '1',
+    'One copy, median (s)': '30',
+    'One copy, longest (s)': '30',
+    'Left with one copy': '1',
+  });
 });
 
 test('the time with one copy is unknown if overload spoiled the measurement', () => {
-  assert.deepEqual(firstRow(events('1', 1, { stopped: 'unknown' })), { Event: 'master killed', Failovers: '1', 'With loss': '0', 'Not timed': '1' });
+  assert.deepEqual(firstRow(events('1', 1, { stopped: 'unknown' })), {
+    Event: 'master killed',
+    Failovers: '1',
+    'With loss': '0',
+    'Not timed': '1',
+  });
 });
 
 test('only rows of a measured layout with default timeouts are published, and only once', async () => {
@@ -215,5 +235,8 @@ test('every build is counted by one rule, and what a record cannot tell is unkno
     '| 5.5.1 | 8 | 1 | 1 | 4 |',
     '| 5.5.1 with our patches | 8 | 1 | 1 | 4 |',
   ]);
-  assert.partialDeepStrictEqual(firstRow(all.slice(0, kinds.length)), { 'With missing messages': '1', 'Messages lost as allowed': '51' });
+  assert.partialDeepStrictEqual(firstRow(all.slice(0, kinds.length)), {
+    'With missing messages': '1',
+    'Messages lost as allowed': '51',
+  });
 });

@@ -11,20 +11,27 @@ import { provenPhrases } from './phrases.fixture.ts';
 const hashes = await currentHashes();
 
 test('the generated pages are up to date', () => {
- for (const [file, text] of generatedPages(hashes))
+  for (const [file, text] of generatedPages(hashes))
     assert.equal(readFileSync(file, 'utf8'), text, 'run node tools/suite/published/write-pages.ts');
 });
 
 const read = (page: string) => readFileSync(path.join(projectRoot, page), 'utf8');
 
 /** Removes tables, code, link targets and releases. */
-const proseOf = (text: string) => text.replaceAll(/^\|.*|```[^]*?```|`[^`]*`|\]\([^)]*\)|\[|\d+\.\d+\.\d+/gm, '').replaceAll(/\s+/g, ' ');
+const proseOf = (text: string) =>
+  text.replaceAll(/^\|.*|```[^]*?```|`[^`]*`|\]\([^)]*\)|\[|\d+\.\d+\.\d+/gm, '').replaceAll(/\s+/g, ' ');
 
-for (const [language, suffix] of [['en', '.md'], ['zh', '.zh-CN.md']] as const)
+for (const [language, suffix] of [
+  ['en', '.md'],
+  ['zh', '.zh-CN.md'],
+] as const)
   test(`every number in the prose of analysis${suffix}, and in the findings of README${suffix}, is that of the records`, () => {
     const phrases = provenPhrases(hashes).map((one) => new RegExp(`(?<!\\d)${one[language]}`, 'g'));
     const analysis = proseOf(read(`docs/analysis${suffix}`));
-    assert.deepEqual(phrases.filter((phrase) => analysis.search(phrase) < 0), []);
+    assert.deepEqual(
+      phrases.filter((phrase) => analysis.search(phrase) < 0),
+      [],
+    );
     const prose = analysis + proseOf(read(`README${suffix}`).split('\n## ')[1]!);
     const unproven = phrases.reduce((rest, phrase) => rest.replaceAll(phrase, ''), prose);
     assert.deepEqual(unproven.match(/\d.{0,30}/g), null);

@@ -36,7 +36,7 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [runsPageFile, runsPage(columns)],
     [featuresPageFile, featuresPage()],
     ...writtenPages(['README.md', 'docs/analysis.md'], 'en', hashes),
-...writtenPages(['README.zh-CN.md', 'docs/analysis.zh-CN.md'], 'zh', hashes),
+    ...writtenPages(['README.zh-CN.md', 'docs/analysis.zh-CN.md'], 'zh', hashes),
   ]);
 }
 
@@ -46,13 +46,18 @@ function writtenPages(pages: readonly string[], language: PageLanguage, hashes: 
     stops: stopsTable(recordedFailovers(), language),
     dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
   };
-  return pages.map((page) => path.join(projectRoot, page)).map((file) => [file, withTables(readFileSync(file, 'utf8'), tables)]);
+  return pages
+    .map((page) => path.join(projectRoot, page))
+    .map((file) => [file, withTables(readFileSync(file, 'utf8'), tables)]);
 }
 
 /** Replaces the text between each `<!-- generated: NAME -->` and `<!-- end -->` with the table of that name. */
 export function withTables(text: string, tables: Readonly<Record<string, string>>): string {
   const [, ...blocks] = text.split('<!-- generated: ');
-  assert(blocks.length > 0 && blocks.every((block) => block.includes('<!-- end -->')), 'a table needs the lines <!-- generated: NAME --> and <!-- end -->');
+  assert(
+    blocks.length > 0 && blocks.every((block) => block.includes('<!-- end -->')),
+    'a table needs the lines <!-- generated: NAME --> and <!-- end -->',
+  );
   return text.replaceAll(/(<!-- generated: (.*) -->\n)[^]*?(?=<!-- end -->)/g, (_, marker: string, name: string) => {
     assert(Object.hasOwn(tables, name), `there is no table "${name}"`);
     return `${marker}${tables[name]}\n`;

@@ -24,7 +24,9 @@ export function provenPhrases({ apache }: CurrentHashes): Phrase[] {
 
 function ofDledger(hashes: ScenarioHashes): Phrase[] {
   const all = dledgerResults(allRecordedRuns(), hashes);
-  const sizes = all.filter(({ loss }) => loss === 'yes').map(({ losses = [] }) => sum(losses.map(({ count }) => count)));
+  const sizes = all
+    .filter(({ loss }) => loss === 'yes')
+    .map(({ losses = [] }) => sum(losses.map(({ count }) => count)));
   return [
     { en: `${sizes.length} of ${all.length} runs`, zh: `${all.length} 次运行中有 ${sizes.length} 次` },
     { en: `at most ${Math.max(...sizes)} messages`, zh: `最多丢 ${Math.max(...sizes)} 条` },
@@ -42,14 +44,21 @@ function ofFailovers(): Phrase[] {
   return [
     { en: `${losing} of ${total} partitions`, zh: `${total} 次分区中有 ${losing} 次` },
     { en: `${lost} messages in all`, zh: `共 ${lost} 条` },
-    ...(older.losing > 0 ? [] : [{ en: `no proven loss in ${older.total} partitions`, zh: `${older.total} 次分区中均未` }]),
-    { en: `${three.stalling} of ${three.total} timed`, zh: `${three.total} 次有计时的暂停和分区中有 ${three.stalling} 次` },
+    ...(older.losing > 0
+      ? []
+      : [{ en: `no proven loss in ${older.total} partitions`, zh: `${older.total} 次分区中均未` }]),
+    {
+      en: `${three.stalling} of ${three.total} timed`,
+      zh: `${three.total} 次有计时的暂停和分区中有 ${three.stalling} 次`,
+    },
   ];
 }
 
 /** One for each stock release, since the pages give one figure for all of them. */
 function ofStatements(hashes: ScenarioHashes): Phrase[] {
-  const guide = statementSections().filter(isOfGuide).flatMap(({ statements }) => statements);
+  const guide = statementSections()
+    .filter(isOfGuide)
+    .flatMap(({ statements }) => statements);
   return statementColumns(publishedBuilds(hashes, recordedRuns())).map(({ verdicts }) => {
     const { length } = guide.filter(({ id }) => verdicts.get(id)!.verdict === 'does not hold');
     return { en: `${length} of the guide's ${guide.length} statements`, zh: `${guide.length} 条陈述中有 ${length} 条` };

@@ -2,13 +2,9 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { buildName, isStock, patchedBuild } from '../../model/known-issues/builds.ts';
-import { evidenceOf} from '../../model/known-issues/evidence.ts';
+import { evidenceOf } from '../../model/known-issues/evidence.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
-import {
-  type KnownIssue,
-  knownIssues,
-  releaseMayHaveIssue,
-} from '../../model/known-issues/known-issue.ts';
+import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import { isResultOf, type RecordedResult, type RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
 import { causeLink } from './cause-link.ts';
@@ -16,7 +12,14 @@ import { amendmentsTable } from './amendments.ts';
 import { observedCauses, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { searchesSection } from './searches-section.ts';
 import { earlierBuilds, presentBuilds } from './shown-builds.ts';
-import { hasFailed, missedMessages, type PublishedBuild, publishedBuild, rankOf, type ScenarioHashes } from './standing.ts';
+import {
+  hasFailed,
+  missedMessages,
+  type PublishedBuild,
+  publishedBuild,
+  rankOf,
+  type ScenarioHashes,
+} from './standing.ts';
 import { summaryTable } from './summary.ts';
 import { refersTo } from '../../model/known-issues/signature.ts';
 
@@ -30,11 +33,17 @@ interface Cause {
   readonly earlier: readonly (readonly RecordedResult[])[];
 }
 
-export function resultsPage(hashes: ScenarioHashes, recorded: readonly RecordedRun[], searches: readonly Search[]): string {
+export function resultsPage(
+  hashes: ScenarioHashes,
+  recorded: readonly RecordedRun[],
+  searches: readonly Search[],
+): string {
   const ofSuite = recorded.filter(({ purpose }) => purpose === 'suite');
   const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
   const superseded = earlierBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
-  const untested = published.every(({ runs }) => isStock(runs[0]!)) ? `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**` : '';
+  const untested = published.every(({ runs }) => isStock(runs[0]!))
+    ? `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`
+    : '';
   const observed = observedCauses();
   const causes = knownIssues()
     .map((issue) => causeOf(issue, published))
@@ -43,8 +52,11 @@ export function resultsPage(hashes: ScenarioHashes, recorded: readonly RecordedR
   const releases = published.map(({ runs }) => buildName(runs[0]!));
   const [losing, others] = [causes.filter(losesData), causes.filter((cause) => !losesData(cause))];
   const rowOf = (cause: Cause) => [linkTo(cause.issue), ...countsOf(cause, published), scenarioOf(cause)];
-  const table = (some: readonly Cause[]) => markdownTable(['Cause', ...releases, 'Scenario'], some.map(rowOf)).join('\n');
-  const { seen = [], read = [] } = Object.groupBy(unpatchedCauses(), (one) => (evidenceOf(one).level === 'read' ? 'read' : 'seen'));
+  const table = (some: readonly Cause[]) =>
+    markdownTable(['Cause', ...releases, 'Scenario'], some.map(rowOf)).join('\n');
+  const { seen = [], read = [] } = Object.groupBy(unpatchedCauses(), (one) =>
+    evidenceOf(one).level === 'read' ? 'read' : 'seen',
+  );
   return `# Results of Apache RocketMQ releases
 
 *Generated from \`matrix/results\` and \`matrix/searches.ndjson\`.*

@@ -68,13 +68,16 @@ function runTables(columns: readonly Column[]): string[] {
     build.runs.map((run) => ({ run, options: [name, run.started.slice(0, 10), run.target, run.profile, run.seed] })),
   );
   const heading = ['Build', 'Date', 'Target', 'Profile', 'Seed', 'Scenarios', 'Minutes', 'Commits of Switchlab'];
-  return Array.from(Map.groupBy(all, ({ run }) => run.hardware), ([hardware, own]) => {
-    const rows = Array.from(Map.groupBy(own, ({ options }) => options.join()).values(), (same) => {
-      const results = same.flatMap(({ run }) => run.results);
-      const minutes = same.reduce((sum, { run }) => sum + (run.minutes ?? 0), 0);
-      const commits = new Set(results.flatMap(({ commit }) => commit ?? []));
-      return [...same[0]!.options, results.length, minutes, [...commits].join(', ')].map(String);
-    });
-    return `On ${hardware}:\n\n${markdownTable(heading, rows).join('\n')}`;
-  });
+  return Array.from(
+    Map.groupBy(all, ({ run }) => run.hardware),
+    ([hardware, own]) => {
+      const rows = Array.from(Map.groupBy(own, ({ options }) => options.join()).values(), (same) => {
+        const results = same.flatMap(({ run }) => run.results);
+        const minutes = same.reduce((sum, { run }) => sum + (run.minutes ?? 0), 0);
+        const commits = new Set(results.flatMap(({ commit }) => commit ?? []));
+        return [...same[0]!.options, results.length, minutes, [...commits].join(', ')].map(String);
+      });
+      return `On ${hardware}:\n\n${markdownTable(heading, rows).join('\n')}`;
+    },
+  );
 }

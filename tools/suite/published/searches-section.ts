@@ -29,15 +29,19 @@ export function searchesSection(searches: readonly Search[]): string {
       ].map(String),
   );
   const present = builds.filter(({ own }) => !isSuperseded(own[0]!));
-const details = present.map(({ own, name, totals: { kinds, losses, settings } }) => {
+  const details = present.map(({ own, name, totals: { kinds, losses, settings } }) => {
     const causes = Map.groupBy(losses, ({ issues, unexplained }) =>
       issues
         .map((id) => causeLink(id, id))
-        .concat(unexplained === undefined ? [] : `**unexplained** (${markdownText(unexplained.replaceAll('…', 'some'))})`)
+        .concat(
+          unexplained === undefined ? [] : `**unexplained** (${markdownText(unexplained.replaceAll('…', 'some'))})`,
+        )
         .join(' and '),
     );
     const all = (field: (one: Search) => readonly (number | string)[]) => [...new Set(own.flatMap(field))].join(', ');
-    const failures = Array.from(causes, ([cause, { length }]) => `${length} × ${cause}`).concat(own.flatMap(otherFailures));
+    const failures = Array.from(causes, ([cause, { length }]) => `${length} × ${cause}`).concat(
+      own.flatMap(otherFailures),
+    );
     const items = [
       `Faults: ${kinds.map(([kind, count]) => `${count} ${kind}`).join(', ')}`,
       ...(failures.length === 0 ? [] : [`Losses and failures: ${failures.join('; ')}`]),

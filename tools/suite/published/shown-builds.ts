@@ -9,7 +9,13 @@ export function presentBuilds<T extends Build>(records: readonly T[]): T[][] {
 /** The records of each earlier patch series, the last measured first. The pages show only their totals. */
 export function earlierBuilds<T extends Build & { readonly started: string }>(records: readonly T[]): T[][] {
   const own = records.filter((one) => isSuperseded(one) && !hasRules(one));
-  return [...Map.groupBy(own.sort((a, b) => a.started.localeCompare(b.started)), buildName).values()].reverse();
+  return [
+    ...Map.groupBy(
+      own.sort((a, b) => a.started.localeCompare(b.started)),
+      buildName,
+    ).values(),
+  ].reverse();
 }
 
-export const shownName = (build: Build): string => buildName(build) + (isSuperseded(build) ? ' (an earlier series)' : '');
+export const shownName = (build: Build): string =>
+  buildName(build) + (isSuperseded(build) ? ' (an earlier series)' : '');

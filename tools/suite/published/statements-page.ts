@@ -87,6 +87,8 @@ function jointVerdict(columns: Columns, id: string): string {
   if (byVerdict.size === 1) return verdictText(columns[0]!, id);
   const holdsOnSome = byVerdict.delete('holds');
   const exceptions = Array.from(byVerdict, ([verdict, same]) => `${verdict} on ${namesOf(same).join(', ')}`);
+  const isContradicted = failingOn(id, columns).length > 0;
+  if (holdsOnSome && !isContradicted) return `holds, but ${exceptions[0]}`;
   return [...exceptions, ...(holdsOnSome ? ['otherwise holds'] : [])].join('; ');
 }
 
@@ -153,7 +155,8 @@ function causesTable(sections: readonly Section[], columns: Columns): string {
   return table(['Statement', 'Causes', 'Command'], rows);
 }
 
-const failingOn = (id: string, columns: Columns) => columns.filter(({ verdicts }) => verdicts.get(id)!.verdict === 'does not hold');
+const failingOn = (id: string, columns: Columns) =>
+  columns.filter(({ verdicts }) => verdicts.get(id)!.verdict === 'does not hold');
 
 function mainContradiction(id: string, columns: Columns): Contradiction {
   const shown = columns.findLast(({ name, build }) => name === build.release) ?? columns[0]!;

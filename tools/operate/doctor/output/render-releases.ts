@@ -114,11 +114,7 @@ function choicesOf(present: Deployment, advice: Advice): Choice[] {
     choice('stay on', { ...sameMode.best, ...best.current }),
     ...moves.filter(({ version }) => version !== from && keepsMode).map((one) => choice('move to', one)),
   ];
-  if (controllerMode === 'kept')
-    return [
-      ...rows,
-      { name: `${fixedRelease} patched`, measured: patchedChoices()[0] },
-    ];
+  if (controllerMode === 'kept') return [...rows, { name: `${fixedRelease} patched`, measured: patchedChoices()[0] }];
   const elected = controllerMode === 'entered' ? advice : adviceFor(present, from, 'controller-mode');
   return elected?.controllerMode === 'entered' ? [...rows, choice('controller mode on', elected.best)] : rows;
 }
@@ -141,8 +137,9 @@ function limitsOf(choices: readonly Choice[], { controllerMode, best }: Advice):
   const layouts = new Set(choices.flatMap(({ measured }) => measured?.layout ?? []));
   const isOther = best.layout !== undefined && (best.layout === null || !layouts.has(best.layout));
   const groups = Array.from(layouts, (layout) => (layout === 'pair' ? 'pairs' : 'groups of three')).join(' and ');
-const { stock, patched } = observedCauses();
-return [controllerMode === 'kept'
+  const { stock, patched } = observedCauses();
+  return [
+    controllerMode === 'kept'
       ? `Our unofficial patches target ${stock - patched} of ${stock} observed causes.`
       : 'Controller mode (--goal) was tested most; whether it is safer is unmeasured.',
     ...(layouts.size === 0

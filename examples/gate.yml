@@ -1,0 +1,22 @@
+# A GitHub workflow for Apache RocketMQ or a fork. Replace <owner>/<repository> with the address of Switchlab.
+on: pull_request
+jobs:
+  gate:
+    runs-on: ubuntu-latest
+    strategy: { fail-fast: false, matrix: { shard: [1/4, 2/4, 3/4, 4/4] } }
+    steps:
+      - uses: actions/checkout@v7
+      - run: mvn -B -Prelease-all -DskipTests install
+      - uses: actions/checkout@v7
+        with: { repository: <owner>/<repository>, path: rocketmq-switchlab }
+      - uses: ./rocketmq-switchlab
+        with: { target: '${{ github.workspace }},4.9.7', tags: '@gate', fail-on: new, simulate: 10m, name: gate, shard: '${{ matrix.shard }}' }
+  report:
+    needs: gate
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v7
+        with: { repository: <owner>/<repository> }
+      - uses: ./.github/actions/merge
+        with: { name: gate }
