@@ -126,7 +126,7 @@ test('requirements.yaml has the expected number of requirements in each family',
   );
   // The result must be cached, because a report reads the requirements for each failure.
   assert.equal(readRequirements(), readRequirements());
-  const expected = 'DEP 10, CFG 18, BRK 21, PAR 14, CMP 20, UPG 15, DSN 23, ID 14, OPS 10, PND 4, ACC 3, RIP 5';
+  const expected = 'DEP 10, CFG 18, BRK 21, PAR 14, CMP 20, UPG 16, DSN 23, ID 14, OPS 10, PND 4, ACC 3, RIP 5';
   // A test of the known issues covers the regressions.
   assert.equal(counts.filter((count) => !count.startsWith('REG')).join(', '), expected);
 });
