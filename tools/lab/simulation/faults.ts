@@ -26,7 +26,7 @@ const slowLinkBytesPerSecond = 20_000;
 const toClients: LinkRule = { to: ['clients'], delayMs: 20 };
 const foreverMs = 1e9;
 
-/** @param isOfHost several servers fail together, so their host falls silent */
+/** @param isOfHost the whole host fails, and falls silent */
 function effectsOn(
   server: SimulatedServer,
   cluster: SimulatedCluster,

@@ -19,6 +19,7 @@ export interface GroupPlan {
   readonly layout: Layout;
   readonly keys: Readonly<Record<Role, Settings>>;
   readonly parts: readonly WorkloadPart[];
+  readonly hasOwnHosts: boolean;
   readonly hasRetries: boolean;
   readonly hasPowerLoss: boolean;
 }
@@ -92,7 +93,9 @@ export class SimulatedGroup {
       this.triggers.push(`${server === master ? 'master' : server.role === 'broker' ? 'slave' : server.role} ${fault}`);
       if (server.role === 'broker' && fault === 'power-loss') check.tails.noteEndangered(check.readerOf(server));
     }
-    await Promise.all(hit.map((server) => this.faults.inject(server, fault, servers.length > 1)));
+    await Promise.all(
+      hit.map((server) => this.faults.inject(server, fault, this.#plan.hasOwnHosts || servers.length > 1)),
+    );
     if (!hit.includes(master!) || !faults[fault].endsProcess) return;
     for (const slave of cluster.replicas.filter(
       (one) => one !== master && this.observer.record?.inSync.includes(one.name),

@@ -76,6 +76,8 @@ const file = z.strictObject({
   seed: z.int().min(0),
   group: z.enum(Object.keys(layouts)),
   hasLearner: z.literal(true).optional(),
+  outlastsDamage: z.literal(true).optional(),
+  hasOwnHosts: z.literal(true).optional(),
   profile: z.enum(profiles),
   settings: settingsOf('broker'),
   controllers: settingsOf('controller').optional(),

@@ -1,3 +1,4 @@
+import { isLoss } from '../../../lab/judge/checks.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import type { Reading } from '../../../lab/judge/judge.ts';
@@ -22,7 +23,7 @@ export interface SimulatedRun {
   readonly schedule: SimulatedSchedule;
   /** Why the cluster did not start. There is no verdict then. */
   readonly startFailure?: string;
-  /** Those of the first check that failed, which ends the run. */
+  /** Those of the first check that failed, which ends the run unless it `outlastsDamage`. */
   readonly violations: readonly Violation[];
   readonly played: readonly PlayedAction[];
   readonly timeline: readonly Timed[];
@@ -49,7 +50,7 @@ export async function simulate(
   const played: PlayedAction[] = [];
   const result = await simulation.run(async () => {
     const startFailure = await group.start();
-    const violations = startFailure === undefined ? await playAll(group, schedule.actions, played) : [];
+    const violations = startFailure === undefined ? await playAll(group, schedule, played) : [];
     if (needsLogs || startFailure !== undefined || violations.length > 0) group.cluster.writeLogs();
     return { startFailure, violations };
   }, stop);
@@ -71,11 +72,12 @@ export async function simulate(
 
 async function playAll(
   group: SimulatedGroup,
-  actions: readonly Action[],
+  { actions, outlastsDamage }: SimulatedSchedule,
   played: PlayedAction[],
 ): Promise<Violation[]> {
   const player = new Player(group);
   const lastCheck: Action[] = actions.at(-1)?.kind === 'check' ? [] : [{ kind: 'check', at: null }];
+  const damage: Violation[] = [];
   for (const action of [...actions, ...lastCheck]) {
     played.push({
       action,
@@ -83,9 +85,11 @@ async function playAll(
       isDone: action.kind === 'check' || (await player.play(action)),
     });
     const violations = action.kind === 'check' ? await group.recover() : [];
-    if (violations.length > 0) return violations;
+    if (violations.some((one) => !outlastsDamage || isLoss(one) || one.check === 'recovery'))
+      return [...damage, ...violations];
+    damage.push(...violations.filter(({ check, id }) => !damage.some((one) => one.check === check && one.id === id)));
   }
-  return await group.check.final();
+  return [...damage, ...(await group.check.final())];
 }
 
 /** The schedule without the actions after its failure. */
@@ -106,6 +110,7 @@ function planOf({
   seed,
   group,
   hasLearner,
+  hasOwnHosts = false,
   profile,
   settings,
   controllers,
@@ -120,6 +125,7 @@ function planOf({
     layout: { ...layout, hasLearner: hasLearner && layout.replicas > 2 },
     keys: { ...keys, broker: { ...keys.broker, ...settings }, controller: { ...keys.controller, ...controllers } },
     parts: partsFor('new', workload?.without),
+    hasOwnHosts,
     hasRetries: pending === retries,
     hasPowerLoss: actions.some((action) => action.kind === 'fault' && action.fault === 'power-loss'),
   };

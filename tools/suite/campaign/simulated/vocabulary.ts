@@ -7,6 +7,10 @@ import type { Schedule } from '../schedule.ts';
 export interface SimulatedSchedule extends Schedule {
   readonly seed: number;
   readonly profile: string;
+  /** The run continues after replicas have diverged, to see whether messages are then lost. */
+  readonly outlastsDamage?: true;
+  /** Each server has a host of its own, which falls silent when it loses power. Otherwise its connections close. */
+  readonly hasOwnHosts?: true;
 }
 
 export const profiles = ['documented', 'tuned'];
