@@ -18,5 +18,7 @@ cause: >-
   disk. A power loss can leave both empty, so that the broker starts without this data, or half written, so that it fails to start.
 upstream: 9705
 references: [https://github.com/apache/rocketmq/issues/9705, https://github.com/apache/rocketmq/issues/5905]
-note: Found in the source; not observed on a release. It requires a host failure; a killed process loses nothing this way.
+note: >-
+  It requires a host failure; a killed process loses nothing this way. In sync-flush-power-loss, 5.3.3 lost a topic and a group that were created
+  seconds earlier, and 5.5.1 did not. That fits the missing flush, but the result is published as unexplained.
 notReproduced: The lab's simulated power loss returns JSON tables to an earlier version, and never leaves them empty or half written. Emptying them by hand would stop the fixed releases too, and so prove nothing.

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { type Build, buildFields, isSameBuild } from './builds.ts';
+import { buildFields } from './builds.ts';
 import { recordFile } from './record-file.ts';
 
 /** How long a single fault lasts unless it is brief. It is longer than a failover with default timeouts. */
@@ -18,28 +18,31 @@ export type Mode = keyof typeof modeFolders;
 export const modes = Object.keys(modeFolders) as Mode[];
 
 /**
- * What went wrong in a cluster, which counts under the first that applies. `allowed`: messages were lost, but only as the settings allow.
- * `unrecovered`: the group stayed unwritable, or without a replica.
+ * What can go wrong in a cluster. `lost`: protected messages are lost. `allowed`: others are. `unrecovered`: the group stayed unwritable, or
+ * without a replica. `other`: only another check failed.
  */
-export const outcomes = ['lost', 'allowed', 'diverged', 'unrecovered', 'other', 'unknown'] as const;
+const outcomes = ['lost', 'allowed', 'diverged', 'unrecovered', 'other', 'unknown'] as const;
 export type Outcome = (typeof outcomes)[number];
 
 const stops = z.strictObject({
   count: z.int(),
   /** The stops that had not ended when their cluster did. Each counts as the longest, and makes such a figure null. */
   unended: z.int(),
+  /** The upper one. */
   medianMs: z.int().nullable(),
   longestMs: z.int().nullable(),
 });
 
-const figures = z.strictObject({
+const totals = z.strictObject({
   clusters: z.int(),
   checks: z.int(),
   /** The most consecutive checks that passed, in clusters that passed their last check of deliveries too. */
   longestRun: z.int(),
   failures: z.array(
     z.strictObject({
-      outcome: z.enum(outcomes),
+      outcomes: z.array(z.enum(outcomes)),
+      /** Some server had lost power by then. */
+      hadPowerLoss: z.boolean(),
       /** The known issues whose signs fit. */
       issues: z.array(z.string()),
       unexplained: z.literal(true).optional(),
@@ -51,18 +54,20 @@ const figures = z.strictObject({
   stops: z.record(z.string(), stops),
 });
 
-const simulation = figures.extend({
+const simulation = totals.extend({
   release: z.string(),
   ...buildFields,
   /** Single faults in this mode. Without it, the search had ordinary faults in various clusters in controller mode. */
   mode: z.enum(modes).optional(),
+  /** On a release that drops typed topics, the clusters that had them get a record of their own. */
+  hasTypedTopics: z.boolean().optional(),
   started: z.iso.datetime(),
   seeds: z.array(z.int()),
   commits: z.array(z.string()),
   hardware: z.string(),
 });
 
-export type SimulatedFigures = z.output<typeof figures>;
+export type SimulatedFigures = z.output<typeof totals>;
 export type RecordedSimulation = z.output<typeof simulation>;
 
 export const {
@@ -71,10 +76,19 @@ export const {
   schema: simulationSchema,
 } = recordFile(simulation, path.join(projectRoot, 'matrix/simulations.ndjson'));
 
-export function simulationsOf(build: Build, mode: Mode): RecordedSimulation[] {
-  return recordedSimulations().filter((one) => one.mode === mode && isSameBuild(one, build));
+type Failure = SimulatedFigures['failures'][number];
+
+/** What the settings allow differs between modes, so a comparison counts every loss of an acknowledged message. */
+export const hasAnyLoss = (one: Failure): boolean => one.outcomes.includes('lost') || one.outcomes.includes('allowed');
+
+export function countClusters({ failures }: SimulatedFigures, test: (one: Failure) => unknown): number {
+  return failures.filter(test).flatMap(({ seeds }) => seeds).length;
 }
 
-export function clustersWith({ failures }: SimulatedFigures, ...some: Outcome[]): number {
-  return failures.filter(({ outcome }) => some.includes(outcome)).flatMap(({ seeds }) => seeds).length;
+export function lossPercent(figures: SimulatedFigures): number {
+  return Math.ceil((100 * countClusters(figures, hasAnyLoss)) / figures.clusters);
+}
+
+export function stopSeconds(ms: number | null | undefined): string {
+  return ms === undefined ? '-' : ms === null ? '∞' : String(Math.round(ms / 1000));
 }

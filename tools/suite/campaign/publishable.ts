@@ -1,6 +1,6 @@
 // Converts the folder of a campaign into published records. Each function throws `SetupError` if readers could not repeat it.
 import { isSameBuild, isSuperseded } from '../../model/known-issues/builds.ts';
-import type { Failover } from '../../model/known-issues/failovers.ts';
+import { dropsTypedTopics, type Failover } from '../../model/known-issues/failovers.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
 import { modeFolders, modes, type RecordedSimulation } from '../../model/known-issues/simulations.ts';
 import { assertCommitted, refusal, testedBuild } from '../published/publishable.ts';
@@ -34,7 +34,7 @@ export function publishableSearch({
 export function publishableSimulation({
   folder: run,
   entries,
-}: Pick<CampaignJournal, 'folder' | 'entries'>): RecordedSimulation {
+}: Pick<CampaignJournal, 'folder' | 'entries'>): RecordedSimulation[] {
   const origins = entries.flatMap(({ simulated }) => simulated?.origin ?? []);
   if (origins.length < entries.length) throw refusal({ run }, 'its journal is too old to say what it tested');
   // A campaign resumes only with the same build, files and faults.
@@ -50,13 +50,18 @@ export function publishableSimulation({
       `it needs --faults ordinary without --conf, or --faults single with --conf ${Object.values(modeFolders).join(' or ')}`,
     );
   for (const { commit } of origins) assertCommitted({ run }, [commit]);
-  return {
+  const started = new Date(entries[0]!.startedMs!).toISOString();
+  const parts = Map.groupBy(entries, ({ schedule }) =>
+    dropsTypedTopics(release) ? !schedule.workload?.without.includes('typed-topics') : undefined,
+  );
+  return Array.from(parts, ([hasTypedTopics, own]) => ({
     ...build,
     mode,
-    started: new Date(entries[0]!.startedMs!).toISOString(),
+    hasTypedTopics,
+    started,
     ...provenanceOf(origins),
-    ...simulatedFigures(entries),
-  };
+    ...simulatedFigures(own),
+  }));
 }
 
 function provenanceOf(origins: readonly Pick<RunOrigin, 'seed' | 'commit' | 'hardware'>[]) {

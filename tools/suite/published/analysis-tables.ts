@@ -9,6 +9,14 @@ import {
   type Failover,
   measuredEvents,
 } from '../../model/known-issues/failovers.ts';
+import {
+  countClusters,
+  hasAnyLoss,
+  type Mode,
+  modes,
+  type RecordedSimulation,
+  stopSeconds,
+} from '../../model/known-issues/simulations.ts';
 import { fixedRelease } from '../../model/known-issues/patches.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
@@ -28,6 +36,20 @@ const words = {
     stops: 'Longest stop, in seconds',
     events: measuredEvents,
     dledger: [`DLedger mode on ${dledgerRelease}`, 'Runs', 'With loss', 'Of those, unexplained', 'Inconclusive'],
+    modes: { 'fixed roles': 'Fixed roles', DLedger: 'DLedger', 'controller mode': 'Controller' } satisfies Record<
+      Mode,
+      string
+    >,
+    comparison: [
+      'Simulated',
+      'Clusters',
+      'With loss',
+      'Of those, without a power loss',
+      'Other failures',
+      'Master killed (s)',
+      'Master cut off (s)',
+      'Slave killed (s)',
+    ],
   },
   zh: {
     failovers: ['两个副本', '主备切换次数', '丢失消息或 Topic', '副本不一致', '结果未知'],
@@ -46,6 +68,17 @@ const words = {
       'rolling restart': '滚动重启',
     } satisfies Record<EventName, string>,
     dledger: [`${dledgerRelease} 的 DLedger 模式`, '运行次数', '丢消息的次数', '其中原因不明', '无结论'],
+    modes: { 'fixed roles': '固定角色', DLedger: 'DLedger', 'controller mode': 'Controller' },
+    comparison: [
+      '模拟',
+      '集群数',
+      '丢消息',
+      '其中未经断电',
+      '其他故障',
+      'Master 被杀（秒）',
+      'Master 断网（秒）',
+      'Slave 被杀（秒）',
+    ],
   },
 };
 
@@ -84,6 +117,23 @@ export function stopsTable(all: readonly Failover[], language: PageLanguage): st
     [stops, ...builds.keys()],
     eventNames.map((name) => [events[name]].concat(cellsOf(name))),
   );
+}
+
+/** What single faults did to each mode in simulation, and the median stops of writes. */
+export function modesTable(all: readonly RecordedSimulation[], language: PageLanguage): string {
+  const { comparison, modes: names, patched, typed } = words[language];
+  const present = presentBuilds(
+    all.toSorted((a, b) => Number(a.hasTypedTopics === true) - Number(b.hasTypedTopics === true)),
+  ).flat();
+  const rowOf = (one: RecordedSimulation) => [
+    `${names[one.mode!]}, ${one.release}${isStock(one) ? '' : patched}${one.hasTypedTopics ? typed : ''}`,
+    one.clusters,
+    countClusters(one, hasAnyLoss),
+    countClusters(one, (failure) => hasAnyLoss(failure) && !failure.hadPowerLoss),
+    countClusters(one, (failure) => !hasAnyLoss(failure)),
+    ...['master killed', 'master disconnected', 'slave killed'].map((round) => stopSeconds(one.stops[round]?.medianMs)),
+  ];
+  return table(comparison, modes.flatMap((mode) => present.filter((one) => one.mode === mode)).map(rowOf));
 }
 
 /** The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is irrelevant. */

@@ -6,12 +6,20 @@ import { recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from '../../model/known-issues/page.ts';
 import { allRecordedRuns, referenceRuns } from '../../model/known-issues/recorded-results.ts';
 import { recordedSearches } from '../../model/known-issues/searches.ts';
+import { recordedSimulations } from '../../model/known-issues/simulations.ts';
 import { trackRecordFile, trackRecordPage } from '../../model/known-issues/track-record-page.ts';
 import { proceduresFile, proceduresPage } from '../../model/procedures/page.ts';
 import { causePages } from './cause-pages.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
-import { dledgerResults, dledgerTable, findingsTable, type PageLanguage, stopsTable } from './analysis-tables.ts';
+import {
+  dledgerResults,
+  dledgerTable,
+  findingsTable,
+  modesTable,
+  type PageLanguage,
+  stopsTable,
+} from './analysis-tables.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from './standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
@@ -29,7 +37,7 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [proceduresFile, proceduresPage()],
     [errorCodesFile, errorCodesPage()],
     [trackRecordFile, trackRecordPage()],
-    [resultsPageFile, resultsPage(hashes.apache, allRecordedRuns(), recordedSearches())],
+    [resultsPageFile, resultsPage(hashes.apache, allRecordedRuns(), recordedSearches(), recordedSimulations())],
     [failoversPageFile, failoversPage()],
     ...causePages(),
     [statementsPageFile, statementsPage(columns)],
@@ -44,6 +52,7 @@ function writtenPages(pages: readonly string[], language: PageLanguage, hashes: 
   const tables = {
     failovers: findingsTable(recordedFailovers(), language),
     stops: stopsTable(recordedFailovers(), language),
+    modes: modesTable(recordedSimulations(), language),
     dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
   };
   return pages

@@ -56,9 +56,8 @@ async function publishSearch(folder: string): Promise<void> {
   if (user !== null) throw new SetupError(`${folder} is in use by ${user}. Publish it when the campaign has ended.`);
   const journal = new CampaignJournal(folder);
   if (journal.entries[0]?.simulated) {
-    const simulation = publishableSimulation(journal);
-    recordSimulations([simulation]);
-    return console.error(`Recorded ${counted(simulation.checks, 'simulated check')} on ${buildName(simulation)}.`);
+    recordSimulations(publishableSimulation(journal));
+    return console.error(`Recorded ${counted(journal.entries.length, 'simulated cluster')}.`);
   }
   const search = publishableSearch(journal);
   recordSearches([search]);

@@ -7,10 +7,12 @@ import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import { isResultOf, type RecordedResult, type RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
+import type { RecordedSimulation } from '../../model/known-issues/simulations.ts';
 import { causeLink } from './cause-link.ts';
 import { amendmentsTable } from './amendments.ts';
 import { observedCauses, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { searchesSection } from './searches-section.ts';
+import { simulationsSection } from './simulations-section.ts';
 import { earlierBuilds, presentBuilds } from './shown-builds.ts';
 import {
   hasFailed,
@@ -37,6 +39,7 @@ export function resultsPage(
   hashes: ScenarioHashes,
   recorded: readonly RecordedRun[],
   searches: readonly Search[],
+  simulations: readonly RecordedSimulation[] = [],
 ): string {
   const ofSuite = recorded.filter(({ purpose }) => purpose === 'suite');
   const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
@@ -59,7 +62,7 @@ export function resultsPage(
   );
   return `# Results of Apache RocketMQ releases
 
-*Generated from \`matrix/results\` and \`matrix/searches.ndjson\`.*
+*Generated from the records in \`matrix\`.*
 
 These tables count the [scenarios](../conformance.md) that failed on real processes. The [analysis](../analysis.md) draws the conclusions, and the
 [statements](statements.md) and [runs](runs.md) have the details.
@@ -94,6 +97,8 @@ ${table(others)}
 ## Searches
 
 ${searchesSection(searches)}
+
+${simulationsSection(simulations)}
 
 ## What the patches leave
 

@@ -14,7 +14,7 @@ const passed: JournalEntry = {
   startedMs: 0,
 };
 
-test('a cluster counts once, under its gravest outcome, and any failure or doubt ends a run of checks', () => {
+test('no outcome of a cluster hides another, and any failure or doubt ends a run of checks', () => {
   const { checks, longestRun, failures } = simulatedFigures([
     passed,
     { ...passed, verdict: 'deviates', loss: 'yes', diverged: true, allowed: 3 },
@@ -26,8 +26,8 @@ test('a cluster counts once, under its gravest outcome, and any failure or doubt
   ]);
   assert.deepEqual([checks, longestRun], [14, 4]);
   assert.deepEqual(
-    failures.map(({ outcome }) => outcome),
-    ['lost', 'allowed', 'unknown', 'unrecovered'],
+    failures.map(({ outcomes }) => outcomes.join()),
+    ['lost,diverged,allowed', 'allowed', 'unknown', 'unrecovered'],
   );
 });
 
@@ -52,7 +52,12 @@ test('only a simulation that readers can repeat is published', () => {
       folder: 'run',
       entries: [{ ...passed, simulated: { build: '', origin: { ...usual, ...changes } } }],
     });
-  assert.partialDeepStrictEqual(simulationSchema.parse(publish({})), { release: '5.3.3', mode: 'DLedger', checks: 2 });
+  assert.partialDeepStrictEqual(simulationSchema.parse(publish({})[0]), {
+    release: '5.3.3',
+    mode: 'DLedger',
+    checks: 2,
+    hasTypedTopics: true,
+  });
   for (const changes of [
     { conf: 'own' },
     { faults: 'ordinary' },

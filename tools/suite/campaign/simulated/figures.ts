@@ -12,17 +12,21 @@ export function simulatedFigures(entries: readonly JournalEntry[]): SimulatedFig
   return { clusters: entries.length, checks, longestRun, failures: failuresIn(entries), stops: stopsIn(entries) };
 }
 
-function outcomeOf({ loss, allowed, diverged, failed, verdict }: JournalEntry): Outcome {
-  if (loss === 'yes') return 'lost';
-  if (allowed) return 'allowed';
-  if (diverged) return 'diverged';
-  if (failed?.includes('recovery')) return 'unrecovered';
-  return verdict === 'inconclusive' ? 'unknown' : 'other';
+function outcomesOf({ loss, allowed, diverged, failed, verdict }: JournalEntry): Outcome[] {
+  const found = {
+    lost: loss === 'yes',
+    diverged,
+    unrecovered: failed?.includes('recovery'),
+    unknown: verdict === 'inconclusive',
+  };
+  const all = { ...found, allowed, other: verdict !== 'pass' && !Object.values(found).includes(true) };
+  return (Object.keys(all) as Outcome[]).filter((outcome) => all[outcome]);
 }
 
 function failuresIn(entries: readonly JournalEntry[]): SimulatedFigures['failures'] {
   const kindOf = (entry: JournalEntry) => ({
-    outcome: outcomeOf(entry),
+    outcomes: outcomesOf(entry),
+    hadPowerLoss: (entry.injected ?? []).flat().includes('power-loss'),
     issues: (entry.knownIssues ?? []).toSorted(),
     ...(entry.verdict === 'fail' && ({ unexplained: true } as const)),
   });

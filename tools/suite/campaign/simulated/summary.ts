@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { tableLines } from '../../../base/text/table.ts';
 import { counted } from '../../../base/text/units.ts';
 import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
-import { clustersWith, type SimulatedFigures } from '../../../model/known-issues/simulations.ts';
+import { countClusters, type Outcome, type SimulatedFigures } from '../../../model/known-issues/simulations.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry } from '../journal.ts';
 import { campaignExitCode } from '../outcome.ts';
 import { progressLines } from '../progress.ts';
@@ -21,12 +21,14 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
   const replays = reruns.filter(({ of }) => of === 'replay');
   const count = (verdict: string) => entries.filter((entry) => entry.verdict === verdict).length;
   const figures = simulatedFigures(entries);
+  const having = (outcome: Outcome) => countClusters(figures, ({ outcomes }) => outcomes.includes(outcome));
   const unchecked = entries.reduce((sum, { simulated }) => sum + (simulated?.unchecked ?? 0), 0);
   const section = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
   return [
     `${counted(findings.length, 'new violation')} seen in simulation.`,
     `${counted(entries.length, 'cluster')} with ${counted(figures.checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
-    `Protected messages were lost in ${counted(clustersWith(figures, 'lost'), 'cluster')}, and others, as the settings allow, in ${clustersWith(figures, 'allowed')} more. Most consecutive checks without a failure: ${figures.longestRun}.`,
+    `Clusters that lost protected messages: ${having('lost')}; that lost others, as the settings allow: ${having('allowed')}; whose replicas diverged: ${having('diverged')}; that did not recover: ${having('unrecovered')}.`,
+    `Most consecutive checks without a failure: ${figures.longestRun}.`,
     ...(unchecked === 0
       ? []
       : [`Not checked, because a failure ended their cluster: ${counted(unchecked, 'message')}.`]),
