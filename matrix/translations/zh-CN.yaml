@@ -47,6 +47,8 @@
   "修正文件中已有的错误。"
 "Rehearse again, until every step and trial has a result. A --profile with short timeouts can leave a trial without one.":
   "重新演练，直到每个步骤和试验都有结果。超时较短的 --profile 可能使试验没有结果。"
+"Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.":
+  "选举试验后写入没有恢复。请确认剩余副本满足 minInSyncReplicas 和 inSyncReplicas，查看服务端日志，然后重新演练。"
 "Settle the open decisions.":
   "处理完待决事项。"
 "Apply the workarounds for the known issues that this upgrade adds, or accept those risks.":

@@ -9,8 +9,8 @@ export interface Conclusion {
   readonly changes: readonly string[];
 }
 
-/** `lossy`: the steps passed, but the failover or the disconnection after them lost messages. */
-export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'lossy' | 'passed';
+/** With `stalled` and `lossy`, the steps passed, but in a trial after them a new master accepted no writes, or messages were lost. */
+export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'stalled' | 'lossy' | 'passed';
 
 type Facts = Pick<
   Assessment,
@@ -31,6 +31,8 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
     outcome === 'lossy' &&
       !settlement.acceptsTrialLoss &&
       t`Prevent the loss that the trial failover showed, or accept it.`,
+    outcome === 'stalled' &&
+      t`Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.`,
     outcome === 'unfinished' &&
       t`Rehearse again, until every step and trial has a result. A --profile with short timeouts can leave a trial without one.`,
     isUnproven && t`Rehearse all steps on Apache RocketMQ.`,

@@ -3,8 +3,9 @@ import { test } from 'node:test';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import type { FailoverTrial } from '../guarantees/failover-trial.ts';
 import type { RehearsalResult } from './rehearsal.ts';
-import { rehearsalVerdictOf } from './verdict.ts';
+import { rehearsalOutcomeOf, rehearsalVerdictOf } from './verdict.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 
 function step(number: number, verb = 'stop', member = 'b0'): ScriptStep {
@@ -224,4 +225,18 @@ test('messages that are skipped or unreadable after the rollback fail the rehear
   expect(after({ skipped: 2 }), 1, 'Consumers did not receive 2 stored messages.');
   const violations = [{ check: 'no-acknowledged-loss', text: '1 is missing', rows: [] }] as const;
   expect(after({ violations }), 1, '1 check failed', /The rollback failed: 1 is missing/);
+});
+
+test('a rehearsal passes only if every trial has a result, and writes resumed after every election', () => {
+  const frozen = { group: 'g', wasSynchronous: false, sent: 9, acknowledged: 0, lost: 0 };
+  const cutOff = { groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 12_000 };
+  const elected = { group: 'g', stoppedMs: 0 };
+  const trial = { groups: [frozen], skipped: [], elections: [elected], disconnected: [cutOff] };
+  const outcomeOf = (own: Partial<FailoverTrial>) => rehearsalOutcomeOf({ ...good, failover: { ...trial, ...own } });
+  assert.equal(outcomeOf({}), 'passed');
+  assert.equal(outcomeOf({ elections: [elected, { group: 'h', stoppedMs: null }] }), 'stalled');
+  assert.equal(outcomeOf({ disconnected: [{ ...cutOff, stoppedMs: null }] }), 'stalled');
+  assert.equal(outcomeOf({ disconnected: [{ ...cutOff, lost: 4, stoppedMs: null }] }), 'stalled');
+  assert.equal(outcomeOf({ groups: [{ ...frozen, acknowledged: 9, lost: null }] }), 'unfinished');
+  assert.equal(outcomeOf({ groups: [{ ...frozen, sent: 0 }] }), 'unfinished');
 });

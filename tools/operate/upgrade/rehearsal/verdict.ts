@@ -92,8 +92,13 @@ export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
   // Stopping is no failure, but a loss up to that point is one.
   const judged = isStopped ? { ...result, run: { ...run, outcome: 'completed' as const } } : result;
   if (rehearsalVerdictOf(judged).exitCode !== 0 || (wayBack !== null && wayBack.failure !== null)) return 'failed';
-  const trials = [...(failover?.groups ?? []), ...(failover?.disconnected ?? [])];
-  if (isStopped || trials.some(({ lost }) => lost === null)) return 'unfinished';
+  const { groups: frozen = [], elections = [], disconnected = [] } = failover ?? {};
+  // The trial with frozen slaves elects no master, so it expects no writes.
+  const replaced = [...elections, ...disconnected.filter((one) => one.lost !== null)];
+  if (replaced.some(({ stoppedMs }) => stoppedMs === null)) return 'stalled';
+  const trials = [...frozen, ...disconnected];
+  if (isStopped || trials.some(({ lost }) => lost === null) || frozen.some(({ sent }) => sent === 0))
+    return 'unfinished';
   return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
 }
 
