@@ -65,7 +65,9 @@ function hasSettings({ name, settings }: ProcessEvidence, wanted: KnownIssue['hi
   return settings.some((given) =>
     Object.entries(wanted).every(([key, value]) => {
       if (value === 'set' || value === 'unset') return key in given === (value === 'set');
-      const actual = given[key] ?? defaultsOf(roleOf(name))[key] ?? false;
+      const byDefault = defaultsOf(roleOf(name))[key] ?? false;
+      const actual = given[key] ?? byDefault;
+      if (value === 'changed') return String(actual) !== String(byDefault);
       return typeof value === 'number' ? Number(actual) >= value : String(actual) === String(value);
     }),
   );
