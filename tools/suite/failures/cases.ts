@@ -39,9 +39,11 @@ export interface FailureCase {
   /** The steps that arrange the roles, and the one that causes the failure. */
   readonly given: readonly string[];
   readonly when: string;
+  /** The steps to repeat just before the failure, because another controller can become leader while the clients start. */
+  readonly repeated?: readonly string[];
 }
 
-interface Draft extends Pick<FailureCase, 'title' | 'kind' | 'area' | 'given' | 'when'> {
+interface Draft extends Pick<FailureCase, 'title' | 'kind' | 'area' | 'given' | 'repeated' | 'when'> {
   readonly master: PlacedProcess;
   readonly hit: readonly PlacedProcess[];
   /** The roles of the other group's brokers that fail too. */
@@ -67,7 +69,7 @@ export function failureCases(topology: Topology): FailureCase[] {
   const hasSeveralGroups = new Set(distinct.map(([first]) => first!.group)).size > 1;
   return distinct.map((same) => {
     const { draft, group, roles, release, processes } = same[0]!;
-    const { title, kind, area, given, when, master, hit } = draft;
+    const { title, kind, area, given, repeated, when, master, hit } = draft;
     const rest = processes.filter((process) => !hit.includes(process));
     const others = (names: readonly string[]) => [...new Set(names)].slice(1);
     return {
@@ -87,6 +89,7 @@ export function failureCases(topology: Topology): FailureCase[] {
       survivors: { broker: withRole(rest, 'broker')[0]?.config, namesrv: withRole(rest, 'namesrv')[0]?.config },
       settings: master.config,
       given,
+      repeated,
       when,
     };
   });
@@ -171,12 +174,14 @@ function hostCases(processes: readonly PlacedProcess[], roles: Roles, neighbours
       const held = hit.flatMap((one) => (one.group === null ? one.roles : one === master ? 'master' : 'slave'));
       const alsoHit = neighbours.flatMap((one, i) => (one.host === host ? [i === 0 ? 'master' : 'slave'] : []));
       const others = alsoHit.map((role) => `, ${role} of ${neighbours[0]!.group}`).join('');
+      const leader = leaderSteps(processes, hit, `on host "${host}"`);
       return {
         title: `host ${host} lost (${held.join(', ').replaceAll('namesrv', 'NameServer')}${others})`,
         alsoHit,
         kind: 'lost',
         area: { kind: 'host', name: host },
-        given: [`the master is on host "${master.host}"`, ...leaderSteps(processes, hit, `on host "${host}"`)],
+        given: [`the master is on host "${master.host}"`, ...leader],
+        repeated: leader,
         when: `host "${host}" is lost`,
         master,
         hit,

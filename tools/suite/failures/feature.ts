@@ -9,7 +9,7 @@ export function topologyFile(group: string): string {
 /** @param traffic by group */
 export function featureOf(cases: readonly FailureCase[], traffic: Readonly<Record<string, GroupTraffic>> = {}): string {
   const scenarios = cases.map((failure) => {
-    const { title, kind, hasMaster, group, roles, given, when } = failure;
+    const { title, kind, hasMaster, group, roles, given, repeated = [], when } = failure;
     const clients = clientsOf(failure, traffic[group]);
     const without = workloadParts.filter((part) => traffic[group]?.workload.includes(part) === false);
     const withClients = (step: string) => (clients.length > 0 ? [step] : []);
@@ -25,6 +25,7 @@ export function featureOf(cases: readonly FailureCase[], traffic: Readonly<Recor
       ...withClients(`And stock clients of the kinds "${clients.join(', ')}"`),
       `And the production workload runs${without.length === 0 ? '' : ` without ${without.join(', ')}`}`,
       ...withOldRoute('And a producer that knows only the master'),
+      ...repeated.map((step) => `And ${step}`),
       `When ${when}`,
       'Then the outage is measured',
       ...withOldRoute('And that producer stops when a stock client must have found the new master'),
