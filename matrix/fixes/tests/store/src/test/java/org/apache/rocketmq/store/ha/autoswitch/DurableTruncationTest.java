@@ -1,11 +1,13 @@
 package org.apache.rocketmq.store.ha.autoswitch;
 
 import java.io.RandomAccessFile;
+import java.util.Arrays;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.junit.Test;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 
 public class DurableTruncationTest extends ReplicaTestBase {
     @Test
@@ -55,5 +57,18 @@ public class DurableTruncationTest extends ReplicaTestBase {
         open(1).shutdown();
         settings = config -> { };
         assertEquals(end, open(1).getMaxPhyOffset());
+    }
+
+    @Test
+    public void recoveryDoesNotJumpToAFileThatWasAllocatedInAdvance() throws Exception {
+        settings = config -> config.setMappedFileSizeCommitLog(8192);
+        DefaultMessageStore store = promote(open(1), 1, 1L);
+        long kept = put(store, 1);
+        put(store, 99);
+        byte[] firstFile = Arrays.copyOf(log(store), 8192);
+        assertTrue(store.truncateFiles(kept));
+        assertTrue(store.appendToCommitLog(kept, firstFile, (int) kept, 8192 - (int) kept));
+        crash(store);
+        assertTrue(open(1).getMaxPhyOffset() <= 8192);
     }
 }

@@ -1,7 +1,14 @@
 package org.apache.rocketmq.store.ha.autoswitch;
 
+import java.io.DataInputStream;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.junit.Test;
 
 import static org.junit.Assert.assertEquals;
@@ -32,5 +39,38 @@ public class RecordEmptyEpochsTest extends ReplicaTestBase {
         follow(slave, promote(master, 5, 1L));
         awaitEntries(slave, 5);
         assertEquals(ha(master).getEpochEntries(), ha(slave).getEpochEntries());
+    }
+
+    @Test
+    public void unpatchedSlaveTruncatesOnlyAtItsFirstHandshakeOfAnEpoch() throws Exception {
+        DefaultMessageStore master = promote(promote(open(1), 1, 1L), 2, 1L);
+        long end = put(master, 3);
+        assertEquals(0, truncationPointInFirstEpoch(master, end));
+        assertEquals(end, truncationPointInFirstEpoch(master, end));
+        DefaultMessageStore patched = follow(open(2), master);
+        awaitEntries(patched, 3);
+        assertEquals(ha(master).getEpochEntries(), ha(patched).getEpochEntries());
+        assertEquals(0, truncationPointInFirstEpoch(promote(master, 3, 1L), end));
+    }
+
+    /** Shakes hands as a slave that has refused every later epoch. */
+    private static long truncationPointInFirstEpoch(DefaultMessageStore master, long logEnd) throws Exception {
+        try (Socket slave = new Socket("127.0.0.1", master.getMessageStoreConfig().getHaListenPort())) {
+            slave.getOutputStream().write(ByteBuffer.allocate(16).putInt(HAConnectionState.HANDSHAKE.ordinal()).putInt(0).putLong(2).array());
+            DataInputStream response = new DataInputStream(slave.getInputStream());
+            ByteBuffer header = ByteBuffer.allocate(AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE);
+            response.readFully(header.array());
+            List<EpochEntry> epochs = new ArrayList<>();
+            while (epochs.size() < header.getInt(4) / AutoSwitchHAConnection.EPOCH_ENTRY_SIZE) {
+                epochs.add(new EpochEntry(response.readInt(), response.readLong()));
+            }
+            slave.getOutputStream().write(ByteBuffer.allocate(12).putInt(HAConnectionState.TRANSFER.ordinal()).putLong(0).array());
+            response.readInt();
+            EpochFileCache theirs = new EpochFileCache();
+            theirs.initCacheFromEntries(epochs);
+            EpochFileCache ours = new EpochFileCache();
+            ours.appendEntry(new EpochEntry(1, 0, logEnd));
+            return ours.findConsistentPoint(theirs);
+        }
     }
 }

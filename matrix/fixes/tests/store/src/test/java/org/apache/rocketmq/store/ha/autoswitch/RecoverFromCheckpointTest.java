@@ -1,0 +1,28 @@
+package org.apache.rocketmq.store.ha.autoswitch;
+
+import java.nio.file.Files;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.StoreCheckpoint;
+import org.junit.Test;
+
+import static org.junit.Assert.assertEquals;
+
+public class RecoverFromCheckpointTest extends ReplicaTestBase {
+    @Test
+    public void rebuildsAQueueFileFarBeforeTheEnd() throws Exception {
+        settings = config -> config.setMappedFileSizeCommitLog(8192);
+        DefaultMessageStore store = promote(open(1), 1, 1L);
+        long checkpointAt = put(store, 200);
+        store.setConfirmOffset(put(store, 1100));
+        awaitEntries(store, 1300);
+        crash(store);
+        StoreCheckpoint checkpoint = new StoreCheckpoint(file(1, "checkpoint").getPath());
+        checkpoint.setLogicsPhysicalOffset(checkpointAt);
+        checkpoint.shutdown();
+        Files.write(file(1, "consumequeue/" + TOPIC + "/0/" + UtilAll.offset2FileName(QUEUE_FILE_SIZE)).toPath(), new byte[QUEUE_FILE_SIZE]);
+        DefaultMessageStore restarted = open(1);
+        assertEquals(1300, entries(restarted));
+        assertEquals(checkpointAt, restarted.getCommitLogOffsetInQueue(TOPIC, 0, 200));
+    }
+}
