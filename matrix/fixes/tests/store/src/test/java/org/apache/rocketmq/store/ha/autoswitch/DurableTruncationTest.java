@@ -1,7 +1,7 @@
 package org.apache.rocketmq.store.ha.autoswitch;
 
 import java.io.RandomAccessFile;
-import java.util.Arrays;
+import java.nio.file.Files;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.junit.Test;
@@ -65,10 +65,12 @@ public class DurableTruncationTest extends ReplicaTestBase {
         DefaultMessageStore store = promote(open(1), 1, 1L);
         long kept = put(store, 1);
         put(store, 99);
-        byte[] firstFile = Arrays.copyOf(log(store), 8192);
+        byte[] firstFile = Files.readAllBytes(file(1, "commitlog/" + UtilAll.offset2FileName(0)).toPath());
         assertTrue(store.truncateFiles(kept));
         assertTrue(store.appendToCommitLog(kept, firstFile, (int) kept, 8192 - (int) kept));
         crash(store);
+        // Only a clean stop deletes this file.
+        Files.write(file(1, "commitlog/" + UtilAll.offset2FileName(2 * 8192)).toPath(), new byte[8192]);
         assertTrue(open(1).getMaxPhyOffset() <= 8192);
     }
 }
