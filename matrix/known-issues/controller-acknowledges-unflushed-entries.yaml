@@ -16,13 +16,5 @@ ownServer: >-
   Flushes entries before it acknowledges them (reference-impl/dledger/dledger-store.ts).
 cause: >-
   A member acknowledges an entry before it is flushed.
-analysis:
-  history:
-    - The controllers remove a slave from the SyncStateSet, and the master acknowledges messages alone.
-    - A majority of them loses power before it has flushed that entry.
-    - They elect the slave, which lacks those messages.
-  patchLimits: >-
-    Elections and changes of the SyncStateSet now wait for the disks of a majority of the controllers. DLedger still does not flush its term
-    and vote.
 references: [https://github.com/openmessaging/dledger]
 note: Found in the source; no scenario reproduces it on a release. DLedger 0.3.1 and 0.3.2 were checked.

@@ -14,12 +14,6 @@ avoid:
 cause: >-
   The broker sends its first heartbeat and its election request concurrently. If the controller handles the request first, it considers
   the broker dead. With a timeout below 5 s, that heartbeat has expired by the next attempt, and the race repeats.
-analysis:
-  history:
-    - A starting broker sends its first heartbeat, and requests an election.
-    - The controller handles the request first, and finds no live replica.
-  patchLimits: >-
-    If the heartbeat is more than 400 ms late, the broker still waits 5 s.
 references: [https://github.com/apache/rocketmq/issues/5045]
 proof:
   scenario: unclean-election

@@ -18,12 +18,6 @@ ownServer: >-
 cause: >-
   The file is truncated before it is rewritten. If the broker finds it empty at startup, it exits with a NumberFormatException and does
   not fall back to the .bak file.
-analysis:
-  history:
-    - A broker empties its epoch file to write it again, and crashes.
-    - The next start fails on the empty file, without trying the backup.
-  patchLimits: >-
-    Each new epoch costs three flushes. A failed write of the file is still only logged.
 references: [https://github.com/apache/rocketmq/issues/10666]
 shows:
   - log: 'NumberFormatException[^]{0,400}CheckpointFile\.read[^]{0,400}EpochFileCache'

@@ -28,9 +28,6 @@ analysis:
     replication, and stops the slave with SIGTERM during a message with 16 kB of properties. It also fails with the source patches.
   fixLimits: >-
     It is a heuristic, and misses a torn message that old bytes follow. It does not cover the recovery after a clean stop.
-  patchLimits: >-
-    It recognizes a cut message by a zero byte at its end. So it misses one that old bytes follow or that lacks a page in its middle, and
-    drops a complete last message whose raw properties end in a zero byte.
 references: [https://github.com/apache/rocketmq/issues/7437]
 proof:
   scenario: half-written-message

@@ -30,10 +30,6 @@ analysis:
   fixLimits: >-
     By the source, slaves without the fix refuse the new epoch entries. Mixed groups were not tested. A complete fix lets a slave
     announce in its handshake that it accepts empty epochs.
-  patchLimits: >-
-    An unpatched master keeps the bug. An unpatched slave still refuses an epoch that follows an empty one. By the source, it copies that
-    epoch again after the next election, before it joins the SyncStateSet (slower than without the patch). If the start of that epoch has
-    expired by then, it must be emptied.
 references: [https://github.com/apache/rocketmq/pull/9942]
 proof:
   scenario: two-idle-failovers

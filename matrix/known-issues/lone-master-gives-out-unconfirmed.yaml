@@ -17,13 +17,6 @@ avoid:
 cause: >-
   A master whose local SyncStateSet has one member delivers its whole log. That set grows only when the controllers respond, so a slave
   can already be eligible for election while consumers read messages that it does not have.
-analysis:
-  history:
-    - A lone master proposes a slave, and the controller accepts it.
-    - Until the response arrives, the master delivers messages that the slave lacks.
-    - The slave is elected, and gives their queue offsets to other messages.
-  patchLimits: >-
-    It needs `allAckInSyncStateSet=true`. Consumers wait for a proposed slave as long as producers do.
 references: [https://github.com/apache/rocketmq/pull/6618]
 shows:
   - scenarios: [killed-before-set-grows, set-growth-response-lost]
@@ -42,3 +35,4 @@ shows:
       - { kind: violation, check: [given-out-stays, one-value-per-place], undisturbed: true }
 note: >-
   None of these messages was acknowledged. In 5.0.0 and 5.1.0 they could be, which is CTL-REG-05.
+  A fix would count the proposed members too, and bring the confirm offset up to date before it proposes one.

@@ -25,9 +25,6 @@ analysis:
     **By the source, it can turn a refusal into a silent divergence.** If a master loses the end of its log, writes new messages, and
     restarts again before its slave returns, their epochs match although their bytes differ. A complete fix begins a new epoch at each
     restart.
-  patchLimits: >-
-    Every restart of a master causes an election. If the controller has not seen the old connection close, that waits for
-    `controllerHeartBeatTimeoutMills`. By the source, a broker that asks a deposed leader of the controllers can still resume its epoch.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 searched: 2026-12-30
 proof:

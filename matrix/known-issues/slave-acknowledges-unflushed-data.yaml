@@ -17,14 +17,6 @@ ownServer: >-
   Flushes before it acknowledges (reference-impl/ha/auto-switch-slave.ts).
 cause: >-
   A slave reports the end of what it has written, not of what it has flushed.
-analysis:
-  history:
-    - A slave acknowledges messages that it has not flushed.
-    - Both replicas lose power. The slave returns first, and is elected without those messages.
-    - The former master truncates them.
-  patchLimits: >-
-    It covers only controller mode with `SYNC_FLUSH`, where each send now waits for the slaves' disks too. A slave that joins after more
-    than 200 reports can be electable one flush too early.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/DefaultHAClient.java]
 proof:
   scenario: slave-first-after-power-loss
@@ -44,3 +36,4 @@ note: >-
   Without a slow disk, both-replicas-lose-power once lost the last three messages that the slave had acknowledged on 5.3.3, and two on 5.5.1. With a slow
   disk, its last faults lost 41 messages on 5.3.3, and none when the slave flushed before each report (one run each). The two published results
   stay unexplained, because they do not record what the slave had flushed.
+  A fix would make a slave with SYNC_FLUSH flush each transfer before it reports the offset, which adds a flush to every send.

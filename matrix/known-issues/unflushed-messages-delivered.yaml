@@ -15,10 +15,4 @@ avoid:
 cause: >-
   A master that is alone in its SyncStateSet, or has no allAckInSyncStateSet, delivers messages as soon as they are in memory. The fix for
   messages-skipped-after-power-cut changed only the other modes.
-analysis:
-  history:
-    - A master delivers a message before it has flushed it, and loses power.
-    - It is elected again, and gives that queue offset to a new message, which the consumer skips.
-  patchLimits: >-
-    With `ASYNC_FLUSH`, consumers can still get messages that a power loss removes.
 references: [https://github.com/apache/rocketmq/issues/8239]

@@ -5,6 +5,7 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.junit.Test;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 public class ExactFlushPositionTest extends ReplicaTestBase {
@@ -28,5 +29,13 @@ public class ExactFlushPositionTest extends ReplicaTestBase {
         store.getQueueStore().flush();
         MappedFileQueue files = (MappedFileQueue) FieldUtils.readField(store.findConsumeQueue(TOPIC, 0), "mappedFileQueue", true);
         assertTrue(files.getFirstMappedFile().getLastFlushTime() > 0);
+    }
+
+    @Test
+    public void flushesWhileItIsFenced() throws Exception {
+        settings = config -> config.setEnableRunningFlagsInFlush(true);
+        DefaultMessageStore store = promote(open(1), 1, 1L);
+        store.getRunningFlags().makeFenced(true);
+        assertEquals(put(store, 3), store.flush());
     }
 }

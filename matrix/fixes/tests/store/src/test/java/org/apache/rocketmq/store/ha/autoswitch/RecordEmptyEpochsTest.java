@@ -73,4 +73,14 @@ public class RecordEmptyEpochsTest extends ReplicaTestBase {
             return ours.findConsistentPoint(theirs);
         }
     }
+
+    @Test
+    public void emptyEpochExpiresWithTheNextOne() {
+        EpochFileCache epochs = new EpochFileCache();
+        epochs.initCacheFromEntries(Arrays.asList(new EpochEntry(4, 0), new EpochEntry(5, 100), new EpochEntry(6, 100), new EpochEntry(7, 300)));
+        epochs.truncatePrefixByOffset(200);
+        assertEquals(5, epochs.firstEntry().getEpoch());
+        epochs.truncatePrefixByOffset(300);
+        assertEquals(7, epochs.firstEntry().getEpoch());
+    }
 }
