@@ -202,6 +202,7 @@ public class StoreProbe {
     var timer = new TimerMessageStore(store, config, checkpoint, new TimerMetrics(root + "/timermetrics"), null);
     store.setTimerMessageStore(timer);
     timer.load();
+    checkpoint.setMasterTimerQueueOffset(3);
     timer.start(false);
     put("Other", 1);
     long common = store.getMaxPhyOffset();

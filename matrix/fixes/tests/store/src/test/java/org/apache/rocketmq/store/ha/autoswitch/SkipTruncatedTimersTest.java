@@ -16,6 +16,7 @@ public class SkipTruncatedTimersTest extends ReplicaTestBase {
         TimerMessageStore timer = new TimerMessageStore(master, master.getMessageStoreConfig(), checkpoint, metrics, null);
         master.setTimerMessageStore(timer);
         timer.load();
+        checkpoint.setMasterTimerQueueOffset(2);
         timer.start(false);
         try {
             long kept = put(master, 1);
