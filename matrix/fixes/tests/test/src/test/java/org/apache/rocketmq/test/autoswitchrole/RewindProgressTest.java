@@ -2,6 +2,7 @@ package org.apache.rocketmq.test.autoswitchrole;
 
 import java.io.File;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.common.topic.TopicValidator;
@@ -43,6 +44,17 @@ public class RewindProgressTest extends ProgressTestBase {
         Thread.sleep(3000);
         assertEquals(3, entries(restarted, TOPIC));
         assertEquals(1, restarted.getConsumerOffsetManager().queryOffset(GROUP, TOPIC, 0));
+    }
+
+    @Test
+    public void stopsWaitingForASlaveThatSendsDoNotNeed() throws Exception {
+        settings = config -> config.setAllAckInSyncStateSet(false);
+        BrokerController master = startMaster();
+        stallReplication(master);
+        master.getMessageStoreConfig().setHaMaxTimeSlaveNotCatchup(10);
+        assertEquals(ResponseCode.SUCCESS, pop(master).get().getCode());
+        File file = new File(folder.getRoot(), "first/config/safeProgress");
+        await("the saved offset", () -> Files.readAllLines(file.toPath()).contains(TOPIC + "@" + GROUP + "@0=1"));
     }
 
     /** Returns the offset at which two deliveries, a transaction check and a POP checkpoint begin. */
