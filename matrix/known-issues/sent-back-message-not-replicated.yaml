@@ -23,10 +23,6 @@ analysis:
     gets it again.
   fixLimits: >-
     The rule blocks a send thread while it waits for the replicas.
-  patchLimits: >-
-    A retry that times out stays in the log, and the consumer repeats it, so a stall causes duplicates. By the source, a stall can still
-    lose a retry with fixed roles, or if the message was sent with `waitStoreMsgOK=false` or retried on an unpatched broker. Without
-    `asyncSendEnable`, or behind a Proxy in local mode, each waiting retry holds a thread.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AbstractSendMessageProcessor.java]
 searched: 2026-12-31
 proof:
@@ -44,3 +40,4 @@ note: >-
   The retry that upgrade-controllers/controllers-out-of-nameservers lost on 5.3.3 fits too: a replaced master accepts retries until it learns
   of the election. With a forced election (heartbeats-skip-returning-controller) and a retry of every delayed message, that plan lost 3 retries,
   and none with the fix (one run each). The published result stays unexplained, because its logs were not kept.
+  A fix would wait for the replicas as an ordinary send does, without blocking the thread.
