@@ -51,5 +51,15 @@ function shows(
   const whole = server.logs().join('');
   const lines =
     checksBack === undefined ? whole : whole.split(passedCheckLine).slice(-checksBack).join(passedCheckLine);
-  return log.every((pattern) => new RegExp(pattern).test(lines));
+  return log.every((pattern) => matches(pattern, lines));
+}
+
+/** A log of many megabytes can exhaust the stack of a regular expression. The sign then explains nothing. */
+function matches(pattern: string, lines: string): boolean {
+  try {
+    return new RegExp(pattern).test(lines);
+  } catch (thrown) {
+    if (thrown instanceof RangeError) return false;
+    throw thrown;
+  }
 }
