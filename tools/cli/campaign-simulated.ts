@@ -167,9 +167,9 @@ function simulatedProfile(name: string): string {
   return name;
 }
 
-/** A simulator needs about a gigabyte. */
+/** A simulator needs up to 2.2 GiB in a long search. */
 function memoryForWorkers(): number {
-  return Math.max(1, Math.floor(process.availableMemory() / 1.5e9));
+  return Math.max(1, Math.floor(process.availableMemory() / 2.5e9));
 }
 
 function commandsFor({ target, fixes, faults, conf, profile, knownFailing }: CampaignOptions): Commands {

@@ -86,7 +86,7 @@ export function countClusters({ failures }: SimulatedFigures, test: (one: Failur
 }
 
 export function lossPercent(figures: SimulatedFigures): number {
-  return Math.ceil((100 * countClusters(figures, hasAnyLoss)) / figures.clusters);
+  return Math.round((100 * countClusters(figures, hasAnyLoss)) / figures.clusters);
 }
 
 export function stopSeconds(ms: number | null | undefined): string {

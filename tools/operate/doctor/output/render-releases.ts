@@ -3,6 +3,7 @@ import { gt } from 'semver';
 import { tableLines } from '../../../base/text/table.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
+import { isStock } from '../../../model/known-issues/builds.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import {
   failoversPagePath,
@@ -12,6 +13,7 @@ import {
 } from '../../../model/known-issues/failovers.ts';
 import { fixedRelease } from '../../../model/known-issues/patches.ts';
 import { observedCauses } from '../../../model/known-issues/remaining-causes.ts';
+import { lossPercent, recordedSimulations } from '../../../model/known-issues/simulations.ts';
 import {
   answerText,
   cautionTexts,
@@ -133,6 +135,14 @@ function tableOf(choices: readonly Choice[]): string[] {
   return tableLines([['Choice', 'Loss causes', ...Object.keys(shown)], ...rows], { isRight: (column) => column > 0 });
 }
 
+/** Compares the modes on this release, or else on the one that measured best. */
+function simulatedLossText(version: string): string {
+  const compared = recordedSimulations().filter((one) => isStock(one) && one.mode && !one.hasTypedTopics);
+  const release = compared.some((one) => one.release === version) ? version : measuredChoices()[0]!.release;
+  const shares = compared.filter((one) => one.release === release).map((one) => `${one.mode} ${lossPercent(one)}%`);
+  return `Simulated ${release} clusters with loss: ${shares.join(', ')}.`;
+}
+
 function limitsOf(choices: readonly Choice[], { controllerMode, best }: Advice): string {
   const layouts = new Set(choices.flatMap(({ measured }) => measured?.layout ?? []));
   const isOther = best.layout !== undefined && (best.layout === null || !layouts.has(best.layout));
@@ -141,11 +151,11 @@ function limitsOf(choices: readonly Choice[], { controllerMode, best }: Advice):
   return [
     controllerMode === 'kept'
       ? `Our unofficial patches target ${stock - patched} of ${stock} observed causes.`
-      : 'Controller mode (--goal) was tested most; whether it is safer is unmeasured.',
+      : simulatedLossText(best.version),
     ...(layouts.size === 0
       ? []
       : [
-          `Failovers are lab runs of synchronous ${groups}, ${isOther ? 'unlike your files' : 'not rates'} (${failoversPagePath}).`,
+          `Failovers are lab runs of synchronous ${groups}, ${isOther ? 'unlike your files' : 'not rates'} (${controllerMode === 'kept' ? failoversPagePath : 'docs/analysis.md'}).`,
         ]),
     '"-" is not measured. --all lists the issues.',
   ].join(' ');
