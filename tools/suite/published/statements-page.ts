@@ -63,7 +63,7 @@ ${others.map((one) => sectionText(one, columns)).join('\n\n')}
 
 ### What does not hold of these
 
-Each command reproduces the first cause, on the newest stock release where the statement does not hold.
+Each command reproduces the first cause, on a stock release if possible.
 
 ${causesTable(others, columns)}
 

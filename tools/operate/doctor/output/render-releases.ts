@@ -135,10 +135,10 @@ function tableOf(choices: readonly Choice[]): string[] {
   return tableLines([['Choice', 'Loss causes', ...Object.keys(shown)], ...rows], { isRight: (column) => column > 0 });
 }
 
-/** Compares the modes on this release, or else on the one that measured best. */
-function simulatedLossText(version: string): string {
+/** Compares the modes on the release whose real failovers measured best. */
+function simulatedLossText(): string {
   const compared = recordedSimulations().filter((one) => isStock(one) && one.mode && !one.hasTypedTopics);
-  const release = compared.some((one) => one.release === version) ? version : measuredChoices()[0]!.release;
+  const { release } = measuredChoices()[0]!;
   const shares = compared.filter((one) => one.release === release).map((one) => `${one.mode} ${lossPercent(one)}%`);
   return `Simulated ${release} clusters with loss: ${shares.join(', ')}.`;
 }
@@ -151,7 +151,7 @@ function limitsOf(choices: readonly Choice[], { controllerMode, best }: Advice):
   return [
     controllerMode === 'kept'
       ? `Our unofficial patches target ${stock - patched} of ${stock} observed causes.`
-      : simulatedLossText(best.version),
+      : simulatedLossText(),
     ...(layouts.size === 0
       ? []
       : [
