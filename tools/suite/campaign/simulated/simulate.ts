@@ -110,7 +110,7 @@ function planOf({
   seed,
   group,
   hasLearner,
-  hasOwnHosts = false,
+  hasOwnHosts,
   profile,
   settings,
   controllers,
@@ -125,7 +125,7 @@ function planOf({
     layout: { ...layout, hasLearner: hasLearner && layout.replicas > 2 },
     keys: { ...keys, broker: { ...keys.broker, ...settings }, controller: { ...keys.controller, ...controllers } },
     parts: partsFor('new', workload?.without),
-    hasOwnHosts,
+    hasOwnHosts: hasOwnHosts === true,
     hasRetries: pending === retries,
     hasPowerLoss: actions.some((action) => action.kind === 'fault' && action.fault === 'power-loss'),
   };
