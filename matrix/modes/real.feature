@@ -3,7 +3,7 @@ Feature: The main simulated results of fixed roles and DLedger, on real processe
 
   Scenario: a master with a fixed role keeps what it acknowledged before a power loss
     Given the topology "./fixed-roles.yaml", with traffic
-    And the master writes 64 KiB
+    And the scenario waits until 50 more messages are acknowledged
     When the master loses power
     Then no other replica becomes master
     And the old master comes back as master
