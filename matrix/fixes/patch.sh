@@ -51,7 +51,7 @@ select_patches() {
       while IFS= read -r patch; do cp -f "$patch" selected; done < matches
     done
   fi
-  modules=$({ printf 'broker\nstore\n' && files_of selected/*.edit; } | cut -d / -f 1 | sort -u)
+  modules=$({ printf 'broker\nstore\n' && files_of selected/*.edit; } | cut -d / -f 1 | sort -ru)
 }
 
 fetch_sources() {
