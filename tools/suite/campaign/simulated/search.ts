@@ -8,7 +8,7 @@ import type { SimulatorBuild } from '../../../lab/simulation/build.ts';
 import { failsOnBaseline } from './baseline.ts';
 import { type Commands, writeEvidence } from './evidence.ts';
 import { type JudgedRun, Runner, type SimulatedSetup } from './runner.ts';
-import { isShrunk, shrinkFinding } from './shrink-finding.ts';
+import { shouldShrink, shrinkFinding } from './shrink-finding.ts';
 import { injectedIn, playedPart } from './simulate.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
 import { writeStopsOf } from './write-stops.ts';
@@ -38,7 +38,7 @@ export async function searchInSimulation(options: SearchOptions): Promise<void> 
   const search = new Search({ ...options, stop });
   const work = (_: unknown, i: number) =>
     search
-      .work(i === 0 && isShrunk(options.origin))
+      .work(i === 0 && shouldShrink(options.origin))
       .catch(
         (thrown: unknown) =>
           (stop.aborted && [stop.reason, options.interrupted?.reason].includes(thrown)) || broken.abort(thrown),

@@ -17,7 +17,7 @@ export function* schedulesOf(
   space: SimulatedSpace,
 ): Generator<SimulatedSchedule, never> {
   const covered = new Set<string>();
-  // The choice depends on the cluster, and single faults must not.
+  // The best candidate depends on the layout, but single faults must give every layout the same seeds.
   const length = space.faults === 'single' ? 1 : candidates;
   for (let count = 0; ; count++) {
     const drawn = Array.from({ length }, (_, i) => {

@@ -49,6 +49,6 @@ export async function shrinkFinding(finding: CampaignFinding, { journal, runner,
 }
 
 /** Whether a search shrinks its findings. With single faults, it spends all its time on the measurement. */
-export function isShrunk(origin: SimulatedOrigin | undefined): boolean {
+export function shouldShrink(origin: SimulatedOrigin | undefined): boolean {
   return origin?.faults !== 'single';
 }

@@ -7,7 +7,7 @@ import type { SimulatedSchedule } from './vocabulary.ts';
 
 const rounds = 8;
 const faults = ['killed', 'terminated', 'power-loss', 'paused', 'disconnected', 'full-disk'] as const;
-/** A brief fault ends before any default timeout, as when a supervisor restarts a process. */
+/** A brief fault ends before heartbeats time out, as when a supervisor restarts a process. */
 const briefMs = 5_000;
 const calmMs = 3_000;
 /** Message types end most clusters of some releases at the first failover, which would hide all other causes. */

@@ -9,7 +9,7 @@ import { campaignExitCode } from '../outcome.ts';
 import { progressLines } from '../progress.ts';
 import { type Commands, readStory } from './evidence.ts';
 import { simulatedFigures } from './figures.ts';
-import { isShrunk } from './shrink-finding.ts';
+import { shouldShrink } from './shrink-finding.ts';
 
 /** A longer story is cut at its beginning. Its file has all of it. */
 const storyLines = 45;
@@ -83,7 +83,7 @@ function findingLines(
     ? `The shrunk schedule also fails with ${shown} of ${plays} other seeds.`
     : 'Resume the campaign to shrink it further.';
   const lines = [
-    ...(isShrunk(results.entries[0]?.simulated?.origin) ? [state] : []),
+    ...(shouldShrink(results.entries[0]?.simulated?.origin) ? [state] : []),
     cluster,
     ...(story.length > storyLines ? ['…'] : []),
     ...story.slice(-storyLines),
