@@ -6,7 +6,7 @@ goal: controller-mode
 rank: 1
 outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups stay available
 requirements: [CTL-UPG-01, CTL-UPG-02, CTL-UPG-03, CTL-UPG-08]
-from: '<5.0.0'
+from: '>=4.0.0'
 to: '>=5.1.1'
 start:
   namesrv: from

@@ -8,6 +8,7 @@ outage: each group refuses writes while its stores are converted and its brokers
 requirements: [CTL-UPG-03, CTL-UPG-05]
 from: '>=4.5.0'
 to: '>=5.1.1'
+mayKeepRelease: true
 start:
   namesrv: to
   controller: to

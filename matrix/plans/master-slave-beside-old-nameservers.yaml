@@ -7,8 +7,9 @@ rank: 2
 takeIf: the NameServers stay on their release for now, or there is only one
 outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups stay available
 requirements: [CTL-UPG-02, CTL-UPG-03, CTL-UPG-08]
-from: '<5.0.0'
+from: '>=4.0.0'
 to: '>=5.1.1'
+mayKeepRelease: true
 start:
   namesrv: from
   controller: joins

@@ -107,8 +107,14 @@
   "请设置 inSyncReplicas = 2 和 totalReplicas，否则 SYNC_MASTER 不再等待 Slave。"
 "Set {0}.":
   "请设置 {0}。"
-"A downgrade of stores that {0} created is untested.":
-  "{0} 所建存储目录的降级未经测试。"
+"rehearse needs --controllers.":
+  "rehearse 需要 --controllers。"
+"rehearse needs standalone controllers.":
+  "rehearse 需要独立部署的 Controller。"
+"rehearse needs a slave in each group.":
+  "rehearse 要求每个组都有 Slave。"
+"A downgrade of stores that {0} created is untested and has no plan.":
+  "{0} 所建存储目录的降级未经测试，也没有对应的方案。"
 "{0} {1}":
   "{0}{1}"
 "Stay with {0}.":

@@ -9,6 +9,7 @@ import { type Advice, adviceOn } from './advice.ts';
 import { releasesCommand } from './better-release.ts';
 import { bySeverity, classOf, graveIssues, issuesOnlyIn, isTested, remainingIssues } from './ranking.ts';
 import type { Migration, ReleaseHits } from './release-hits.ts';
+import type { Prerequisite } from './upgraded-files.ts';
 
 /** The answer, what to change, and its conditions. */
 export function adviceText(advice: Advice): string {
@@ -47,12 +48,14 @@ export function changeTexts({ settings, migrations }: ReleaseHits): string[] {
 }
 
 /** What a reader who is told to use the best release must also know. */
-export function cautionTexts({ best: release, hasBrokers }: Advice): string[] {
+export function cautionTexts({ best: release, hasBrokers, missing }: Advice): string[] {
   const { version, current } = release;
   const grave = graveIssues(release).filter(({ always, avoid }) => always !== true || avoid?.settings === undefined);
   return [
     ...(hasBrokers ? [] : [t`This advice does not cover brokers, which can need another release. Add their files.`]),
-    ...(lt(version, current.version) ? [t`A downgrade of stores that ${current.version} created is untested.`] : []),
+    ...(lt(version, current.version)
+      ? [t`A downgrade of stores that ${current.version} created is untested and has no plan.`]
+      : []),
     ...grave
       .slice(0, 1)
       .map((issue) =>
@@ -61,7 +64,17 @@ export function cautionTexts({ best: release, hasBrokers }: Advice): string[] {
           : t`${version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
       ),
     ...usageWarningsOf(release),
+    ...missing.map(missingText),
   ];
+}
+
+function missingText(prerequisite: Prerequisite): string {
+  const texts: Record<Prerequisite, string> = {
+    controllers: t`rehearse needs --controllers.`,
+    'standalone controllers': t`rehearse needs standalone controllers.`,
+    slaves: t`rehearse needs a slave in each group.`,
+  };
+  return texts[prerequisite];
 }
 
 export function confirmedLosses(release: ReleaseHits['current']): KnownIssue[] {

@@ -6,7 +6,13 @@ import { comparedReleases } from './better-release.ts';
 import { asRelease } from './known-issues.ts';
 import { leastHarmful } from './ranking.ts';
 import type { ReleaseHits } from './release-hits.ts';
-import { asControllerModeDeployment, entersControllerMode, withPreparedMode } from './upgraded-files.ts';
+import {
+  asControllerModeDeployment,
+  entersControllerMode,
+  missingForControllerMode,
+  type Prerequisite,
+  withPreparedMode,
+} from './upgraded-files.ts';
 
 export const goals = ['controller-mode', 'new-release'] as const;
 export type Goal = (typeof goals)[number];
@@ -22,6 +28,8 @@ export interface Advice {
   /** Whether the brokers use controller mode now, will after the upgrade, or stay outside it. */
   readonly controllerMode: 'kept' | 'entered' | 'unused';
   readonly hasBrokers: boolean;
+  /** What the files lack for a plan that enters controller mode. */
+  readonly missing: readonly Prerequisite[];
 }
 
 /**
@@ -41,7 +49,15 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
   const before = present.controllerModeBrokers.some(({ facts }) => major(facts.from ?? facts.version) >= 5);
   const after = planned.controllerModeBrokers.length > 0;
   const controllerMode = after ? (before ? 'kept' : 'entered') : 'unused';
-  return { from, best: leastHarmful(releases)!, releases, controllerMode, hasBrokers: planned.brokers.length > 0 };
+  const missing = migrates && controllerMode === 'entered' ? missingForControllerMode(present) : [];
+  return {
+    from,
+    best: leastHarmful(releases)!,
+    releases,
+    controllerMode,
+    hasBrokers: planned.brokers.length > 0,
+    missing,
+  };
 }
 
 /** The oldest release that the input names as running; null if it names none. */

@@ -15,7 +15,13 @@ type PlanFor = (upgrade: Upgrade) => UpgradePlan | null;
 /** Returns advice for when no plan leads from one release to the other; empty if there is none. */
 export function alternativesAdvice(upgrade: Upgrade, planFor: PlanFor): string[] {
   const { servers, from, to } = upgrade;
-  if (from.rocketmq === null || to.rocketmq === null || from.rocketmq === to.rocketmq) return [];
+  if (from.rocketmq === null || to.rocketmq === null) return [];
+  if (from.rocketmq === to.rocketmq) {
+    const hasFixedRoles = servers.some(
+      ({ role, file }) => role === 'broker' && roleModeOf(settingsOf(file)) === 'fixed',
+    );
+    return hasFixedRoles ? [outOfNameservers(upgrade) ?? []].flat() : [];
+  }
   const direct = planFor(upgrade);
   if (direct !== null) return [`These files fit the plan ${direct.name}: ${direct.title}.`];
   if (gt(from.rocketmq, to.rocketmq)) return wayBack(upgrade, planFor);

@@ -137,15 +137,16 @@ function goalsText(goals: readonly Goal[]): string {
 function noPlanText(upgrade: Upgrade, fits: readonly PlanFit[], open: readonly Goal[]): string {
   const { from, to } = upgrade;
   const said = `No upgrade plan fits these files from ${from.name} to ${to.name}`;
+  const { plan, reasons, needs } = closestPlanFit(fits, upgrade);
+  const closest = [`The closest plan is ${plan.name}: ${plan.title}. It does not fit:`, ...reasons].join('\n  ');
   if (open.length > 0)
     return [
       `${said} yet. With more files, these goals are possible:\n\n${goalsText(open)}`,
+      ...(needs === null ? [closest] : []),
       ...alternativesAdvice(upgrade, planFor),
     ].join('\n\n');
-  const { plan, reasons } = closestPlanFit(fits, upgrade);
   return [
-    `${said}. The closest plan is ${plan.name}: ${plan.title}. It does not fit:`,
-    ...reasons.map((reason) => `  ${reason}`),
+    `${said}. ${closest}`,
     ...alternativesAdvice(upgrade, planFor),
     `\`${switchlabCommand('list', 'plans')}\` lists all plans; --plan <name> explains why a plan does not fit.`,
   ].join('\n');

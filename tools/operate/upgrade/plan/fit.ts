@@ -108,7 +108,7 @@ export const pluralRoleNames: Readonly<Record<Role, string>> = {
  * with other source patches; any other plan needs equal releases. A target's release may be unknown.
  */
 function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to: Target): string | null {
-  if (mayKeepRelease && from.name === to.name) return null;
+  if (mayKeepRelease && from.rocketmq === to.rocketmq) return null;
   const upgrades = [start.namesrv, start.controller, start.broker].includes('from');
   if (!upgrades)
     return from.rocketmq === to.rocketmq

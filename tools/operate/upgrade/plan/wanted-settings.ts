@@ -57,7 +57,8 @@ function placeIn({ for: selector, steps }: PlanStage): number {
  * authorization, which only the user can decide.
  */
 function recommendedSettings({ start }: UpgradePlan, { servers, from, to }: Upgrade): Settings {
-  if (to.rocketmq === null || from.rocketmq === to.rocketmq || start.controller === 'none') return {};
+  const keepsReleaseAndMode = from.rocketmq === to.rocketmq && start.roles === 'elected';
+  if (to.rocketmq === null || keepsReleaseAndMode || start.controller === 'none') return {};
   const given = new Deployment(
     servers.flatMap(({ hasFile, file }) => (hasFile ? file : [])),
     [],

@@ -58,8 +58,7 @@ test('master/slave groups and single masters have a plan for every upgrade', () 
 });
 
 test('with controller files, fixed-role groups get the controller-mode plan or a suggested alternative', () => {
-  const expected = (from: string, to: string) =>
-    lt(from, '5.0.0') && gte(to, '5.1.1') ? 'cluster-to-controller-mode' : null;
+  const expected = (_from: string, to: string) => (gte(to, '5.1.1') ? 'cluster-to-controller-mode' : null);
   walk(sampleServers(['production-4.9', ...controllers]), '4.5.0', expected);
 });
 
