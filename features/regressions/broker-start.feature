@@ -14,8 +14,9 @@ Feature: What a broker recovers and sets up when it starts
       And the master writes 4 KiB
       When the master is killed
       And the killed controllers restart
-      And that master comes back as master
+      # Only the controller's scan could depose the master after this check. The master itself may begin a new epoch.
       And provided that the group is still in its first epoch
+      And that master comes back as master
       Then only the master is in the SyncStateSet
       And the master writes 16 KiB
       And no acknowledged message is lost

@@ -265,7 +265,7 @@ Feature: Master epochs and logs after a failover
         | allAckInSyncStateSet            | true  |
         | slaveTimeout                    | 500   |
         | controllerHeartBeatTimeoutMills | 10000 |
-      And controllers with scanInactiveMasterInterval=60000
+      And controllers with scanInactiveMasterInterval=600000
       And a group under one controller, with traffic
       And every replica has the topic of the producers
       And the controller is killed
@@ -273,8 +273,9 @@ Feature: Master epochs and logs after a failover
       And the master writes 4 KiB
       When the first replica is killed
       And the controller comes back
-      And the first replica comes back as master
+      # Only the controller's scan could depose the master after this check. The master itself may begin a new epoch.
       And provided that the group is still in its first epoch
+      And the first replica comes back as master
       And the second replica comes back
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
