@@ -32,7 +32,10 @@ export function classify(
   const survivors = survivorsAmong(sightings);
   const [allowances, underLoad] =
     group === undefined ? [] : [new Allowances(group, 1, survivors), new Allowances(group, group.stretch, survivors)];
-  const keptUntilMs = ({ key, isIntact }: Sighting) => (isIntact ? Infinity : (foundMs.get(key) ?? -Infinity));
+  const keptUntilMs = ({ key, isIntact, isCopy }: Sighting) => {
+    if (isIntact) return Infinity;
+    return isCopy ? -Infinity : (foundMs.get(key) ?? -Infinity);
+  };
   const fates = new Map<string, Fate>();
   const [absent, awaited, settles]: [Sighting[], string[], string[]] = [[], [], []];
   for (const sighting of sightings) {

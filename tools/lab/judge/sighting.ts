@@ -18,6 +18,8 @@ export interface Sighting {
   readonly send?: SendReceipt;
   /** No truncation or power loss has taken it from the master's log, so no allowance covers it. A consumer can have got one that is not. */
   readonly isIntact?: boolean;
+  /** It shares its key with the message that it repeats, so a reading that found that key does not show that it survived. */
+  readonly isCopy?: boolean;
   readonly traits?: readonly LossTrait[];
   /** The `id` of its violation, where known issues need one. */
   readonly id?: string;

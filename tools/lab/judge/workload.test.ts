@@ -132,3 +132,30 @@ test('a failover excuses neither a message that was found after it, nor a stored
   assert.equal(checked([first], [{ group }, { group, served: stored(first) }, { group }]).lost, 1);
   assert.equal(checked([popped], [{ group, served: stored(popped) }]).lost, 1);
 });
+
+test('a retry may be lost only where a message that was sent at the same moment may', () => {
+  const periods = [{ event: 'failover', broker: 'b', afterMs: 10_000, untilMs: 20_000, atMs: 20_000 }] as const;
+  const lostOf = (readMs: number, master: string, ...survivors: WorkloadSend[]) => {
+    const group = {
+      name: 'a',
+      history: [{ kind: 'claim', group: 'a', broker: master, masterEpoch: 1, atMs: 0 }],
+      brokers: new Map([
+        ['127.0.0.1:1', 'b'],
+        ['127.0.0.1:2', 'c'],
+      ]),
+      copies: [],
+      tolerance: { of: 'periods', periods },
+    } as const;
+    const reading = {
+      group,
+      served: stored(first, ...survivors),
+      deliveries: stored(...survivors),
+      failed: [{ ...stored(first)[0]!, readMs }],
+    };
+    return checked([first, ...survivors], [reading, { ...reading, needsDelivery: true }]).lost;
+  };
+  assert.equal(lostOf(11_000, 'b'), 0);
+  assert.equal(lostOf(9_000, 'b'), 1);
+  assert.equal(lostOf(11_000, 'c'), 1);
+  assert.equal(lostOf(11_000, 'b', sent('quiet', 19, { offsetMsgId: '7F00000100000001000000000000076C' })), 1);
+});

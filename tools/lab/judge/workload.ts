@@ -1,7 +1,18 @@
 // Judges the messages of the production workload, which continues from one reading to the next.
 import type { FailureFields } from '../../base/failure.ts';
 import { contentsKept } from './history/contents.ts';
-import { type Delivery, queueName, type Violation, violationsOf, type SendAttempt, keysOf } from './history/ledger.ts';
+import {
+  type Delivery,
+  queueName,
+  type Violation,
+  violationsOf,
+  type SendAttempt,
+  type SendReceipt,
+  keysOf,
+  storedBy,
+} from './history/ledger.ts';
+import { masterTerms } from './history/master-terms.ts';
+import { arrivalMs } from './invariants/checker.ts';
 import { Allowances } from './allowance.ts';
 import { redeliveryMs, overtakenMs, passedIn } from './deadlines.ts';
 import type { Judgement } from './account.ts';
@@ -56,7 +67,8 @@ const isRolledBack = ({ decision }: WorkloadSend) => decision === 'ROLLBACK_MESS
 
 export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: Earlier): Judgement {
   const { sends, deliveries, served, untilMs, expiredBelow = 0, truncated, isDrained, consumedSinceMs = 0 } = reading;
-  const [stored, consumed, sentBack] = [keysOf(served), keysOf(deliveries), keysOf(reading.failed ?? [])];
+  const [stored, consumed] = [keysOf(served), keysOf(deliveries)];
+  const sentBackMs = new Map(reading.failed?.map(({ key, readMs }) => [key, readMs]));
   const [isPassed, isOvertaken] = [passedIn(served), overtakenIn(reading)];
   // A transaction check or a POP redelivery takes longer than most faults, so a reading between faults leaves out younger ones.
   const dueMsOf = ({ kind, key, answeredMs, dueMs = 0 }: WorkloadSend) => {
@@ -77,7 +89,8 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
     if ((earlier.places.get(key) ?? Infinity) < expiredBelow || (consumed.has(key) && (isDrained || stored.has(key))))
       return plain('found');
     if (stored.has(key) && send.kind === 'pop') return { ...held('pop'), isIntact: true };
-    if (owed.has(key) && sentBack.has(key)) return { ...held('retry'), isIntact: true };
+    if (owed.has(key) && sentBackMs.has(key))
+      return { ...held('retry'), send: retryOf(send, sentBackMs.get(key)!, reading), isCopy: true };
     if (stored.has(key))
       return owed.has(key) && send.sentMs >= consumedSinceMs
         ? { key, kind: 'delivery', state: 'missing', id: inOrder.has(key) ? undefined : 'consumer-ahead' }
@@ -88,7 +101,7 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
   const due = sends.filter((send) => send.outcome === 'SEND_OK' && dueMsOf(send) < untilMs);
   const withLog = (send: WorkloadSend): Sighting => {
     const sighting = sightingOf(send);
-    if (!reading.logged?.has(send.key)) return sighting;
+    if (sighting.isCopy || !reading.logged?.has(send.key)) return sighting;
     // A held message is written again when it is due, and an allowed loss can cost that record alone.
     return {
       ...sighting,
@@ -99,6 +112,15 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
   };
   const judgement = classify(due.map(withLog), reading, earlier);
   return { ...judgement, violations: [...judgement.violations, ...wronglyServed(reading)] };
+}
+
+/** A retry is a new message, which the master of that moment stores. Its offset is unknown, but below that of a later send. */
+function retryOf(original: WorkloadSend, atMs: number, { group, sends }: Omit<WorkloadReading, 'atMs'>): SendReceipt {
+  if (group === undefined) return original;
+  const master = masterTerms(group.history, group.name).findLast(({ seenMs }) => seenMs <= atMs)?.broker;
+  const later = sends.find((send) => send.sentMs > atMs + arrivalMs && storedBy(send, group.brokers) === master);
+  const address = [...group.brokers].find(([, name]) => name === master)?.[0];
+  return { ...original, sentMs: atMs, answeredMs: atMs, offsetMsgId: later?.offsetMsgId ?? null, address };
 }
 
 /** Returns whether a message that was sent and due later arrived in the same queue long ago. */
