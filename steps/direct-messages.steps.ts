@@ -4,6 +4,8 @@ import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clien
 import type { DirectKind } from '../tools/lab/actions/clients/direct-kinds.ts';
 import { SentBackMessages } from '../tools/lab/actions/clients/sent-back-messages.ts';
 import { UnreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
+import { ArmedFaults } from '../tools/lab/actions/faults/failpoints.ts';
+import { syncStateSetNames } from '../tools/lab/assertions/roles/sync-state-set.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
@@ -97,6 +99,18 @@ for (const [text, watch] of Object.entries(watches))
       await Promise.all(servers.map((server) => this.trial.with(DirectMessages)[watch](server, seconds * 1000)));
     },
   );
+
+// A master that begins a new epoch when it restarts is the only member, and may deliver its whole log.
+Then(
+  'the master is alone in the SyncStateSet, or reaches that failpoint and withholds the latest direct messages for {int} s',
+  after('from now on …'),
+  async function (this: SwitchlabWorld, seconds: number) {
+    const { trial } = this;
+    if ((await syncStateSetNames(trial)).length === 1) return await trial.with(ArmedFaults).withdrawLast();
+    await trial.with(ArmedFaults).awaitLast();
+    await trial.with(DirectMessages).assertWithheldBy(await trial.master(), seconds * 1000);
+  },
+);
 
 When(
   'a consumer sends the next direct message back to {who}',

@@ -62,11 +62,11 @@ Feature: What a broker recovers and sets up when it starts
       And every controller is killed
       When the master is killed
       And the killed controllers restart
-      And the old master starts and is held before it proposes a new SyncStateSet
-      And the first replica is the master
-      And provided that the group is still in its first epoch
+      And from now on the first replica is held before it proposes a new SyncStateSet
       And provided that the second replica has not left the SyncStateSet
-      Then the first replica delivers none of the latest direct messages for 2 s
+      And provided that the group is still in its first epoch
+      And that master comes back as master
+      Then the master is alone in the SyncStateSet, or reaches that failpoint and withholds the latest direct messages for 2 s
       When the first replica comes back
       And only the master is in the SyncStateSet
       And the master is sent 3 direct messages

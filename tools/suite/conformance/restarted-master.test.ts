@@ -8,6 +8,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 for (const [file, id] of [
   ['replication/epochs.feature', 'slave-behind-resumed-master'],
   ['regressions/broker-start.feature', 'unconfirmed-messages-at-restart'],
+  ['regressions/broker-start.feature', 'unconfirmed-withheld-after-crash'],
 ] as const)
   test(`${id} checks the epoch just before the master starts, and no scan deposes it afterwards`, () => {
     const scenarios = readFileSync(path.join(projectRoot, 'features', file), 'utf8').split('@id:');

@@ -30,9 +30,14 @@ export async function startIntoFailpoint(
   await Promise.all(servers.map(start));
 }
 
+interface ArmedFault {
+  readonly servers: readonly PlannedServer[];
+  readonly fault: FaultName;
+}
+
 export class ArmedFaults {
   readonly #trial: Trial;
-  readonly #armed: { readonly servers: readonly PlannedServer[]; readonly fault: FaultName }[] = [];
+  readonly #armed: ArmedFault[] = [];
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -45,9 +50,19 @@ export class ArmedFaults {
 
   /** Throws `Inconclusive` if the failpoint that was armed last is not reached. */
   async awaitLast(): Promise<void> {
+    const { servers, fault } = this.#takeLast();
+    await Promise.all(servers.map((server) => injectFault(this.#trial, server, fault)));
+  }
+
+  async withdrawLast(): Promise<void> {
+    const { servers, fault } = this.#takeLast();
+    await Promise.all(servers.map((server) => this.#trial.cluster.clear(server, fault)));
+  }
+
+  #takeLast(): ArmedFault {
     const last = this.#armed.pop();
     if (last === undefined) throw new ScenarioError('No earlier step begins with "from now on".');
-    await Promise.all(last.servers.map((server) => injectFault(this.#trial, server, last.fault)));
+    return last;
   }
 
   /** A scenario that does not wait for its failpoint could pass without having reached it. */
