@@ -38,7 +38,7 @@ Feature: Which replica becomes master
   @CTL-CFG-08
   Rule: Unclean election promotes a replica that missed messages, which are then lost
 
-    @id:unclean-election @guide
+    @id:unclean-election @guide @gate
     Scenario: a slave that missed messages is elected with enableElectUncleanMaster=true
       Given brokers that wait for every in-sync replica
       And controllers with enableElectUncleanMaster=true

@@ -259,7 +259,7 @@ Feature: Master epochs and logs after a failover
   @CTL-PAR-10
   Rule: A slave catches up with a master that has restarted in the same epoch
 
-    @id:slave-behind-resumed-master
+    @id:slave-behind-resumed-master @gate
     Scenario: a slave that is behind rejoins a master that restarted before the controller replaced it
       Given brokers with the settings
         | allAckInSyncStateSet            | true  |
