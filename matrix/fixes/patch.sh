@@ -1,6 +1,5 @@
 #!/bin/sh
 # Applies the patches in series/ to Apache RocketMQ's sources, which Maven downloads. See docs/patches.md.
-# For developers, the word "drafts" in place of the issues adds drafts/, whose files replace those of the same name.
 set -eu
 export LC_ALL=C
 release=5.5.1
@@ -35,16 +34,15 @@ sha256() {
   if command -v sha256sum > /dev/null; then sha256sum; else shasum -a 256; fi | cut -d ' ' -f 1
 }
 
-# Whether standard input has the hash that a checksums.txt lists under this name.
+# Whether standard input has the hash that checksums.txt lists under this name.
 has_checksum() {
-  grep -qxF "$(sha256)  $1" "$here"/*/checksums.txt
+  grep -qxF "$(sha256)  $1" "$here/series/checksums.txt"
 }
 
 select_patches() {
   mkdir selected
-  if [ $# = 0 ] || [ "$*" = drafts ]; then
+  if [ $# = 0 ]; then
     cp "$here"/series/*.edit selected
-    for patch in "$here"/drafts/*.edit; do [ $# = 0 ] || [ ! -f "$patch" ] || cp -f "$patch" selected; done
   else
     for issue; do
       grep -lxF "Fixes: $issue" "$here"/series/*.edit > matches || fail "There is no patch for \"$issue\". --help lists the issues."
@@ -230,7 +228,7 @@ case ${1:-} in
     printf '\nBuild %s is written to %s\n' "$(series_digest)" "$to"
     echo 'Set allAckInSyncStateSet=true and timerEnableRetryUntilSuccess=true on every broker. No configuration file was changed.'
     ;;
-  '' | -* | drafts) fail "$(usage)" ;;
+  '' | -*) fail "$(usage)" ;;
   *)
     select_patches "$1"
     fetch_sources

@@ -23,8 +23,8 @@ test('without ids, the fixes of the issues that the release has are selected', (
 });
 
 test('rules are used only where no patch applies', () => {
-  const fixes = [since54, 'learner-becomes-master'];
-  assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.1').new, fixes), [fixFile('learner-becomes-master')]);
+  const fixes = [since54, 'acting-master-drops-timers'];
+  assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.1').new, fixes), [fixFile('acting-master-drops-timers')]);
   assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.0').new, fixes), fixes.map(fixFile));
   assert.throws(() => select('recopied-log-not-queued', 'apache:5.3.3'), /is a source patch/);
 });
@@ -43,14 +43,13 @@ test('"patches" selects the whole series and no rules, and only where the series
   assert.throws(() => select('patches', 'apache:5.5.0'), /needs --target 5\.5\.1/);
 });
 
-test('"drafts" selects a build that rules out the issues of its patches, and that cannot be published', () => {
-  const [target, fixes] = [parseTargets('apache:5.5.1').new, select('drafts', 'apache:5.5.1')];
+test('the whole series rules out the issues of its patches, also simulated ones, and can be published', () => {
+  const [target, fixes] = [parseTargets('apache:5.5.1').new, select('patches', 'apache:5.5.1')];
   const patches = patchedIssues([target], { fixes });
   const build = { release: '5.5.1', fixes, patches, series: seriesOf(target, { fixes }) };
-  assert.deepEqual([fixFilesFor(target, fixes), hasRules(build), isSuperseded(build)], [[], false, true]);
+  assert.deepEqual([fixFilesFor(target, fixes), hasRules(build), isSuperseded(build)], [[], false, false]);
   for (const id of ['recopied-log-not-queued', 'split-handshake-loses-slave-id'])
     assert.ok(ruledOutIssues([target], { fixes }).includes(id), id);
   const issues = new Set([...knownIssues(), ...simulatedIssues()].map(({ id }) => id));
   for (const id of patches) assert.ok(issues.has(id), id);
-  assert.throws(() => select('drafts', 'apache:5.5.0'), /needs --target 5\.5\.1/);
 });

@@ -7,7 +7,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
-import { drafts, sourcePatches } from '../../model/known-issues/patches.ts';
+import { sourcePatches } from '../../model/known-issues/patches.ts';
 import { simulatedIssuesOf } from '../../model/known-issues/simulated-issues.ts';
 import { patchesFor } from './patched-release.ts';
 import { inheritedRelease, type Target } from './target.ts';
@@ -51,7 +51,7 @@ function hasIssue(target: Target, id: string): boolean {
 
 /**
  * Resolves the value of `--fixes` to ids. Throws `SetupError` for a fix that does not exist or that no target needs.
- * @param asked ids separated by commas, `patches` for all source patches and no rules, `drafts`, or true for all fixes that a target needs
+ * @param asked ids separated by commas, `patches` for all source patches and no rules, or true for all fixes that a target needs
  */
 export function selectFixes(asked: string | true, targets: readonly Target[]): string[] {
   const all = selectableIds();
@@ -60,10 +60,6 @@ export function selectFixes(asked: string | true, targets: readonly Target[]): s
   if (asked === true) {
     if (needed.length > 0) return needed;
     throw new SetupError(`No fix applies to ${names}. Fixes are for Apache releases, such as --target apache:5.5.1.`);
-  }
-  if (asked === drafts) {
-    if (targets.some((target) => patchesFor(target, [drafts]).length > 0)) return [drafts];
-    throw new SetupError(`--fixes drafts needs --target ${fixedRelease}.`);
   }
   const ids =
     asked === 'patches' ? sourcePatches().flatMap(({ fixes }) => fixes) : asked.split(',').map((id) => id.trim());

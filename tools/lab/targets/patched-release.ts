@@ -7,7 +7,7 @@ import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
-import { draftedPatches, drafts, type SourcePatch, sourcePatches } from '../../model/known-issues/patches.ts';
+import { type SourcePatch, sourcePatches } from '../../model/known-issues/patches.ts';
 import { cacheFolder } from '../machine/folders.ts';
 import { withLock } from '../machine/lock.ts';
 import { removeOwned } from '../machine/ownership.ts';
@@ -22,14 +22,13 @@ const buildMs = 600_000;
 /** The patches by which a target gets these fixes. A distribution gets none, because it may have other code. */
 export function patchesFor({ name }: Target, fixes: readonly string[]): SourcePatch[] {
   if (name !== `apache:${fixedRelease}`) return [];
-  if (fixes.includes(drafts)) return draftedPatches();
   return sourcePatches().filter((patch) => patch.fixes.some((id) => fixes.includes(id)));
 }
 
 /** Returns the folder of the build. Throws `SetupError`. @param target the unchanged release, prepared */
 export async function buildPatchedRelease(target: Target, fixes: readonly string[]): Promise<string> {
   const [lib, patches] = [target.jars!, patchesFor(target, fixes)];
-  const selection = fixes.includes(drafts) ? [drafts] : patches.flatMap((patch) => patch.fixes);
+  const selection = patches.flatMap((patch) => patch.fixes);
   const hash = createHash('sha256').update(readdirSync(lib).join());
   for (const file of [script, ...patches.map((patch) => patch.file)])
     hash.update(readFileSync(path.join(projectRoot, file)));

@@ -1,6 +1,6 @@
 // Identifies the code that the servers of a recorded run, search or failover ran.
 import { z } from 'zod';
-import { drafts, fixedRelease, seriesDigest } from './patches.ts';
+import { fixedRelease, seriesDigest } from './patches.ts';
 
 export const buildFields = {
   /** The known issues that `--fixes` named. */
@@ -20,8 +20,7 @@ export interface Build {
 
 export const isStock = ({ fixes, patches }: Build): boolean => fixes === undefined && patches === undefined;
 
-export const hasRules = ({ fixes = [], patches = [] }: Build): boolean =>
-  fixes.some((id) => id !== drafts && !patches.includes(id));
+export const hasRules = ({ fixes = [], patches = [] }: Build): boolean => fixes.some((id) => !patches.includes(id));
 
 /** Whether a build has other patches than today's series, so that its results say nothing about that series. */
 export const isSuperseded = ({ patches, series }: Build): boolean => patches !== undefined && series !== seriesDigest();

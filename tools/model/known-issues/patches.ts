@@ -25,16 +25,6 @@ export function sourcePatches(): readonly SourcePatch[] {
   return read;
 }
 
-/** The value of `--fixes`, and then the only entry of a run's fixes, that selects `draftedPatches`. */
-export const drafts = 'drafts';
-
-/** The series with `matrix/fixes/drafts`, whose files replace those of the same name. Its digest prevents publishing. */
-export function draftedPatches(): SourcePatch[] {
-  const all = [...sourcePatches(), ...globSync('matrix/fixes/drafts/*.edit', { cwd: projectRoot }).map(readPatch)];
-  const byName = new Map(all.map((patch) => [path.basename(patch.file), patch]));
-  return [...byName.keys()].sort().map((name) => byName.get(name)!);
-}
-
 let digest: string | undefined;
 
 /** Identifies a build: the start of the SHA-256 of its patches, in order. `patch.sh` writes the same into the jars. */

@@ -8,10 +8,11 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { skipWithout } from '../../lab/machine/needs.fixture.ts';
 import { jarsOfArtifact } from '../../lab/targets/apache-library.ts';
+import { selectFixes } from '../../lab/targets/fixes.ts';
 import { patchesIn } from '../../lab/targets/patched-jars.ts';
 import { buildPatchedRelease } from '../../lab/targets/patched-release.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { draftedPatches, drafts, fixedRelease, seriesDigest } from '../../model/known-issues/patches.ts';
+import { fixedRelease, seriesDigest } from '../../model/known-issues/patches.ts';
 
 const classMs = 300_000;
 
@@ -38,9 +39,9 @@ function defineTests(sources: readonly string[]): void {
     jars = {
       junit: await jarsOfArtifact({ group: 'junit', artifact: 'junit', version: '4.13.2' }),
       stock: target.jars!,
-      patched: path.join(await buildPatchedRelease(target, [drafts]), 'lib'),
+      patched: path.join(await buildPatchedRelease(target, selectFixes('patches', [target])), 'lib'),
     };
-    assert.equal(patchesIn(jars.patched).series, seriesDigest(draftedPatches()));
+    assert.equal(patchesIn(jars.patched).series, seriesDigest());
     const options = ['--release=8', '-proc:none', '-cp', classPath(jars.stock), '-d', folder.path];
     await execa('javac', [...options, ...sources], { cwd: projectRoot });
   });
@@ -59,7 +60,7 @@ function defineTests(sources: readonly string[]): void {
   }
 
   for (const file of sources.filter((one) => one.endsWith('Test.java')))
-    void test(`${path.parse(file).name} passes with the series and its drafts, and fails without them`, async () => {
+    void test(`${path.parse(file).name} passes with the series, and fails without it`, async () => {
       const name = /\/java\/(.+)\.java$/.exec(file)![1]!.replaceAll('/', '.');
       assert.match(await junit(jars.patched, name), /^OK \(\d+ tests?\)/m);
       assert.match(await junit(jars.stock, name), /^FAILURES!!!/m);
