@@ -12,6 +12,7 @@ import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.junit.Test;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotEquals;
 
 public class RecordEmptyEpochsTest extends ReplicaTestBase {
     @Test
@@ -56,21 +57,45 @@ public class RecordEmptyEpochsTest extends ReplicaTestBase {
     /** Shakes hands as a slave that has refused every later epoch. */
     private static long truncationPointInFirstEpoch(DefaultMessageStore master, long logEnd) throws Exception {
         try (Socket slave = new Socket("127.0.0.1", master.getMessageStoreConfig().getHaListenPort())) {
-            slave.getOutputStream().write(ByteBuffer.allocate(16).putInt(HAConnectionState.HANDSHAKE.ordinal()).putInt(0).putLong(2).array());
-            DataInputStream response = new DataInputStream(slave.getInputStream());
-            ByteBuffer header = ByteBuffer.allocate(AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE);
-            response.readFully(header.array());
-            List<EpochEntry> epochs = new ArrayList<>();
-            while (epochs.size() < header.getInt(4) / AutoSwitchHAConnection.EPOCH_ENTRY_SIZE) {
-                epochs.add(new EpochEntry(response.readInt(), response.readLong()));
-            }
-            slave.getOutputStream().write(ByteBuffer.allocate(12).putInt(HAConnectionState.TRANSFER.ordinal()).putLong(0).array());
-            response.readInt();
+            List<EpochEntry> epochs = shakeHands(slave);
+            new DataInputStream(slave.getInputStream()).readInt();
             EpochFileCache theirs = new EpochFileCache();
             theirs.initCacheFromEntries(epochs);
             EpochFileCache ours = new EpochFileCache();
             ours.appendEntry(new EpochEntry(1, 0, logEnd));
             return ours.findConsistentPoint(theirs);
+        }
+    }
+
+    /** Returns the master's epochs, and asks for its whole log. */
+    private static List<EpochEntry> shakeHands(Socket slave) throws Exception {
+        slave.getOutputStream().write(ByteBuffer.allocate(16).putInt(HAConnectionState.HANDSHAKE.ordinal()).putInt(0).putLong(2).array());
+        DataInputStream response = new DataInputStream(slave.getInputStream());
+        ByteBuffer header = ByteBuffer.allocate(AutoSwitchHAConnection.HANDSHAKE_HEADER_SIZE);
+        response.readFully(header.array());
+        List<EpochEntry> epochs = new ArrayList<>();
+        while (epochs.size() < header.getInt(4) / AutoSwitchHAConnection.EPOCH_ENTRY_SIZE) {
+            epochs.add(new EpochEntry(response.readInt(), response.readLong()));
+        }
+        slave.getOutputStream().write(ByteBuffer.allocate(12).putInt(HAConnectionState.TRANSFER.ordinal()).putLong(0).array());
+        return epochs;
+    }
+
+    @Test
+    public void framesSkipAnEpochThatEndedEmpty() throws Exception {
+        DefaultMessageStore master = promote(open(1), 1, 1L);
+        put(master, 1);
+        long end = put(promote(promote(master, 2, 1L), 3, 1L), 1);
+        try (Socket slave = new Socket("127.0.0.1", master.getMessageStoreConfig().getHaListenPort())) {
+            shakeHands(slave);
+            DataInputStream frames = new DataInputStream(slave.getInputStream());
+            ByteBuffer header = ByteBuffer.allocate(AutoSwitchHAConnection.TRANSFER_HEADER_SIZE);
+            for (long received = 0; received < end; received += header.getInt(4)) {
+                frames.readFully(header.array());
+                frames.readFully(new byte[header.getInt(4)]);
+                assertNotEquals(2, header.getInt(16));
+            }
+            assertEquals(3, header.getInt(16));
         }
     }
 
