@@ -7,6 +7,7 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.junit.Test;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 public class DurableTruncationTest extends ReplicaTestBase {
@@ -72,5 +73,17 @@ public class DurableTruncationTest extends ReplicaTestBase {
         // Only a clean stop deletes this file.
         Files.write(file(1, "commitlog/" + UtilAll.offset2FileName(2 * 8192)).toPath(), new byte[8192]);
         assertTrue(open(1).getMaxPhyOffset() <= 8192);
+    }
+
+    @Test
+    public void secondBrokerLeavesTheFilesOfARunningOneAlone() throws Exception {
+        DefaultMessageStore running = promote(open(1), 1, 1L);
+        long scanned = put(running, 2);
+        put(running, 1);
+        awaitEntries(running, 3);
+        // The second broker's scan of the log ends before the message that is being written.
+        running.getCommitLog().getMappedFileQueue().getFirstMappedFile().sliceByteBuffer().putLong((int) scanned, 0);
+        assertThrows(IllegalStateException.class, () -> open(1));
+        assertEquals(scanned, running.getCommitLogOffsetInQueue(TOPIC, 0, 2));
     }
 }
