@@ -38,4 +38,12 @@ public class ExactFlushPositionTest extends ReplicaTestBase {
         store.getRunningFlags().makeFenced(true);
         assertEquals(put(store, 3), store.flush());
     }
+
+    @Test
+    public void flushesWhileItsDiskCountsAsFull() throws Exception {
+        settings = config -> config.setEnableRunningFlagsInFlush(true);
+        DefaultMessageStore store = promote(open(1), 1, 1L);
+        store.getRunningFlags().getAndMakeDiskFull();
+        assertEquals(put(store, 3), store.flush());
+    }
 }
