@@ -5,8 +5,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -41,6 +43,7 @@ public abstract class BrokerGroupTestBase {
     Consumer<MessageStoreConfig> settings = config -> { };
     ControllerManager controller;
     private final List<BrokerController> brokers = new ArrayList<>();
+    private final Map<String, Integer> ports = new HashMap<>();
     private final int controllerPort = freePort();
 
     @After
@@ -72,7 +75,7 @@ public abstract class BrokerGroupTestBase {
         }
     }
 
-    /** Starts a broker on the files that an earlier one of this name has left. */
+    /** Starts a broker on the files and the port that an earlier one of this name has left. */
     BrokerController start(String name) throws Exception {
         MessageStoreConfig store = new MessageStoreConfig();
         store.setStorePathRootDir(folder.getRoot() + "/" + name);
@@ -96,7 +99,7 @@ public abstract class BrokerGroupTestBase {
         config.setReviveQueueNum(1);
         NettyServerConfig server = new NettyServerConfig();
         server.setBindAddress("127.0.0.1");
-        server.setListenPort(freePort());
+        server.setListenPort(ports.computeIfAbsent(name, unused -> freePort()));
         BrokerController broker = new BrokerController(config, server, new NettyClientConfig(), store);
         assertTrue(broker.initialize());
         brokers.add(broker);

@@ -38,4 +38,23 @@ public class RestoreLogEndTest extends BrokerGroupTestBase {
         await("a master", restarted.getReplicasManager()::isMasterState);
         assertEquals(100, restarted.getMessageStore().getMaxOffsetInQueue(TOPIC, 0));
     }
+
+    @Test
+    public void shorterLogIsNotElectedWhileTheFormerMasterWaitsForIt() throws Exception {
+        settings = config -> config.setAllAckInSyncStateSet(false);
+        BrokerController master = startMaster();
+        BrokerController slave = start("second");
+        slave.getMessageStore().updateHaMasterAddress(master.getHAServerAddr());
+        await("two members", () -> master.getReplicasManager().getSyncStateSet().getSyncStateSet().size() == 2);
+        stopController();
+        stop(slave);
+        assertTrue(master.getMessageStore().putMessage(message(master)).isOk());
+        stop(master);
+        Files.createFile(folder.getRoot().toPath().resolve("first/abort"));
+        startController();
+        BrokerController longer = start("first");
+        BrokerController shorter = start("second");
+        await("both roles", () -> !longer.isIsolated() && !shorter.isIsolated());
+        assertTrue(longer.getReplicasManager().isMasterState());
+    }
 }
