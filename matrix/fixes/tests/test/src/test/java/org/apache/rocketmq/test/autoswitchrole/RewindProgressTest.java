@@ -47,6 +47,18 @@ public class RewindProgressTest extends ProgressTestBase {
     }
 
     @Test
+    public void savesNothingForOrdinarySends() throws Exception {
+        BrokerController master = startMaster();
+        File file = new File(folder.getRoot(), "first/config/safeProgress");
+        await("the first save", file::exists);
+        Thread.sleep(3000);
+        long savedAt = file.lastModified();
+        assertTrue(master.getMessageStore().putMessage(message(master)).isOk());
+        Thread.sleep(3000);
+        assertEquals(savedAt, file.lastModified());
+    }
+
+    @Test
     public void stopsWaitingForASlaveThatSendsDoNotNeed() throws Exception {
         settings = config -> config.setAllAckInSyncStateSet(false);
         BrokerController master = startMaster();
