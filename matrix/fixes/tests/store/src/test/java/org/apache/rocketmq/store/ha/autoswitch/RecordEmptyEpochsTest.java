@@ -54,6 +54,16 @@ public class RecordEmptyEpochsTest extends ReplicaTestBase {
         assertEquals(0, truncationPointInFirstEpoch(promote(master, 3, 1L), end));
     }
 
+    @Test
+    public void unpatchedSlaveKeepsAnEpochThatBeganWithoutAHandshake() throws Exception {
+        DefaultMessageStore master = promote(open(1), 1, 1L);
+        follow(open(2), master);
+        ha(master).changeToMasterWhenLastRoleIsMaster(3);
+        long end = put(master, 3);
+        await("the report", () -> ha(master).getPush2SlaveMaxOffset().get() == end);
+        assertEquals(end, truncationPointInFirstEpoch(master, end));
+    }
+
     /** Shakes hands as a slave that has refused every later epoch. */
     private static long truncationPointInFirstEpoch(DefaultMessageStore master, long logEnd) throws Exception {
         try (Socket slave = new Socket("127.0.0.1", master.getMessageStoreConfig().getHaListenPort())) {
