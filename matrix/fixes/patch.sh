@@ -12,7 +12,7 @@ Usage: sh patch.sh --distribution <folder> <copy> [issue...]   writes a patched 
        sh patch.sh --series [issue...]                         prints the patches and their tests for "git am"
        sh patch.sh <issue> [<jars> <folder>]                   prints one fix for "git apply", and compiles its classes
 
-Without issues, all patches apply. Needs a JDK and mvn. The issues are:
+Without issues, all patches apply. A patch brings those that it relies on. Needs a JDK and mvn. The issues are:
 $(sed -n 's/^Fixes: /  /p' "$here"/series/*.edit | sort -u)
 END
 }
@@ -39,15 +39,26 @@ has_checksum() {
   grep -qxF "$(sha256)  $1" "$here/series/checksums.txt"
 }
 
+select_issue() (
+  cd "$here/series"
+  matches=$(grep -lxF -- "Fixes: $1" *.edit) || fail "There is no patch for \"$1\". --help lists the issues."
+  for patch in $matches; do select_patch "$patch"; done
+)
+
+# Follows the rule of selectPatches in tools/model/known-issues/patches.ts.
+select_patch() (
+  [ ! -f "$work/selected/$1" ] || return 0
+  cp "$here/series/$1" "$work/selected"
+  for needed in $(sed -n "s/^${1%.edit} //p" "$here/needs.txt"); do select_patch "$needed.edit"; done
+  for issue in $(sed -n 's/^Fixes: //p' "$here/series/$1"); do select_issue "$issue"; done
+)
+
 select_patches() {
   mkdir selected
   if [ $# = 0 ]; then
     cp "$here"/series/*.edit selected
   else
-    for issue; do
-      grep -lxF "Fixes: $issue" "$here"/series/*.edit > matches || fail "There is no patch for \"$issue\". --help lists the issues."
-      while IFS= read -r patch; do cp -f "$patch" selected; done < matches
-    done
+    for issue; do select_issue "$issue"; done
   fi
   modules=$({ printf 'broker\nstore\n' && files_of selected/*.edit; } | cut -d / -f 1 | sort -ru)
 }
@@ -226,6 +237,7 @@ case ${1:-} in
     unfinished=
     print_notice
     printf '\nBuild %s is written to %s\n' "$(series_digest)" "$to"
+    [ ! -f "patched/rocketmq-controller-$release.jar" ] || echo 'Install it on the controllers too, and on NameServers that embed one.'
     echo 'Set allAckInSyncStateSet=true and timerEnableRetryUntilSuccess=true on every broker. No configuration file was changed.'
     ;;
   '' | -*) fail "$(usage)" ;;

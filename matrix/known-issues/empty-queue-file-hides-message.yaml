@@ -20,11 +20,6 @@ analysis:
     - A replica stores the first message of a queue file, and loses power before it has flushed the message or the file.
     - Recovery leaves an entry of zeros in that file. The replica copies the message again, and rejoins the SyncStateSet.
     - The position of a later entry is taken, so the replica drops it. Once the replica is elected, consumers do not get that message.
-  patchLimits: >-
-    It does not repair a queue that already has such an entry, and leaves batch consume queues as they are. By the source, a queue starts
-    again at offset 0 if the empty file was its only one, because all earlier messages had expired. If that broker becomes master, the other replicas
-    then drop the queue's new entries. A file that has lost only some of its
-    pages can still be wrong, as without the patch.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
 searched: 2026-12-30
 proof:

@@ -25,7 +25,7 @@ analysis:
     - The slave is elected later, and serves the message without its keys and tag. Consumers of that tag skip it.
   reproduction: |-
     The scenario below zeroes the properties in the file of a killed slave. `slave-stopped-mid-message` edits no file: it throttles
-    replication, and stops the slave with SIGTERM during a message with 16 kB of properties. It also fails with the source patches.
+    replication, and stops the slave with SIGTERM during a message with 16 kB of properties.
   fixLimits: >-
     It is a heuristic, and misses a torn message that old bytes follow. It does not cover the recovery after a clean stop.
 references: [https://github.com/apache/rocketmq/issues/7437]

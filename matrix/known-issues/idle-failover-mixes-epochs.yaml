@@ -25,11 +25,10 @@ analysis:
     - If A has stored messages meanwhile, the lists of both still match, and A keeps them in place of those of B.
     - A rejoins the SyncStateSet and is elected. It lacks B's first messages, and truncates the later ones, whose first is incomplete.
   reproduction: |-
-    The scenario below shows the wrong epoch lists. `empty-epoch-loss` shows the loss, also with the source patches. It holds the master at a
+    The scenario below shows the wrong epoch lists. `empty-epoch-loss` shows the loss. It holds the master at a
     failpoint, so it does not tell how often that happens.
   fixLimits: >-
-    By the source, slaves without the fix refuse the new epoch entries. Mixed groups were not tested. A complete fix lets a slave
-    announce in its handshake that it accepts empty epochs.
+    By the source, slaves without the fix refuse the new epoch entries. Mixed groups were not tested.
 references: [https://github.com/apache/rocketmq/pull/9942]
 proof:
   scenario: two-idle-failovers

@@ -32,7 +32,7 @@ analysis:
   reproduction: |-
     The scenario shows a second way for a learner to be elected, which loses nothing: it registers first in a new group.
   fixLimits: >-
-    The second rule makes the controllers count a healthy learner as dead. A complete fix needs a field in the protocol.
+    The second rule makes the controllers count a healthy learner as dead.
 references: [https://github.com/apache/rocketmq/issues/10013, https://github.com/apache/rocketmq/pull/10014]
 proof:
   scenario: learner-registers-first

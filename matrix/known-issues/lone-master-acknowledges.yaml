@@ -49,10 +49,6 @@ analysis:
 
     The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912; RocketMQ opens 10912 and 11912 on all interfaces. Logs and
     stores stay in `run-*`.
-  patchLimits: >-
-    By the source, if a proposal to add a slave never reaches the controller and that slave then dies, sends time out until a slave joins or
-    an election happens, as without the patch. A slave is still checked before the master begins to wait for it, so it can miss a message
-    that is acknowledged between the two steps.
 references: [https://github.com/apache/rocketmq/pull/9897, https://github.com/apache/rocketmq/issues/5663]
 searched: 2026-12-30
 introducedBy: 9897

@@ -35,4 +35,3 @@ shows:
       - { kind: violation, check: [given-out-stays, one-value-per-place], undisturbed: true }
 note: >-
   None of these messages was acknowledged. In 5.0.0 and 5.1.0 they could be, which is CTL-REG-05.
-  A fix would count the proposed members too, and bring the confirm offset up to date before it proposes one.

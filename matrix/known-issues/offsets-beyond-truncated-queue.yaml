@@ -19,5 +19,5 @@ cause: >-
   offsets. On a master that has such an offset, as its own or as a copy, new messages get the positions that consumers have already passed.
 references: [https://github.com/apache/rocketmq/issues/4771]
 note: >-
-  The report describes the same effect after an unclean election. The search saw it once, with a POP consumer on a patched build. The cause is read from that run's records and from unpatched code, and was
+  The report describes the same effect after an unclean election. The search saw it once, with a POP consumer on an earlier patched build. The cause is read from that run's records and from unpatched code, and was
   not proven by removing it. With allAckInSyncStateSet=true, lone-master-gives-out-unconfirmed remains.

@@ -21,8 +21,6 @@ analysis:
     - It does not fit there either. The broker stores nothing, and answers `SEND_OK`.
   fixLimits: >-
     Each refused message still uses up log files.
-  patchLimits: >-
-    Each refused message still uses up log files.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 searched: 2026-12-30
 requirement: CTL-REG-70

@@ -19,13 +19,6 @@ analysis:
     - A consumer takes a message with POP, and does not acknowledge it. The master restarts, and is elected again.
     - The message becomes due before the store accepts writes. The store refuses the redelivery, and then the new checkpoint.
     - The broker commits the revive offset all the same, and never reads the old checkpoint again.
-  patchLimits: >-
-    By the source, a redelivery can still be lost if reading the message throws or is asynchronous, as with tiered storage, if the master
-    fails before a slave has all new checkpoints, or on a slave that acts as master. While the store refuses a checkpoint, the other
-    redeliveries of its revive queue wait, which is up to two hours if a low `timerMaxDelaySec` is the reason. A kept checkpoint that is
-    overdue when it is written bypasses the timer. It can overtake acknowledgements that wait there, whose messages are then redelivered.
-    If the store has taken only some new checkpoints of a batch, a restart or demotion can lose the others, because the one for the first
-    message replaces the old checkpoint in the next scan.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/PopReviveService.java]
 searched: 2026-12-30
 proof:

@@ -29,8 +29,6 @@ analysis:
   fixLimits: >-
     **It closes only part of the race.** It checks the role before the send takes its locks. With all rules, a send that was held at the
     first lock cost 506 and 496 messages in two runs on 5.5.1.
-  patchLimits: >-
-    A send that hangs within its queue lock, such as on a stalled disk, delays the change to slave.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 searched: 2026-12-30
 proof:

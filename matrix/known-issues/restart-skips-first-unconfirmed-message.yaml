@@ -28,9 +28,6 @@ analysis:
   fixLimits: >-
     It dispatches one more unconfirmed message, which [can come back after a truncation](truncated-queue-entries-come-back.md). Recovery
     should stop at the confirm offset instead, as it does after a crash.
-  patchLimits: >-
-    By the source, it does not wait for the threads of `enableBuildConsumeQueueConcurrently`. While writes to RocksDB queues fail, a
-    promotion or a truncation waits for them.
 references: [https://github.com/apache/rocketmq/pull/8915, https://github.com/apache/rocketmq/pull/6618]
 searched: 2026-12-30
 proof:

@@ -19,5 +19,5 @@ shows:
     failure:
       - { kind: violation, check: [replica-log], id: [differs], fields: { after: '(?!.*epoch file).*log older.*' } }
 note: >-
-  The search saw it once, on a patched build. The cause is read from that run's logs, and was not proven by removing it. RocketMQ does not
+  The search saw it once, on an earlier patched build. The cause is read from that run's logs, and was not proven by removing it. RocketMQ does not
   promise that the parts of a store can be restored separately. 5.0.0 does not log the lines by which the lab recognizes it.

@@ -23,8 +23,7 @@ analysis:
     - B finds no epoch with the same number and start in both lists, and never replicates again.
   fixLimits: >-
     **By the source, it can turn a refusal into a silent divergence.** If a master loses the end of its log, writes new messages, and
-    restarts again before its slave returns, their epochs match although their bytes differ. A complete fix begins a new epoch at each
-    restart.
+    restarts again before its slave returns, their epochs match although their bytes differ.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 searched: 2026-12-30
 proof:

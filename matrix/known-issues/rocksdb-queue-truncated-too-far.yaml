@@ -15,5 +15,5 @@ cause: >-
   The search for the new end of a queue stops at the entry of the first truncated message, before it has found the last entry to keep.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.1/store/src/main/java/org/apache/rocketmq/store/queue/RocksDBConsumeQueueTable.java]
 note: >-
-  Seen on a single store, with tools/suite/planted/StoreProbe.java; no scenario reproduces it in a cluster. The third source patch removes
+  Seen on a single store, with tools/suite/planted/StoreProbe.java; no scenario reproduces it in a cluster. Source patch 25 removes
   it there. The range of releases was derived from the source.

@@ -40,4 +40,3 @@ note: >-
   The retry that upgrade-controllers/controllers-out-of-nameservers lost on 5.3.3 fits too: a replaced master accepts retries until it learns
   of the election. With a forced election (heartbeats-skip-returning-controller) and a retry of every delayed message, that plan lost 3 retries,
   and none with the fix (one run each). The published result stays unexplained, because its logs were not kept.
-  A fix would wait for the replicas as an ordinary send does, without blocking the thread.

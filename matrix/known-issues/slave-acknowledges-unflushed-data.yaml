@@ -36,4 +36,3 @@ note: >-
   Without a slow disk, both-replicas-lose-power once lost the last three messages that the slave had acknowledged on 5.3.3, and two on 5.5.1. With a slow
   disk, its last faults lost 41 messages on 5.3.3, and none when the slave flushed before each report (one run each). The two published results
   stay unexplained, because they do not record what the slave had flushed.
-  A fix would make a slave with SYNC_FLUSH flush each transfer before it reports the offset, which adds a flush to every send.

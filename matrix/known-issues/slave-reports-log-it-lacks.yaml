@@ -24,9 +24,6 @@ analysis:
     - A slave returns without its commit log, but with its epoch file.
     - It reports the end of the master's log, and joins the SyncStateSet.
     - It is elected, and has none of the messages.
-  patchLimits: >-
-    By the source, a replica that loses its log and is elected before it has left the SyncStateSet is not covered. For that, a broker
-    would have to tell the controller that its store has changed, which the protocol cannot express.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/EpochFileCache.java]
 searched: 2026-12-30
 proof:

@@ -34,8 +34,6 @@ analysis:
     message. C had not recorded the new epoch. Equal offsets therefore do not show that such a slave is in sync.
   fixLimits: >-
     The handshake still has no timeout, and a slave still accepts connections from other slaves.
-  patchLimits: >-
-    A slave still accepts connections from other slaves, so the patch helps only the brokers that have it.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 searched: 2026-12-30
 proof:

@@ -16,4 +16,4 @@ cause: >-
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/ReplicasInfoManager.java]
 note: >-
   Found in the source; no scenario reproduces it on a release.
-  A fix would begin a new master epoch at each restart, which changes the controller.
+  A fix would begin a new master epoch at each restart. Source patch 15 does that, but was not tested against this issue.

@@ -61,6 +61,6 @@ note: >-
   Only controller mode was tested, but the timer has the same code in the other modes.
   By the source, 5.5.1 ignores timerEnableRetryUntilSuccess if timerRocksDBEnable is set, and releases before 5.3.2 drop due
   messages in fewer cases: see timer-messages-dropped-while-store-busy.
-  The setting has side effects, measured with a full disk on the patched 5.5.1. All due timer messages wait until the store accepts writes.
+  The setting has side effects, measured with a full disk on an earlier patched 5.5.1. All due timer messages wait until the store accepts writes.
   Meanwhile each of the timer's three threads logs its message twice a second. A master that is replaced steps down at once, but keeps
   retrying those three as a slave, and delivers them a second time when it is elected again. A clean stop completes, and loses none.

@@ -22,12 +22,6 @@ analysis:
     - Replication from master A to slave B stalls.
     - Timer messages become due. A writes them to their topics, and B copies the progress of the timer.
     - A fails. B is elected, and continues after those messages.
-  patchLimits: >-
-    It needs `allAckInSyncStateSet=true` and `enableSlaveActingMaster=false`, and does not cover `timerRocksDBEnable`. While
-    a member of the SyncStateSet lags by more than 2.5 s, no slave gets newer progress, not even a healthy one among three replicas. A
-    failover then repeats more deliveries than without the patch. By the source, a former master keeps its own progress until it has copied
-    its successor's, 3 to 12 s later. If it is elected again before that, it skips the truncated deliveries that its successor had not yet
-    repeated and replicated.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
 searched: 2026-12-30
 proof:

@@ -24,11 +24,6 @@ analysis:
     - Master A is cut off, and accepts a timer message.
     - B is elected. A returns, truncates the message, and copies another one to its offset.
     - A is elected again. When the old entry is due, its timer stops.
-  patchLimits: >-
-    The timer log is still not truncated. By the source, a timer message with the offset and size of a truncated one can still be delivered
-    twice if it is overdue on arrival, or if the truncated one had a delay long enough to roll. The old entry then rolls the new message,
-    which also has an entry of its own. That case is worse than without the patch. A restart before the next timer message derives
-    the timer's queue offset from the old entry. It does not cover `timerRocksDBEnable`.
 references: [https://github.com/apache/rocketmq/issues/10668]
 proof:
   scenario: timer-of-truncated-message/default

@@ -18,7 +18,6 @@ analysis:
     - A is master, and checks open transactions.
     - An operator elects B. A sets its role to `SLAVE`, and waits for the check to end.
     - The check retries its write for 60 s. A copies nothing from B until then.
-  patchLimits: It has no effect with `enableSlaveActingMaster`, and does not change the check of `transRocksDBEnable`.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.java]
 searched: 2026-12-30
 proof:

@@ -25,9 +25,6 @@ analysis:
     - A is killed before it copies anything. Recovery finds the old messages, which now count as part of B's epoch.
     - A rejoins the SyncStateSet, and is elected later. It lacks what B acknowledged at those offsets.
   fixLimits: The recorded runs used earlier rules, which wrote the zeros through the mapping instead of the file channel.
-  patchLimits: >-
-    Crash recovery reads the rest of the last log file, and **erases what follows the first damaged message.** Copy the store first if you
-    want to salvage those bytes.
 references: [https://github.com/apache/rocketmq/issues/10666, https://github.com/apache/rocketmq/pull/10816]
 proof:
   scenario: killed-between-truncation-and-copy

@@ -24,9 +24,6 @@ analysis:
     - A is killed before it dispatches the copied messages. Recovery finds the old entries, and skips the messages that they overlap.
     - A rejoins the SyncStateSet, and is elected later. Its log is complete, but its queues lack messages that B acknowledged.
   fixLimits: The recorded runs used earlier rules, which wrote the zeros through the mapping instead of the file channel.
-  patchLimits: >-
-    It does not repair queues to which old entries have returned already. By the source, a queue file that is deleted whole can return
-    after a power loss, because its folder is not flushed. With RocksDB queues it also needs the second patch, which waits for pending writes.
 references: [https://github.com/apache/rocketmq/issues/495, https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
 proof:
   scenario: killed-before-queues-are-rewritten

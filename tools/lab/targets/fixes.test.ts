@@ -5,7 +5,7 @@ import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest } from '../../model/known-issues/patches.ts';
 import { simulatedIssues } from '../../model/known-issues/simulated-issues.ts';
 import { patchedIssues, ruledOutIssues, seriesOf } from './build-issues.ts';
-import { fixFile, fixFilesFor, selectableIds, selectFixes } from './fixes.ts';
+import { fixFile, fixFilesFor, fixIds, selectFixes } from './fixes.ts';
 import { parseTargets } from './targets.ts';
 
 const select = (asked: string | true, target: string) => selectFixes(asked, parseTargets(target).all);
@@ -13,11 +13,11 @@ const since54 = 'lone-master-acknowledges';
 
 test('every fix is named after an issue', () => {
   const issues = [...knownIssues(), ...simulatedIssues()].map(({ id }) => id);
-  for (const id of selectableIds()) assert.ok(issues.includes(id), id);
+  for (const id of fixIds()) assert.ok(issues.includes(id), id);
 });
 
 test('without ids, the fixes of the issues that the release has are selected', () => {
-  assert.deepEqual(select(true, 'apache:5.5.1'), selectableIds());
+  assert.deepEqual(select(true, 'apache:5.5.1'), fixIds());
   assert.ok(!select(true, 'apache:5.3.3').includes(since54));
   assert.deepEqual(select(`${since54}, ${since54}`, 'apache:5.5.1'), [since54]);
 });

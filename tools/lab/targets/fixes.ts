@@ -16,13 +16,8 @@ const folder = path.join(projectRoot, 'matrix/fixes');
 
 export const fixFile = (id: string): string => path.join(folder, `${id}.btm`);
 
-/** The ids of the known issues that have rules or a source patch. */
+/** The ids of the issues that have rules or a source patch, including those that only a simulation has shown. */
 export function fixIds(): string[] {
-  return selectableIds().filter((id) => knownIssues().some((issue) => issue.id === id));
-}
-
-/** The same, and those of the patched issues that only a simulation has shown. */
-export function selectableIds(): string[] {
   return [...new Set([...ruleIds(), ...sourcePatches().flatMap(({ fixes }) => fixes)])].sort();
 }
 
@@ -54,7 +49,7 @@ function hasIssue(target: Target, id: string): boolean {
  * @param asked ids separated by commas, `patches` for all source patches and no rules, or true for all fixes that a target needs
  */
 export function selectFixes(asked: string | true, targets: readonly Target[]): string[] {
-  const all = selectableIds();
+  const all = fixIds();
   const needed = all.filter((id) => targets.some((target) => needsFix(target, id)));
   const names = [...new Set(targets.map(({ name }) => name))].join(', ');
   if (asked === true) {

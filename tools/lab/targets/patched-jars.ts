@@ -4,6 +4,7 @@
 //   series/<digest>    the `seriesDigest` of its patches; absent in the jars of earlier versions
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { patchesNaming } from '../../model/known-issues/patches.ts';
 import type { Target } from './target.ts';
 
 /** A ZIP file stores names uncompressed. In its directory, each is followed by an extra field or the next `PK` record. */
@@ -11,14 +12,18 @@ const directoryEntry = /PK\cA\cB[^]{42}META-INF\/switchlab\/(fixes|series)\/([a-
 
 /** What the jars in a folder say about their patches. Jars of different series have no digest. */
 export function patchesIn(lib: string): Pick<Target, 'patches' | 'series'> {
-  const entries = globSync('rocketmq-{store,broker}-*.jar', { cwd: lib }).map((jar) =>
-    Array.from(readFileSync(path.join(lib, jar), 'latin1').matchAll(directoryEntry)),
-  );
-  const namesIn = (own: readonly RegExpExecArray[], folder: string) =>
-    own.flatMap(([, parent, name]) => (parent === folder ? name! : []));
-  const digests = new Set(entries.map((own) => namesIn(own, 'series')[0]));
-  return {
-    patches: [...new Set(namesIn(entries.flat(), 'fixes'))].sort(),
-    series: digests.size === 1 ? [...digests][0] : undefined,
-  };
+  const [ofBroker, ofController] = [readJars(lib, '{store,broker}'), readJars(lib, 'controller')];
+  const patches = [...new Set([...ofBroker, ...ofController].flatMap(({ fixes }) => fixes))].sort();
+  // `patch.sh` writes the controller's jar only if a patch changes it.
+  const changesController = patchesNaming(patches).some(({ modules }) => modules.includes('controller'));
+  const digests = new Set([...ofBroker, ...(changesController ? ofController : [])].map(({ series }) => series));
+  return { patches, series: digests.size === 1 ? [...digests][0] : undefined };
+}
+
+function readJars(lib: string, modules: string): { fixes: string[]; series: string | undefined }[] {
+  return globSync(`rocketmq-${modules}-*.jar`, { cwd: lib }).map((jar) => {
+    const entries = Array.from(readFileSync(path.join(lib, jar), 'latin1').matchAll(directoryEntry));
+    const namesIn = (folder: string) => entries.flatMap(([, parent, name]) => (parent === folder ? name! : []));
+    return { fixes: namesIn('fixes'), series: namesIn('series')[0] };
+  });
 }

@@ -7,7 +7,7 @@ import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
-import { type SourcePatch, sourcePatches } from '../../model/known-issues/patches.ts';
+import { selectPatches, type SourcePatch } from '../../model/known-issues/patches.ts';
 import { cacheFolder } from '../machine/folders.ts';
 import { withLock } from '../machine/lock.ts';
 import { removeOwned } from '../machine/ownership.ts';
@@ -21,8 +21,7 @@ const buildMs = 600_000;
 
 /** The patches by which a target gets these fixes. A distribution gets none, because it may have other code. */
 export function patchesFor({ name }: Target, fixes: readonly string[]): SourcePatch[] {
-  if (name !== `apache:${fixedRelease}`) return [];
-  return sourcePatches().filter((patch) => patch.fixes.some((id) => fixes.includes(id)));
+  return name === `apache:${fixedRelease}` ? selectPatches(fixes) : [];
 }
 
 /** Returns the folder of the build. Throws `SetupError`. @param target the unchanged release, prepared */

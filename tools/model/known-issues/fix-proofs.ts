@@ -1,6 +1,6 @@
 // A cause is proven if its scenario always fails without its fix, and always passes with it.
 import type { KnownIssue } from './known-issue.ts';
-import { fixedRelease, seriesDigest, sourcePatches } from './patches.ts';
+import { fixedRelease, selectPatches, seriesDigest } from './patches.ts';
 import { allRecordedRuns, type RecordedRun } from './recorded-results.ts';
 import { type ProofOutcome, proofsOf } from './track-record.ts';
 
@@ -32,13 +32,14 @@ export function fixTrials(issue: KnownIssue, runs = allRecordedRuns()): [without
   return [trial(others), trial([...others, issue.id])];
 }
 
-/** The runs of the issue's scenario with its source patch, on builds whose patches all have today's text. */
+/** Whether a run had the source patches of an issue, in a build whose patches all have today's text. */
+export function hasCurrentPatch({ patches = [], series }: RecordedRun, issue: string): boolean {
+  return patches.includes(issue) && series === seriesDigest(selectPatches(patches));
+}
+
+/** The runs of the issue's scenario with its present source patches. */
 export function patchTrial(issue: KnownIssue, runs = allRecordedRuns()): FixTrial {
-  const own = runs.filter(
-    ({ patches = [], series }) =>
-      patches.includes(issue.id) &&
-      series === seriesDigest(sourcePatches().filter(({ fixes }) => patches.includes(fixes[0]!))),
-  );
+  const own = runs.filter((run) => hasCurrentPatch(run, issue.id));
   return trialOf(issue, [...(issue.proof?.hiddenBy ?? []), issue.id], own);
 }
 

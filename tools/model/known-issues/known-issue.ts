@@ -152,17 +152,15 @@ const issueFile = z.strictObject({
     .nullable(),
   /** The technical cause, for readers of logs or source code. */
   cause: text,
-  /** What the page of an issue with a fix says besides, in Markdown. */
+  /** Gives an issue with a fix a page in `docs/causes`. The texts are Markdown. */
   analysis: z
     .strictObject({
       /** The events that lead to the harm, in order. */
       history: z.array(text).min(2),
       /** More about reproducing the issue, such as a way that does not need Switchlab. */
       reproduction: text.optional(),
-      /** What the Byteman rules leave open or break. */
+      /** What the Byteman rules leave open or break. `matrix/fixes/limits.yaml` says that of source patches. */
       fixLimits: text.optional(),
-      /** The same for the source patch. */
-      patchLimits: text.optional(),
     })
     .optional(),
   references: z.array(z.url()).min(1),

@@ -10,10 +10,15 @@ export const fixedRelease = '5.5.1';
 export interface SourcePatch {
   /** Relative to the project. */
   readonly file: string;
+  /** The file's name without its extension. */
+  readonly name: string;
+  readonly number: number;
+  readonly subject: string;
   /** What the patch makes true: the paragraph after its subject. */
   readonly invariant: string;
-  readonly explanation: string;
-  /** The ids of the known issues that it removes. */
+  /** The modules of RocketMQ that it changes, such as `store`. */
+  readonly modules: readonly string[];
+  /** The ids of the issues that it removes, together with the other patches that name them. */
   readonly fixes: readonly string[];
 }
 
@@ -35,12 +40,30 @@ export function seriesDigest(patches?: readonly SourcePatch[]): string {
   return hash.digest('hex').slice(0, 8);
 }
 
-export function patchOf(issue: string): SourcePatch | undefined {
-  return sourcePatches().find(({ fixes }) => fixes.includes(issue));
+export function patchesNaming(issues: readonly string[]): SourcePatch[] {
+  return sourcePatches().filter(({ fixes }) => fixes.some((id) => issues.includes(id)));
+}
+
+/**
+ * The patches that remove these issues, as `patch.sh` selects them. Each brings those that it needs. It also brings those that share an
+ * issue with it, because a build counts as free of every issue that one of its patches names.
+ */
+export function selectPatches(issues: readonly string[]): SourcePatch[] {
+  const needs = readFileSync(path.join(projectRoot, 'matrix/fixes/needs.txt'), 'utf8').split('\n');
+  const selected = new Set(patchesNaming(issues));
+  // The loop also visits the patches that it adds.
+  for (const { name, fixes } of selected) {
+    const needed = sourcePatches().filter((other) => needs.includes(`${name} ${other.name}`));
+    for (const other of [...needed, ...patchesNaming(fixes)]) selected.add(other);
+  }
+  return sourcePatches().filter((patch) => selected.has(patch));
 }
 
 function readPatch(file: string): SourcePatch {
   const text = readFileSync(path.join(projectRoot, file), 'utf8');
-  const [, invariant = '', explanation = ''] = text.split('\n\n').map((lines) => lines.replaceAll('\n', ' '));
-  return { file, invariant, explanation, fixes: Array.from(text.matchAll(/^Fixes: (.+)/gm), ([, id]) => id!) };
+  const [subject = '', invariant = ''] = text.split('\n\n').map((lines) => lines.replaceAll('\n', ' '));
+  const all = (pattern: RegExp) => [...new Set(text.match(pattern))];
+  const { name } = path.parse(file);
+  const [modules, fixes] = [all(/(?<=^@file )\w+/gm), all(/(?<=^Fixes: ).+/gm)];
+  return { file, name, number: Number.parseInt(name, 10), subject, invariant, modules, fixes };
 }

@@ -74,7 +74,7 @@ for (const [name, issue, lost] of [
   ['variant-empty-epoch-loss', 'idle-failover-mixes-epochs', 1340],
   ['variant-slave-stopped-mid-message', 'half-written-message-survives-crash', 1],
 ] as const)
-  test(`${name} loses messages despite the patches, and ${issue} explains that only after its trigger`, () => {
+  test(`${name} loses messages, and ${issue} explains that only after its trigger`, () => {
     const { result, recording, runFolder, place } = replayed(name);
     assert.deepEqual([result.verdict, result.knownIssues, result.messages!.lost], ['deviates', [issue], lost]);
     assert.deepEqual(exitCodes(result), [0, 1]);

@@ -1,7 +1,9 @@
-import { fixIds } from '../../lab/targets/fixes.ts';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { issueLink } from '../../model/known-issues/page.ts';
 
-/** Links to the page of an issue that has a fix, and otherwise to its file. */
+/** Links to the page of an issue that has an analysis, and otherwise to its file. */
 export function causeLink(id: string, text: string): string {
-  return fixIds().includes(id) ? `[${text}](../causes/${id}.md)` : issueLink(id, text);
+  const issue = knownIssues().find((one) => one.id === id);
+  if (issue === undefined) return `[${text}](../../matrix/simulated-issues/${id}.yaml)`;
+  return issue.analysis === undefined ? issueLink(id, text) : `[${text}](../causes/${id}.md)`;
 }

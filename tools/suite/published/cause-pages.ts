@@ -1,16 +1,16 @@
-// One page for each known issue that has a fix, written so that it can be pasted into an upstream report.
+// One page for each known issue that has an analysis, written so that it can be pasted into an upstream report.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { counted } from '../../base/text/units.ts';
-import { fixFile, fixIds, ruleIds } from '../../lab/targets/fixes.ts';
+import { fixFile, ruleIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
 import { fixedRelease, fixTrials, patchTrial } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, rangeText } from '../../model/known-issues/known-issue.ts';
 import { issueLink, linkedWorkaround } from '../../model/known-issues/page.ts';
-import { patchOf, type SourcePatch } from '../../model/known-issues/patches.ts';
+import { patchesNaming, type SourcePatch } from '../../model/known-issues/patches.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { lossTraces } from '../../model/known-issues/traces.ts';
 import { type ProofOutcome, proofsOf } from '../../model/known-issues/track-record.ts';
@@ -18,22 +18,22 @@ import { referenceLink, upstreamStatus } from '../../model/known-issues/upstream
 
 /** The text of each page, by file. */
 export function causePages(): [string, string][] {
-  const ids = fixIds();
   return knownIssues()
-    .filter(({ id }) => ids.includes(id))
+    .filter(({ analysis }) => analysis !== undefined)
     .map((issue) => [path.join(projectRoot, 'docs/causes', `${issue.id}.md`), causePage(issue)]);
 }
 
 function causePage(issue: KnownIssue): string {
   const { id, title, cause, analysis, proof } = issue;
-  assert(analysis !== undefined && proof !== undefined, `${id} has a fix, so it needs "analysis" and "proof"`);
-  const [patch, hasRules] = [patchOf(id), ruleIds().includes(id)];
+  assert(analysis !== undefined && proof !== undefined, `${id} has an analysis, so it needs "proof"`);
+  const own = patchesNaming([id]);
+  const [isPatched, hasRules] = [own.length > 0, ruleIds().includes(id)];
   const trials = fixTrials(
     issue,
     allRecordedRuns().filter(({ patches }) => !patches?.includes(id)),
   );
   const stock = proofsOf(issue).flatMap(({ release, outcome }) => (release === fixedRelease ? outcome : []));
-  const fixed = patch === undefined ? trials[1] : patchTrial(issue);
+  const fixed = isPatched ? patchTrial(issue) : trials[1];
   const hiding = (proof.hiddenBy ?? []).map(
     (other) => `The command fixes [${other}](${other}.md), which would fail the scenario first. `,
   );
@@ -50,9 +50,9 @@ function causePage(issue: KnownIssue): string {
     '## Reproduce it',
     analysis.reproduction ?? [],
     shell([`npm run conformance -- ${proof.scenario} --target ${fixedRelease} --no-endings${others}`]),
-    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}. The ${patch ? 'patch, alone or in the series,' : 'fix'} ${tally(fixed.outcomes, 'passed')} (\`--fixes ${fixed.fixes.join()}\`).`,
-    patch === undefined ? rulesSection(issue) : patchSection(issue, patch),
-    patch && hasRules ? `Other releases get ${rulesLink(id)}, for tests only.` : [],
+    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}. The ${isPatched ? 'patch, alone or in the series,' : 'fix'} ${tally(fixed.outcomes, 'passed')} (\`--fixes ${fixed.fixes.join()}\`).`,
+    isPatched ? patchSection(id, own) : rulesSection(issue),
+    isPatched && hasRules ? `Other releases get ${rulesLink(id)}, for tests only.` : [],
     '## For operators',
     linkedWorkaround(issue) ?? 'No workaround is known.',
     traceOf(id),
@@ -76,7 +76,7 @@ function factsOf(issue: KnownIssue): string[][] {
 
 function traceOf(id: string): string {
   const trace = lossTraces().find(({ issue }) => issue === id);
-  assert(trace !== undefined, `${id} has a fix, so it needs an entry in matrix/signatures/evidence/traces.yaml`);
+  assert(trace !== undefined, `${id} has an analysis, so it needs an entry in matrix/signatures/evidence/traces.yaml`);
   return trace.steps.length === 0
     ? `\`explain\` has no trace for it. ${trace.text}`
     : `[\`explain\`](../explain.md) searches the brokers' logs for this trace:\n\n> ${trace.text}`;
@@ -92,12 +92,11 @@ function tally(outcomes: readonly ProofOutcome[], wanted: 'reproduced' | 'passed
 
 const rulesLink = (id: string) => `[Byteman rules](../../matrix/fixes/${id}.btm)`;
 
-function patchSection({ id, analysis }: KnownIssue, { file, invariant }: SourcePatch): string[] {
+function patchSection(id: string, patches: readonly SourcePatch[]): string[] {
   return [
     '## The patch',
-    `**${invariant}**`,
-    `[The patch](../../${file}) explains how. Apache has not reviewed it; \`sh matrix/fixes/patch.sh --series ${id}\` prints it.`,
-    ...(analysis?.patchLimits === undefined ? [] : ['### Limits', analysis.patchLimits]),
+    ...patches.map(({ number, file, invariant }) => `[Patch ${number}](../../${file}): **${invariant}**`),
+    `\`sh matrix/fixes/patch.sh --series ${id}\` prints it. See its [limits](../reference/patch-series.md); Apache has not reviewed it.`,
   ];
 }
 

@@ -24,6 +24,7 @@ import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from './standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
 import { runsPage, runsPageFile } from './runs-page.ts';
+import { cautionsTable, seriesPage, seriesPageFile } from './series-page.ts';
 import { statementColumns } from './statement-columns.ts';
 import { statementsPage, statementsPageFile } from './statements-page.ts';
 
@@ -40,10 +41,11 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [resultsPageFile, resultsPage(hashes.apache, allRecordedRuns(), recordedSearches(), recordedSimulations())],
     [failoversPageFile, failoversPage()],
     ...causePages(),
+    [seriesPageFile, seriesPage()],
     [statementsPageFile, statementsPage(columns)],
     [runsPageFile, runsPage(columns)],
     [featuresPageFile, featuresPage()],
-    ...writtenPages(['README.md', 'docs/analysis.md'], 'en', hashes),
+    ...writtenPages(['README.md', 'docs/analysis.md', 'docs/patches.md'], 'en', hashes),
     ...writtenPages(['README.zh-CN.md', 'docs/analysis.zh-CN.md'], 'zh', hashes),
   ]);
 }
@@ -53,6 +55,7 @@ function writtenPages(pages: readonly string[], language: PageLanguage, hashes: 
     failovers: findingsTable(recordedFailovers(), language),
     stops: stopsTable(recordedFailovers(), language),
     modes: modesTable(recordedSimulations(), language),
+    cautions: cautionsTable(),
     dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
   };
   return pages

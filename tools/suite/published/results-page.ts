@@ -16,6 +16,7 @@ import { simulationsSection } from './simulations-section.ts';
 import { earlierBuilds, presentBuilds } from './shown-builds.ts';
 import {
   hasFailed,
+  isDecided,
   missedMessages,
   type PublishedBuild,
   publishedBuild,
@@ -54,7 +55,7 @@ export function resultsPage(
     .sort((a, b) => b.failures[0]!.length - a.failures[0]!.length);
   const releases = published.map(({ runs }) => buildName(runs[0]!));
   const [losing, others] = [causes.filter(losesData), causes.filter((cause) => !losesData(cause))];
-  const rowOf = (cause: Cause) => [linkTo(cause.issue), ...countsOf(cause, published), scenarioOf(cause)];
+  const rowOf = (cause: Cause) => [linkTo(cause.issue), ...countsOf(cause, published), `\`${scenarioOf(cause)}\``];
   const table = (some: readonly Cause[]) =>
     markdownTable(['Cause', ...releases, 'Scenario'], some.map(rowOf)).join('\n');
   const { seen = [], read = [] } = Object.groupBy(unpatchedCauses(), (one) =>
@@ -86,7 +87,7 @@ npm run conformance -- <scenario> --target apache:<release>
 
 These can lose messages or the progress of consumers. [Known issues](known-issues.md) describes every cause, with its workaround and upstream report.
 The columns of the builds count failed scenarios, with or without a loss, and a
-scenario can have several causes. "Earlier" means that only results which are not current show the cause. "Not seen" refers to the published runs of the suite only.
+scenario can have several causes. "Earlier" means that only results which are not current show the cause, and "untested" that the named scenario has no current, conclusive result. "Not seen" refers to the published runs of the suite only.
 
 ${table(losing)}
 ${unexplainedOf(published)}
@@ -108,7 +109,7 @@ ${seen.map(linkTo).join(', ') || 'none'}.
 These have no patch either, but were only read in the source or in a report:
 ${read.map(linkTo).join(', ') || 'none'}.
 
-The page of each patched cause says how its patch was tested, and what it leaves.
+The patches also have [limits](patch-series.md).
 
 ## Retractions and corrections
 
@@ -134,13 +135,15 @@ const linkTo = ({ id }: KnownIssue) => causeLink(id, id);
 
 const losesData = ({ issue }: Cause) => issue.harm === 'lost';
 
-function countsOf({ issue, failures, earlier }: Cause, published: readonly PublishedBuild[]): string[] {
-  return published.map(({ release, runs }, index) => {
+function countsOf(cause: Cause, published: readonly PublishedBuild[]): string[] {
+  const { issue, failures, earlier } = cause;
+  return published.map(({ release, runs, standings }, index) => {
     const { length } = failures[index]!;
     if (length > 0) return String(length);
-    if (runs.some(({ patches }) => patches?.includes(issue.id))) return 'patched';
     if (earlier[index]!.length > 0) return 'earlier';
-    return releaseMayHaveIssue(release, issue) ? 'not seen' : 'unaffected';
+    if (!releaseMayHaveIssue(release, issue)) return 'unaffected';
+    if (!standings.get(scenarioOf(cause))?.results.some(isDecided)) return 'untested';
+    return runs.some(({ patches }) => patches?.includes(issue.id)) ? 'patched' : 'not seen';
   });
 }
 
@@ -148,7 +151,7 @@ function countsOf({ issue, failures, earlier }: Cause, published: readonly Publi
 function scenarioOf({ issue: { proof }, failures, earlier }: Cause): string {
   const all = [failures, earlier].flatMap((some) => some.flat().sort((a, b) => rankOf(a) - rankOf(b)));
   const own = proof && all.find(({ scenario }) => refersTo(proof.scenario, scenario));
-  return `\`${(own ?? all[0]!).scenario}\``;
+  return (own ?? all[0]!).scenario;
 }
 
 function unexplainedOf(published: readonly PublishedBuild[]): string {

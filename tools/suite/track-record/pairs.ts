@@ -2,8 +2,8 @@ import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
-import { patchOf } from '../../model/known-issues/patches.ts';
-import { fixedRelease, fixTrials, proofRuns } from '../../model/known-issues/fix-proofs.ts';
+import { patchesNaming } from '../../model/known-issues/patches.ts';
+import { fixedRelease, fixTrials, hasCurrentPatch, proofRuns } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { isFixedIn, proofsOf } from '../../model/known-issues/track-record.ts';
@@ -80,9 +80,9 @@ async function pairOf(
   return [...bad, ...(await firstAvailable(listedReleases().filter(isFixed).reverse()))];
 }
 
-/** If an issue has a source patch, the runs with its rules prove nothing about that. */
+/** If an issue has a source patch, the runs with its rules or an earlier patch prove nothing about that. */
 function runsOfCurrentFix(id: string): ReturnType<typeof allRecordedRuns> {
   return allRecordedRuns().filter(
-    ({ fixes, patches }) => !patchOf(id) || !fixes?.includes(id) || patches?.includes(id),
+    (run) => patchesNaming([id]).length === 0 || !run.fixes?.includes(id) || hasCurrentPatch(run, id),
   );
 }

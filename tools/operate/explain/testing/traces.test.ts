@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { fixIds } from '../../../lab/targets/fixes.ts';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { lossTraces } from '../../../model/known-issues/traces.ts';
 import { readRecording, recordingFiles } from '../../../suite/conformance/fixture/recording.ts';
 import { explain } from '../explain.ts';
@@ -19,7 +19,8 @@ function brokerLogs(name: string): Record<string, string> {
 }
 
 test('every cause with a page has a trace, or says what to check instead', () => {
-  assert.deepEqual(new Set(fixIds()).difference(new Set(lossTraces().map(({ issue }) => issue))), new Set());
+  const withPage = knownIssues().flatMap(({ id, analysis }) => (analysis ? id : []));
+  assert.deepEqual(new Set(withPage).difference(new Set(lossTraces().map(({ issue }) => issue))), new Set());
 });
 
 for (const name of recordingFiles().keys())

@@ -1,0 +1,109 @@
+# What each patch leaves open or costs, in Markdown. This file is apart from series/, because an edit there makes a new build.
+# A "caution" goes into docs/patches.md, and the other "limits" into docs/reference/patch-series.md.
+01-shrink-after-commit:
+  caution: If a slave is lost while no controller leads, sends time out until a leader or the slave returns.
+02-recover-confirmed:
+  limits: It does not wait for the threads of `enableBuildConsumeQueueConcurrently`.
+03-durable-truncation:
+  caution: The first append after a recovery **erases what follows the first damaged message.** To salvage that, copy the store first.
+  limits: It does not repair queues whose old entries have returned. A deleted queue file can return after a power loss.
+04-master-term:
+  limits: A send that hangs on a stalled disk delays the change to slave.
+05-follow-elected-master:
+  limits: A slave still accepts connections from unpatched slaves.
+06-report-own-log:
+  limits: A replica that loses its log can be elected before it leaves the SyncStateSet.
+08-replicated-progress:
+  caution: >-
+    While a member of the SyncStateSet lags by over 2.5 s, slaves and tools get only the offsets of pull consumers. A failover then repeats
+    more deliveries, and a new POP group **can skip its backlog.**
+09-skip-truncated-timers:
+  limits: >-
+    A timer message with the offset and size of a truncated one can be delivered twice if it arrives overdue, or if the old entry rolls
+    (worse than unpatched). A restart before the next timer message takes the old entry's queue offset.
+10-check-second-append:
+  limits: Each refused message still uses up log files.
+12-drop-empty-queue-file:
+  limits: It does not repair batch queues, shifted entries, or a file that has lost only some pages.
+13-keep-refused-checkpoint:
+  limits: >-
+    A refused checkpoint delays its revive queue, for up to two hours with a low `timerMaxDelaySec`, and can cause duplicates (worse than
+    unpatched). Failed or asynchronous reads, or a restart or failover after a partly stored batch, can still lose a redelivery.
+14-record-empty-epochs:
+  caution: >-
+    **Keep a group mixed only briefly.** If an unpatched slave has refused an epoch, the next election makes a replica erase that epoch and
+    copy it again. If its start has expired, that replica must be emptied.
+  limits: Only an epoch after an empty one is erased, and only outside the SyncStateSet. That is worse than unpatched.
+15-new-epoch-after-restart:
+  caution: Each restart of a master causes an election, which can wait for `controllerHeartBeatTimeoutMills`.
+  limits: A broker that asks a deposed leader of the controllers can still resume its epoch.
+16-drop-cut-message:
+  limits: It misses a cut message that old bytes follow, and drops a complete last message whose raw properties end in a zero byte.
+17-replicate-sent-back:
+  limits: >-
+    A stall duplicates retries, also with fixed roles. It can still lose one with fixed roles, or if the message was sent with
+    `waitStoreMsgOK=false` or retried on an unpatched broker.
+18-never-elect-learner:
+  limits: An unpatched controller can still choose a learner in an unclean election.
+19-truncate-unconfirmed-half:
+  limits: Each promotion and reconnection parses all undispatched messages.
+21-durable-epoch-file:
+  limits: A new epoch waits for three flushes. A failed write is still only logged.
+22-register-before-role:
+  limits: An ignored notice delays the role until the broker registers or polls.
+23-confirm-with-joining-slave:
+  limits: Consumers wait for a proposed slave as producers do.
+24-await-rocksdb-queues:
+  limits: While writes to RocksDB fail, promotions and truncations wait.
+25-truncate-rocksdb-queues:
+  limits: RocksDB queues are not simulated.
+27-exact-flush-position:
+  limits: A truncation waits for the flush in progress, in every mode. Batch queues are not covered.
+28-checkpoint-after-flush:
+  limits: It covers neither batch nor RocksDB queues. A failed flush of a queue does not hold the checkpoint back.
+29-recover-from-checkpoint:
+  limits: Without a checkpoint, crash recovery reads the whole store. With RocksDB queues, the limit of ten log files stays.
+30-flush-before-report:
+  caution: With `SYNC_FLUSH`, sends wait for the slaves' disks too, at an unmeasured cost.
+  limits: A slave that joins a busy master can be electable one flush too early. Fixed roles are not covered.
+31-flush-before-promotion:
+  limits: A promotion waits for the disk. A power loss before that flush ends is left to patch 39.
+32-dispatch-after-flush:
+  limits: With `ASYNC_FLUSH`, consumers can still get messages that a power loss removes.
+33-decide-on-committed-state:
+  limits: Reads can still be outdated.
+34-flush-controller-log:
+  limits: >-
+    Decisions wait for the disks of the leader and a majority. DLedger still does not flush its term and vote. The test sees the leader's
+    early write, but no flush.
+35-align-confirm-offset:
+  limits: A truncation can still wait 5 s for the dispatch of half a message.
+36-withdraw-proposal:
+  limits: It needs a patched DLedger controller.
+37-repeat-first-election:
+  limits: If the heartbeat is over 400 ms late, the broker still waits 5 s.
+38-apply-entries-once:
+  limits: It does not repair brokers that have already accepted too high an epoch.
+39-restore-log-end:
+  caution: >-
+    With `ASYNC_FLUSH`, **a power loss still loses messages** if their only other replica is unreachable for 10 s, is down and outside the
+    SyncStateSet, or has an unregistered address.
+  limits: Copying takes one request per message, and ends after 60 s. A start after a mere kill waits too.
+40-rewind-progress:
+  limits: >-
+    A crash repeats the deliveries since the last replicated save: about a second, or a whole stall. Without `allAckInSyncStateSet`, a
+    master that is isolated for over 5 minutes can still skip messages. A slave trusts what it copies, also from an unpatched master or one
+    that then loses power. A busy master flushes its log and rewrites its POP offsets every second, at an unmeasured cost.
+41-forget-ended-transactions:
+  limits: A dropped mark makes the next master check the transaction again, which can deliver it twice.
+42-forget-pending-pops:
+  limits: >-
+    The affected messages are popped twice. A request that is still reading its messages when the checkpoints are cleared is not covered.
+43-hold-timers-until-promoted:
+  limits: It acts only in controller mode.
+44-clear-dangling-slots:
+  limits: Each start scans the timer wheel once more, in every mode.
+45-check-when-committable:
+  limits: Checks without a connected producer still count. It waits for replicas only in controller mode.
+46-flush-whole-timer-log:
+  limits: It acts in every mode. Entries that a killed broker left unflushed still count as flushed after its restart.

@@ -1,0 +1,49 @@
+// The table of the source patches, and their limits from `matrix/fixes/limits.yaml`.
+import path from 'node:path';
+import { z } from 'zod';
+import { text } from '../../base/input/settings-file.ts';
+import { readYaml } from '../../base/input/yaml-file.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { fixedRelease, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
+import { causeLink } from './cause-link.ts';
+
+export const seriesPageFile = path.join(projectRoot, 'docs/reference/patch-series.md');
+
+export function seriesPage(): string {
+  const all = patchLimits();
+  const rows = sourcePatches().map(({ name, number, file, subject, fixes }) => {
+    const { caution, limits = '' } = all[name] ?? {};
+    return [
+      `[${number}](../../${file})`,
+      subject,
+      fixes.map((id) => causeLink(id, id)).join(', '),
+      `${caution === undefined ? '' : '[**Caution.**](../patches.md#known-limits)'} ${limits}`.trim(),
+    ];
+  });
+  return `# The patch series
+
+*Generated from \`matrix/fixes\`.*
+
+These [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. No real process has shown the causes that link to
+\`matrix/simulated-issues\`.
+
+${markdownTable(['Patch', 'Subject', 'Causes', 'Limits'], rows).join('\n')}
+`;
+}
+
+/** The limits that an operator must know before installing the patches. */
+export function cautionsTable(): string {
+  const all = patchLimits();
+  const rows = sourcePatches().flatMap(({ name, number }) => {
+    const caution = all[name]?.caution;
+    return caution === undefined ? [] : [[String(number), caution]];
+  });
+  return markdownTable(['Patch', 'Caution'], rows).join('\n');
+}
+
+function patchLimits() {
+  const names = z.enum(sourcePatches().map(({ name }) => name));
+  const entry = z.strictObject({ caution: text.optional(), limits: text.optional() });
+  return readYaml(path.join(projectRoot, 'matrix/fixes/limits.yaml'), z.partialRecord(names, entry));
+}
