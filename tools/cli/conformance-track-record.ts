@@ -1,15 +1,12 @@
 import pMap from 'p-map';
 import { SetupError } from '../base/errors.ts';
 import { isPackage } from '../base/paths/project-root.ts';
-import { apacheTarget } from '../lab/targets/apache.ts';
-import { selectFixes } from '../lab/targets/fixes.ts';
-import { fixedRelease } from '../model/known-issues/fix-proofs.ts';
 import { recordRun } from '../model/known-issues/recorded-results.ts';
 import { outcomeOf } from '../model/known-issues/track-record.ts';
 import { currentHashes } from '../suite/conformance/current-hashes.ts';
 import { writePages } from '../suite/published/pages.ts';
 import type { Shard } from '../suite/report/types.ts';
-import { type PlannedRun, plannedFixRuns, plannedRuns, unrecordedIssues } from '../suite/track-record/pairs.ts';
+import { fixesToProve, type PlannedRun, plannedFixRuns, plannedRuns, unrecordedIssues } from '../suite/track-record/pairs.ts';
 import { hasOwnFix, isAsExpected, isAvailable, proofName, runProof } from '../suite/track-record/run.ts';
 
 interface Options {
@@ -59,5 +56,7 @@ async function runsOfReleases(ids: string | true, { shard }: Options): Promise<P
 
 function runsOfFixes(ids: string | true, fixes: string | true): PlannedRun[] {
   if (ids !== true) throw new SetupError(`Name the issues after --fixes: --track-record --fixes ${ids}`);
-  return selectFixes(fixes, [apacheTarget(fixedRelease)]).flatMap((id) => plannedFixRuns(id));
+  const { ids: provable, unprovable } = fixesToProve(fixes);
+  if (unprovable.length > 0) console.log(`Left out, because they have no scenario: ${unprovable.join(', ')}.`);
+  return provable.flatMap((id) => plannedFixRuns(id));
 }

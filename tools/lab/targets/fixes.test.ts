@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { test } from 'node:test';
+import { projectRoot } from '../../base/paths/project-root.ts';
 import { hasRules, isSuperseded } from '../../model/known-issues/builds.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
-import { seriesDigest } from '../../model/known-issues/patches.ts';
+import { selectPatches, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import { simulatedIssues } from '../../model/known-issues/simulated-issues.ts';
 import { patchedIssues, ruledOutIssues, seriesOf } from './build-issues.ts';
-import { fixFile, fixFilesFor, fixIds, selectFixes } from './fixes.ts';
+import { fixFile, fixFilesFor, fixIds, ruleIds, selectFixes } from './fixes.ts';
 import { parseTargets } from './targets.ts';
 
 const select = (asked: string | true, target: string) => selectFixes(asked, parseTargets(target).all);
@@ -23,7 +26,7 @@ test('without ids, the fixes of the issues that the release has are selected', (
 });
 
 test('rules are used only where no patch applies', () => {
-  const fixes = [since54, 'acting-master-drops-timers'];
+  const fixes = [since54, 'learner-becomes-master', 'acting-master-drops-timers'];
   assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.1').new, fixes), [fixFile('acting-master-drops-timers')]);
   assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.0').new, fixes), fixes.map(fixFile));
   assert.throws(() => select('recopied-log-not-queued', 'apache:5.3.3'), /is a source patch/);
@@ -52,4 +55,21 @@ test('the whole series rules out the issues of its patches, also simulated ones,
     assert.ok(ruledOutIssues([target], { fixes }).includes(id), id);
   const issues = new Set([...knownIssues(), ...simulatedIssues()].map(({ id }) => id));
   for (const id of patches) assert.ok(issues.has(id), id);
+});
+
+test('a patch brings those that it needs or shares an issue with, and no others', () => {
+  const numbersOf = (id: string) => selectPatches([id]).map(({ number }) => number);
+  assert.deepEqual(numbersOf('queue-rebuild-covers-ten-files'), [27, 28, 29]);
+  assert.deepEqual(numbersOf('truncated-messages-come-back'), [2, 3, 24, 25, 26]);
+  assert.deepEqual([since54, 'replaced-master-skips-its-slaves'].map(numbersOf), [[1], [4]]);
+});
+
+test('each line of needs.txt names two patches', () => {
+  const lines = readFileSync(path.join(projectRoot, 'matrix/fixes/needs.txt'), 'utf8').match(/^[^#\n].*/gm)!;
+  const isPatch = (word: string) => sourcePatches().some(({ name }) => name === word);
+  for (const line of lines) assert.deepEqual(line.split(' ').map(isPatch), [true, true], line);
+});
+
+test('every issue with rules has an analysis', () => {
+  for (const id of ruleIds()) assert.ok(knownIssues().find((issue) => issue.id === id)?.analysis, id);
 });

@@ -10,8 +10,11 @@ import {
   measuredEvents,
 } from '../../model/known-issues/failovers.ts';
 import {
+  addClusters,
+  comparedRuns,
   countClusters,
   hasAnyLoss,
+  medianStopMs,
   type Mode,
   modes,
   type RecordedSimulation,
@@ -125,15 +128,17 @@ export function modesTable(all: readonly RecordedSimulation[], language: PageLan
   const present = presentBuilds(
     all.toSorted((a, b) => Number(a.hasTypedTopics === true) - Number(b.hasTypedTopics === true)),
   ).flat();
-  const rowOf = (one: RecordedSimulation) => [
+  const rowOf = (runs: readonly RecordedSimulation[]) => {
+    const [one, sum] = [runs[0]!, addClusters(runs)];
+    return [
     `${names[one.mode!]}, ${one.release}${isStock(one) ? '' : patched}${one.hasTypedTopics ? typed : ''}`,
-    one.clusters,
-    countClusters(one, hasAnyLoss),
-    countClusters(one, (failure) => hasAnyLoss(failure) && !failure.hadPowerLoss),
-    countClusters(one, (failure) => !hasAnyLoss(failure)),
-    ...['master killed', 'master disconnected', 'slave killed'].map((round) => stopSeconds(one.stops[round]?.medianMs)),
-  ];
-  return table(comparison, modes.flatMap((mode) => present.filter((one) => one.mode === mode)).map(rowOf));
+    sum.clusters,
+    countClusters(sum, hasAnyLoss),
+    countClusters(sum, (failure) => hasAnyLoss(failure) && !failure.hadPowerLoss),
+    countClusters(sum, (failure) => !hasAnyLoss(failure)),
+    ...['master killed', 'master disconnected', 'slave killed'].map((round) => stopSeconds(medianStopMs(runs, round))),
+  ];};
+  return table(comparison, modes.flatMap((mode) => comparedRuns(present.filter((one) => one.mode === mode))).map(rowOf));
 }
 
 /** The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is irrelevant. */

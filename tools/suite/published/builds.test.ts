@@ -213,3 +213,10 @@ test('the runs of an earlier series keep their totals, and those with Byteman ru
   assert.doesNotMatch(pageOf([...runs, runOf(patched, {})]), /has no published run/);
   assert.equal(pageOf([...runs, runOf({ fixes: ['a'] }, lost)], [searchOf({ fixes: ['a'] })]), page);
 });
+
+test('a part of the suite says nothing about a cause whose scenario it did not decide', () => {
+  const cellAfter = (result: object) =>
+    /lone-master-acknowledges\S* \| 1 \| (\w+)/.exec(pageOf([runOf({}, lost), runOf(patched, result)]))![1];
+  const results = [{ scenario: 'unclean-election' }, { verdict: 'inconclusive' }, {}];
+  assert.deepEqual(results.map(cellAfter), ['untested', 'untested', 'patched']);
+});

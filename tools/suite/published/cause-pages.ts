@@ -50,7 +50,7 @@ function causePage(issue: KnownIssue): string {
     '## Reproduce it',
     analysis.reproduction ?? [],
     shell([`npm run conformance -- ${proof.scenario} --target ${fixedRelease} --no-endings${others}`]),
-    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}. The ${isPatched ? 'patch, alone or in the series,' : 'fix'} ${tally(fixed.outcomes, 'passed')} (\`--fixes ${fixed.fixes.join()}\`).`,
+    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}. The ${isPatched ? 'present patch' : 'fix'} ${tally(fixed.outcomes, 'passed')} (\`--fixes ${fixed.fixes.join()}\`).`,
     isPatched ? patchSection(id, own) : rulesSection(issue),
     isPatched && hasRules ? `Other releases get ${rulesLink(id)}, for tests only.` : [],
     '## For operators',

@@ -72,7 +72,7 @@ ${summaryTable([...published, ...superseded]).join('\n')}${untested}
 
 Every build is counted by one rule. A result is current if the scenario's steps, files and profile have not changed since, and a scenario counts with
 its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. An earlier series of patches
-says nothing about the present one, and has only its totals here.
+has only its totals here.
 
 **A zero does not mean that a build is safe.** [Endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
 that [a scenario's settings allow](../results.md#lost-messages) are not counted.

@@ -25,8 +25,8 @@ export function seriesPage(): string {
 
 *Generated from \`matrix/fixes\`.*
 
-These [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. No real process has shown the causes that link to
-\`matrix/simulated-issues\`.
+These [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. Causes that link to
+\`matrix/simulated-issues\` are unconfirmed in a real cluster.
 
 ${markdownTable(['Patch', 'Subject', 'Causes', 'Limits'], rows).join('\n')}
 `;

@@ -1,11 +1,13 @@
 import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
+import { apacheTarget } from '../../lab/targets/apache.ts';
+import { selectFixes } from '../../lab/targets/fixes.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 import { patchesNaming } from '../../model/known-issues/patches.ts';
 import { fixedRelease, fixTrials, hasCurrentPatch, proofRuns } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
-import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
+import { allRecordedRuns, type RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { isFixedIn, proofsOf } from '../../model/known-issues/track-record.ts';
 import type { Shard } from '../report/types.ts';
 
@@ -45,10 +47,18 @@ export async function plannedRuns(asked: string, isAvailable: IsAvailable): Prom
   return releases.map((one) => ({ issue, release: one }));
 }
 
+/** The issues of `--track-record --fixes`. Those without a scenario are `unprovable`, unless the user named them. */
+export function fixesToProve(asked: string | true): { ids: string[]; unprovable: string[] } {
+  const selected = selectFixes(asked, [apacheTarget(fixedRelease)]);
+  const areNamed = asked !== true && asked !== 'patches';
+  const ids = selected.filter((id) => areNamed || knownIssues().some((one) => one.id === id && hasProof(one)));
+  return { ids, unprovable: selected.filter((id) => !ids.includes(id)) };
+}
+
 /** The runs that the proof of an issue's fix still lacks. Throws `SetupError`. */
-export function plannedFixRuns(id: string, runs = runsOfCurrentFix(id)): PlannedRun[] {
+export function plannedFixRuns(id: string, runs = allRecordedRuns()): PlannedRun[] {
   const issue = provableIssue(id);
-  return fixTrials(issue, runs).flatMap(({ fixes, decided }) =>
+  return fixTrials(issue, runsOfCurrentFix(id, runs)).flatMap(({ fixes, decided }) =>
     Array.from({ length: proofRuns - decided.length }, () => ({ issue, release: fixedRelease, fixes })),
   );
 }
@@ -81,8 +91,8 @@ async function pairOf(
 }
 
 /** If an issue has a source patch, the runs with its rules or an earlier patch prove nothing about that. */
-function runsOfCurrentFix(id: string): ReturnType<typeof allRecordedRuns> {
-  return allRecordedRuns().filter(
+function runsOfCurrentFix(id: string, runs: readonly RecordedRun[]): RecordedRun[] {
+  return runs.filter(
     (run) => patchesNaming([id]).length === 0 || !run.fixes?.includes(id) || hasCurrentPatch(run, id),
   );
 }

@@ -3,9 +3,10 @@ import { test } from 'node:test';
 import { assertSupported } from '../../lab/targets/support.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { selectPatches, seriesDigest } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
-import { plannedFixRuns, plannedRuns } from './pairs.ts';
+import { fixesToProve, plannedFixRuns, plannedRuns } from './pairs.ts';
 import { isAsExpected } from './run.ts';
 
 const releasesOf = async (asked: string, ...missing: readonly string[]) =>
@@ -35,10 +36,12 @@ test('a fix is tested three times with and without it, and only runs with exactl
     purpose: 'proof',
     started: '2026-01-01',
     fixes,
+    patches: fixes,
+    series: seriesDigest(selectPatches(fixes)),
     results: [{ scenario: 'master-returns-while-sends-wait', verdict }],
   });
   const recorded = [run('pass', id, hiding), run('inconclusive', id, hiding), run('pass', id)];
-  const planned = plannedFixRuns(id, recorded);
+  const planned = plannedFixRuns(id, [...recorded, { ...recorded[0]!, series: 'earlier' }]);
   assert.deepEqual(
     planned.map(({ fixes }) => fixes),
     [[hiding], [hiding], [hiding], [hiding, id], [hiding, id]],
@@ -47,4 +50,14 @@ test('a fix is tested three times with and without it, and only runs with exactl
     planned.map((one) => isAsExpected(one, 'passed')),
     [false, false, false, true, true],
   );
+});
+
+test('a fix without a scenario stops a proof only if the user named it', () => {
+  const id = 'emptied-epoch-file-stops-broker';
+  for (const { ids, unprovable } of [fixesToProve(true), fixesToProve('patches')]) {
+    assert.ok(unprovable.includes(id) && unprovable.includes('split-handshake-loses-slave-id'));
+    assert.ok(ids.includes('lone-master-acknowledges'));
+    for (const one of ids) assert.equal(plannedFixRuns(one, []).length, 6);
+  }
+  assert.throws(() => plannedFixRuns(fixesToProve(id).ids[0]!), /has no scenario/);
 });

@@ -13,7 +13,7 @@ import {
 } from '../../../model/known-issues/failovers.ts';
 import { fixedRelease } from '../../../model/known-issues/patches.ts';
 import { observedCauses } from '../../../model/known-issues/remaining-causes.ts';
-import { lossPercent, recordedSimulations } from '../../../model/known-issues/simulations.ts';
+import { addClusters, comparedRuns, lossPercent, recordedSimulations } from '../../../model/known-issues/simulations.ts';
 import {
   answerText,
   cautionTexts,
@@ -136,10 +136,10 @@ function tableOf(choices: readonly Choice[]): string[] {
 }
 
 /** Compares the modes on the release whose real failovers measured best. */
-function simulatedLossText(): string {
-  const compared = recordedSimulations().filter((one) => isStock(one) && one.mode && !one.hasTypedTopics);
+export function simulatedLossText(all = recordedSimulations()): string {
   const { release } = measuredChoices()[0]!;
-  const shares = compared.filter((one) => one.release === release).map((one) => `${one.mode} ${lossPercent(one)}%`);
+  const compared = comparedRuns(all.filter((one) => isStock(one) && one.release === release && !one.hasTypedTopics));
+  const shares = compared.map((runs) => `${runs[0]!.mode} ${lossPercent(addClusters(runs))}%`);
   return `Simulated ${release} clusters with loss: ${shares.join(', ')}.`;
 }
 
