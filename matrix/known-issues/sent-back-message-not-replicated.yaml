@@ -21,6 +21,7 @@ analysis:
   reproduction: |-
     The scenario stalls replication to widen the window. B still has the original message, so a consumer that restarts from an older offset
     gets it again.
+  rulesFor: '>=5.0.0'
   fixLimits: >-
     The rule blocks a send thread while it waits for the replicas.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AbstractSendMessageProcessor.java]

@@ -14,11 +14,11 @@ import { assertRulesMatch } from './rule-files.ts';
 const skip = await skipWithout('java', 'mvn');
 
 async function check(release: string, files: readonly string[]): Promise<void> {
-  const { lib } = await installApache(release, 'new');
+  const { lib } = await installApache(release, apacheTarget(release).release);
   await assertRulesMatch(files, { agent: await bytemanJar(), jars: lib, title: release });
 }
 
-for (const release of ['5.3.3', '5.5.1'])
+for (const release of ['4.9.7', '5.3.3', '5.5.1'])
   test(`the fixes for ${release} match its code`, { skip }, async () => {
     const withRules = selectFixes(true, [apacheTarget(release)]).filter((id) => ruleIds().includes(id));
     await check(release, withRules.map(fixFile));

@@ -73,3 +73,12 @@ test('each line of needs.txt names two patches', () => {
 test('every issue with rules has an analysis', () => {
   for (const id of ruleIds()) assert.ok(knownIssues().find((issue) => issue.id === id)?.analysis, id);
 });
+
+test('an old release beside 5.5.1 gets no rules with "patches", and otherwise those that match its code', () => {
+  const targets = 'apache:5.5.1,apache:4.9.7';
+  const rulesAfter = (asked: string | true) => fixFilesFor(parseTargets(targets).old, select(asked, targets));
+  const [matching, other] = ['oversized-message-acknowledged', 'sent-back-message-not-replicated'];
+  assert.deepEqual(['patches', select('patches', targets).join(), other].flatMap(rulesAfter), []);
+  assert.deepEqual(rulesAfter(matching), [fixFile(matching)]);
+  assert.deepEqual([matching, other].map((id) => rulesAfter(true).includes(fixFile(id))), [true, false]);
+});

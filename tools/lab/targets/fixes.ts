@@ -2,6 +2,7 @@
 // Where a source patch for the issue applies, it is used instead.
 import { globSync } from 'node:fs';
 import path from 'node:path';
+import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
@@ -16,9 +17,11 @@ const folder = path.join(projectRoot, 'matrix/fixes');
 
 export const fixFile = (id: string): string => path.join(folder, `${id}.btm`);
 
+const patchedIds = () => sourcePatches().flatMap(({ fixes }) => fixes);
+
 /** The ids of the issues that have rules or a source patch, including those that only a simulation has shown. */
 export function fixIds(): string[] {
-  return [...new Set([...ruleIds(), ...sourcePatches().flatMap(({ fixes }) => fixes)])].sort();
+  return [...new Set([...ruleIds(), ...patchedIds()])].sort();
 }
 
 export function ruleIds(): string[] {
@@ -27,13 +30,19 @@ export function ruleIds(): string[] {
     .sort();
 }
 
-/** The rule files by which a target gets these fixes. */
+/** The rule files by which a target gets these fixes. The ids of `--fixes patches`, which reports and replays spell out, select none. */
 export function fixFilesFor(target: Target, fixes: readonly string[]): string[] {
+  if (new Set(fixes).symmetricDifference(new Set(patchedIds())).size === 0) return [];
   return fixes.filter((id) => needsFix(target, id) && patchesFor(target, [id]).length === 0).map(fixFile);
 }
 
 function needsFix(target: Target, id: string): boolean {
-  return hasIssue(target, id) && (ruleIds().includes(id) || patchesFor(target, [id]).length > 0);
+  return hasIssue(target, id) && (hasRulesFor(target, id) || patchesFor(target, [id]).length > 0);
+}
+
+function hasRulesFor(target: Target, id: string): boolean {
+  const releases = knownIssues().find((issue) => issue.id === id)?.analysis?.rulesFor;
+  return ruleIds().includes(id) && (releases === undefined || satisfies(inheritedRelease(target)!, releases));
 }
 
 function hasIssue(target: Target, id: string): boolean {
@@ -57,7 +66,7 @@ export function selectFixes(asked: string | true, targets: readonly Target[]): s
     throw new SetupError(`No fix applies to ${names}. Fixes are for Apache releases, such as --target apache:5.5.1.`);
   }
   const ids =
-    asked === 'patches' ? sourcePatches().flatMap(({ fixes }) => fixes) : asked.split(',').map((id) => id.trim());
+    asked === 'patches' ? patchedIds() : asked.split(',').map((id) => id.trim());
   if (asked === 'patches' && targets.every((target) => patchesFor(target, ids).length === 0))
     throw new SetupError(`--fixes patches needs --target ${fixedRelease}. For a distribution, see docs/patches.md.`);
   for (const id of ids) {

@@ -159,6 +159,8 @@ const issueFile = z.strictObject({
       history: z.array(text).min(2),
       /** More about reproducing the issue, such as a way that does not need Switchlab. */
       reproduction: text.optional(),
+      /** The range of releases whose code the Byteman rules match. Default: all affected ones. */
+      rulesFor: releaseRange.optional(),
       /** What the Byteman rules leave open or break. `matrix/fixes/limits.yaml` says that of source patches. */
       fixLimits: text.optional(),
     })
