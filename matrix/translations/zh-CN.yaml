@@ -1821,6 +1821,8 @@
   "从 5.1.0 起，Linux 启动脚本可能选错 Java：即使设置了 JAVA_HOME，它们也会在 PATH 中查找 javac，找不到就会失败。"
 "the new release":
   "新版本"
+"your patched build of {0}":
+  "你打过补丁的 {0}"
 "the {0} binary release":
   "{0} 二进制发行包"
 "{0} To keep using your current Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.":

@@ -6,7 +6,13 @@ import { outcomeOf } from '../model/known-issues/track-record.ts';
 import { currentHashes } from '../suite/conformance/current-hashes.ts';
 import { writePages } from '../suite/published/pages.ts';
 import type { Shard } from '../suite/report/types.ts';
-import { fixesToProve, type PlannedRun, plannedFixRuns, plannedRuns, unrecordedIssues } from '../suite/track-record/pairs.ts';
+import {
+  fixesToProve,
+  type PlannedRun,
+  plannedFixRuns,
+  plannedRuns,
+  unrecordedIssues,
+} from '../suite/track-record/pairs.ts';
 import { hasOwnFix, isAsExpected, isAvailable, proofName, runProof } from '../suite/track-record/run.ts';
 
 interface Options {

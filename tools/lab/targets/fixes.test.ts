@@ -80,5 +80,8 @@ test('an old release beside 5.5.1 gets no rules with "patches", and otherwise th
   const [matching, other] = ['oversized-message-acknowledged', 'sent-back-message-not-replicated'];
   assert.deepEqual(['patches', select('patches', targets).join(), other].flatMap(rulesAfter), []);
   assert.deepEqual(rulesAfter(matching), [fixFile(matching)]);
-  assert.deepEqual([matching, other].map((id) => rulesAfter(true).includes(fixFile(id))), [true, false]);
+  assert.deepEqual(
+    [matching, other].map((id) => rulesAfter(true).includes(fixFile(id))),
+    [true, false],
+  );
 });

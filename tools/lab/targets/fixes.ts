@@ -65,8 +65,7 @@ export function selectFixes(asked: string | true, targets: readonly Target[]): s
     if (needed.length > 0) return needed;
     throw new SetupError(`No fix applies to ${names}. Fixes are for Apache releases, such as --target apache:5.5.1.`);
   }
-  const ids =
-    asked === 'patches' ? patchedIds() : asked.split(',').map((id) => id.trim());
+  const ids = asked === 'patches' ? patchedIds() : asked.split(',').map((id) => id.trim());
   if (asked === 'patches' && targets.every((target) => patchesFor(target, ids).length === 0))
     throw new SetupError(`--fixes patches needs --target ${fixedRelease}. For a distribution, see docs/patches.md.`);
   for (const id of ids) {

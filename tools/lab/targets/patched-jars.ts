@@ -4,7 +4,7 @@
 //   series/<digest>    the `seriesDigest` of its patches; absent in the jars of earlier versions
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { patchesNaming } from '../../model/known-issues/patches.ts';
+import { changesController } from '../../model/known-issues/patches.ts';
 import type { Target } from './target.ts';
 
 /** A ZIP file stores names uncompressed. In its directory, each is followed by an extra field or the next `PK` record. */
@@ -15,8 +15,8 @@ export function patchesIn(lib: string): Pick<Target, 'patches' | 'series'> {
   const [ofBroker, ofController] = [readJars(lib, '{store,broker}'), readJars(lib, 'controller')];
   const patches = [...new Set([...ofBroker, ...ofController].flatMap(({ fixes }) => fixes))].sort();
   // `patch.sh` writes the controller's jar only if a patch changes it.
-  const changesController = patchesNaming(patches).some(({ modules }) => modules.includes('controller'));
-  const digests = new Set([...ofBroker, ...(changesController ? ofController : [])].map(({ series }) => series));
+  const written = changesController(patches) ? [...ofBroker, ...ofController] : ofBroker;
+  const digests = new Set(written.map(({ series }) => series));
   return { patches, series: digests.size === 1 ? [...digests][0] : undefined };
 }
 

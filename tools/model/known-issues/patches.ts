@@ -44,6 +44,11 @@ export function patchesNaming(issues: readonly string[]): SourcePatch[] {
   return sourcePatches().filter(({ fixes }) => fixes.some((id) => issues.includes(id)));
 }
 
+/** Whether the patches of these issues change the controller's jar. */
+export function changesController(issues: readonly string[]): boolean {
+  return patchesNaming(issues).some(({ modules }) => modules.includes('controller'));
+}
+
 /**
  * The patches that remove these issues, as `patch.sh` selects them. Each brings those that it needs. It also brings those that share an
  * issue with it, because a build counts as free of every issue that one of its patches names.

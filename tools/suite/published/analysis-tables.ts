@@ -131,14 +131,20 @@ export function modesTable(all: readonly RecordedSimulation[], language: PageLan
   const rowOf = (runs: readonly RecordedSimulation[]) => {
     const [one, sum] = [runs[0]!, addClusters(runs)];
     return [
-    `${names[one.mode!]}, ${one.release}${isStock(one) ? '' : patched}${one.hasTypedTopics ? typed : ''}`,
-    sum.clusters,
-    countClusters(sum, hasAnyLoss),
-    countClusters(sum, (failure) => hasAnyLoss(failure) && !failure.hadPowerLoss),
-    countClusters(sum, (failure) => !hasAnyLoss(failure)),
-    ...['master killed', 'master disconnected', 'slave killed'].map((round) => stopSeconds(medianStopMs(runs, round))),
-  ];};
-  return table(comparison, modes.flatMap((mode) => comparedRuns(present.filter((one) => one.mode === mode))).map(rowOf));
+      `${names[one.mode!]}, ${one.release}${isStock(one) ? '' : patched}${one.hasTypedTopics ? typed : ''}`,
+      sum.clusters,
+      countClusters(sum, hasAnyLoss),
+      countClusters(sum, (failure) => hasAnyLoss(failure) && !failure.hadPowerLoss),
+      countClusters(sum, (failure) => !hasAnyLoss(failure)),
+      ...['master killed', 'master disconnected', 'slave killed'].map((round) =>
+        stopSeconds(medianStopMs(runs, round)),
+      ),
+    ];
+  };
+  return table(
+    comparison,
+    modes.flatMap((mode) => comparedRuns(present.filter((one) => one.mode === mode))).map(rowOf),
+  );
 }
 
 /** The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is irrelevant. */

@@ -92,7 +92,5 @@ async function pairOf(
 
 /** If an issue has a source patch, the runs with its rules or an earlier patch prove nothing about that. */
 function runsOfCurrentFix(id: string, runs: readonly RecordedRun[]): RecordedRun[] {
-  return runs.filter(
-    (run) => patchesNaming([id]).length === 0 || !run.fixes?.includes(id) || hasCurrentPatch(run, id),
-  );
+  return runs.filter((run) => patchesNaming([id]).length === 0 || !run.fixes?.includes(id) || hasCurrentPatch(run, id));
 }

@@ -13,7 +13,12 @@ import {
 } from '../../../model/known-issues/failovers.ts';
 import { fixedRelease } from '../../../model/known-issues/patches.ts';
 import { observedCauses } from '../../../model/known-issues/remaining-causes.ts';
-import { addClusters, comparedRuns, lossPercent, recordedSimulations } from '../../../model/known-issues/simulations.ts';
+import {
+  addClusters,
+  comparedRuns,
+  lossPercent,
+  recordedSimulations,
+} from '../../../model/known-issues/simulations.ts';
 import {
   answerText,
   cautionTexts,

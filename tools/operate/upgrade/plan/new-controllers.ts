@@ -5,6 +5,7 @@ import { parseEndpoint } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { propertiesText } from '../../../base/text/properties-text.ts';
 import type { Target } from '../../../lab/targets/target.ts';
+import { changesController } from '../../../model/known-issues/patches.ts';
 import { apacheImageOf } from '../platforms/images.ts';
 
 const port = 9878;
@@ -47,9 +48,10 @@ export function writeControllers(list: string, folder: string, brokers: readonly
 
 function imageOf(to: Target): string {
   const image = apacheImageOf(to);
-  if (image !== null) return image;
+  if (image !== null && !changesController(to.patches ?? [])) return image;
+  const reason = image === null ? 'names no release for their image' : "has patches that Apache's image lacks";
   throw new SetupError(
-    `--controllers writes containers, but ${to.name} names no release for their image. Write their files yourself, and pass them with --add.`,
+    `--controllers writes containers, but ${to.name} ${reason}. Write their files yourself, and pass them with --add.`,
   );
 }
 

@@ -4,11 +4,12 @@ import { command, type CommandPart, manualWork, textPart } from '../../../lab/up
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { type Installation, installationOf, type HostLaunch, newHomeOf, withNewReleaseFolder } from './launch.ts';
+import { buildText } from './build-text.ts';
 import { copyAccountsParts, copyConfFolderTasks } from './copy-conf-folder.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import { isLoopback } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
-import type { Target } from '../../../lab/targets/target.ts';
+import { hasPatchedJars, type Target } from '../../../lab/targets/target.ts';
 import { environmentEdits, environmentSharers, withHomeInUnit } from './shared-environment.ts';
 import { editBetween, editPartsFor, withPlaceOnHost } from './file-edits.ts';
 
@@ -218,10 +219,9 @@ export function installReleaseTask(
   home: string | null,
   { from, to }: PlatformContext,
 ): PlatformTask {
-  const { rocketmq } = to;
   const changesJava = ignoresJavaHome(to) && !ignoresJavaHome(from);
   const why = t`From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.`;
-  const release = rocketmq === null ? t`the new release` : t`the ${rocketmq} binary release`;
+  const release = to.rocketmq === null || hasPatchedJars(to) ? buildText(to) : t`the ${to.rocketmq} binary release`;
   const likeOthers =
     joins && role === 'broker'
       ? [

@@ -1,5 +1,5 @@
 import { SetupError } from '../../../base/errors.ts';
-import type { Target } from '../../../lab/targets/target.ts';
+import { hasPatchedJars, type Target } from '../../../lab/targets/target.ts';
 import { isApacheImageOrMirror } from '../../../model/deployment/platforms/image.ts';
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -20,11 +20,12 @@ export function apacheImageOf({ rocketmq }: Target): string | null {
 
 /**
  * Returns the image that a container runs after the upgrade; null if that is unknown. The tags of any registry or
- * repository other than Apache's cannot be derived from the old tag.
+ * repository other than Apache's cannot be derived from the old tag, and Apache's images have no patches.
  */
 export function newImageOf({ container, newImage }: DeployedServer, to: Target): string | null {
   const match = published.exec(imageIn(container!.workload));
-  return newImage ?? (match === null || to.rocketmq === null ? null : `${match[1] ?? ''}${apacheImageOf(to)}`);
+  const isDerivable = match !== null && to.rocketmq !== null && !hasPatchedJars(to);
+  return newImage ?? (isDerivable ? `${match[1] ?? ''}${apacheImageOf(to)}` : null);
 }
 
 /** Returns an image with Apache's folder layout for a container that runs `mqadmin`; null if none is known. */

@@ -15,6 +15,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { maskSecrets } from '../../../base/secrets.ts';
 import { isApacheImage, isApacheImageOrMirror, releaseOfImage } from '../../../model/deployment/platforms/image.ts';
 import { imageIn, newImageOf } from './images.ts';
+import { buildText } from './build-text.ts';
 import { editPartsFor, escapeRegExp } from './file-edits.ts';
 
 export interface ContainerRelease {
@@ -36,7 +37,7 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
   // The new paths are known only if both images have Apache's folders.
   const arePathsKnown = image !== null && (moves.length === 0 || [old, image].every(isApacheImageOrMirror));
   const edits = !arePathsKnown ? null : lineEdits(server, [{ ...place, from: old, to: image }, ...moves]);
-  const wanted = t`an image of ${to.rocketmq ?? t`the new release`}`;
+  const wanted = t`an image of ${buildText(to)}`;
   const byHand = (release: 'old' | 'new') => {
     const own = release === 'new' ? (image ?? wanted) : old || t`the old one`;
     const paths = distinct(

@@ -6,6 +6,7 @@ import { shellQuoted } from '../../../base/text/own-command.ts';
 import { parseAddress } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { adminImageOf, imageKeyOf, newImageOf } from './images.ts';
+import { buildText } from './build-text.ts';
 import { installationOf, launchOf } from './launch.ts';
 import type { PlatformContext, UnreadInput } from './platform.ts';
 import { binFolderOf, binFolderPlaceholder } from './shutdown-in-container.ts';
@@ -98,7 +99,7 @@ function image(server: DeployedServer, { to, joins, isUpgraded }: PlatformContex
   if (!isUpgraded && adminImageOf(server, to) !== null) return [];
   const { workload } = server.container;
   const old = imageKeyOf(workload);
-  const question = t`Which image replaces ${old} in ${(workload.imageAt ?? workload).path}? The steps need an image of ${to.rocketmq ?? t`the new release`} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image ${shellQuoted(old)}=IMAGE.`;
+  const question = t`Which image replaces ${old} in ${(workload.imageAt ?? workload).path}? The steps need an image of ${buildText(to)} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image ${shellQuoted(old)}=IMAGE.`;
   return [{ question, placeholder: imagePlaceholder }];
 }
 

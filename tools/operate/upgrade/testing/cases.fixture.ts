@@ -21,6 +21,8 @@ export interface RunbookCase {
   readonly plan?: string;
   readonly from?: string;
   readonly to?: string;
+  /** The issues that the jars of `to` list as patched. */
+  readonly patches?: readonly string[];
   /** The values of `--image`. */
   readonly images?: Readonly<Record<string, string>>;
 }
@@ -32,6 +34,7 @@ export async function runbookFor({
   plan: name = 'fixed-roles',
   from = '4.9.7',
   to = '5.3.3',
+  patches,
   images = {},
 }: RunbookCase) {
   const release = (rocketmq: string) => ({
@@ -40,7 +43,7 @@ export async function runbookFor({
     rocketmq,
   });
   const servers = withNewImages(sampleServers(paths, { base }), new Map(Object.entries(images)));
-  const files = await planForServers(servers, name, release(to), release(from));
+  const files = await planForServers(servers, name, { ...release(to), patches }, release(from));
   const assessment = { ...runbookSectionsOf(files), advice: null, ownServer: null, fixFirst: [], notes: [] };
   const input = { plan: readPlan(name), files, masters: files.masters, assessment, rehearsed: null };
   const stepOf = (verb: PlanVerb, server: string) =>
