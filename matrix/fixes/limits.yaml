@@ -1,12 +1,19 @@
 # What each patch leaves open or costs, in Markdown. This file is apart from series/, because an edit there makes a new build.
 # A "caution" goes into docs/patches.md, and the other "limits" into docs/reference/patch-series.md.
 01-shrink-after-commit:
-  caution: If a slave is lost while no controller leads, sends time out until a leader or the slave returns.
+  caution: >-
+    If a slave is lost while the controllers have no leader, or have lost their data, **sends time out.** Turning off `allAckInSyncStateSet`
+    ends that.
+  limits: >-
+    Sends also resume when a leader or the slave returns or, after lost data, when the group is rebuilt.
 02-recover-confirmed:
   limits: It does not wait for the threads of `enableBuildConsumeQueueConcurrently`.
 03-durable-truncation:
-  caution: The first append after a recovery **erases what follows the first damaged message.** To salvage that, copy the store first.
-  limits: It does not repair queues whose old entries have returned. A deleted queue file can return after a power loss.
+  caution: >-
+    The first append after a recovery **erases what follows the first damaged message.** To salvage that, copy the store first.
+  limits: >-
+    It does not repair queues whose old entries have returned. A deleted queue file can return after a power loss. Two brokers that start on
+    one store at the same moment both recover it.
 04-master-term:
   limits: A send that hangs on a stalled disk delays the change to slave.
 05-follow-elected-master:
@@ -31,12 +38,18 @@
     unpatched). Failed or asynchronous reads, or a restart or failover after a partly stored batch, can still lose a redelivery.
 14-record-empty-epochs:
   caution: >-
-    **Keep a group mixed only briefly.** If an unpatched slave has refused an epoch, the next election makes a replica erase that epoch and
-    copy it again. If its start has expired, that replica must be emptied.
-  limits: Only an epoch after an empty one is erased, and only outside the SyncStateSet. That is worse than unpatched.
+    **Keep a group mixed only briefly,** and replicate one message before each switch or restart of its master, also in a rollback.
+    Otherwise a replica can erase an epoch.
+  limits: >-
+    An unpatched slave refuses the epoch after an empty one. Patch it before the next election, or a replica erases that epoch and copies it
+    again, outside the SyncStateSet. If its start has expired, that replica must be emptied. Both are worse than unpatched.
 15-new-epoch-after-restart:
-  caution: Each restart of a master causes an election, which can wait for `controllerHeartBeatTimeoutMills`.
-  limits: A broker that asks a deposed leader of the controllers can still resume its epoch.
+  caution: >-
+    Each restart of a master causes an election. With `enableElectUncleanMaster=true` or without `allAckInSyncStateSet`, that **can lose
+    messages that an unpatched master keeps.**
+  limits: >-
+    The election can wait for `controllerHeartBeatTimeoutMills`. A broker that asks a deposed leader of the controllers can still resume its
+    epoch.
 16-drop-cut-message:
   limits: It misses a cut message that old bytes follow, and drops a complete last message whose raw properties end in a zero byte.
 17-replicate-sent-back:
@@ -62,7 +75,9 @@
 28-checkpoint-after-flush:
   limits: It covers neither batch nor RocksDB queues. A failed flush of a queue does not hold the checkpoint back.
 29-recover-from-checkpoint:
-  limits: Without a checkpoint, crash recovery reads the whole store. With RocksDB queues, the limit of ten log files stays.
+  limits: >-
+    Without a checkpoint, crash recovery reads the whole store. With RocksDB queues, the limit of ten log files stays. Stop an older release
+    cleanly, or the first start cuts queues at old damage.
 30-flush-before-report:
   caution: With `SYNC_FLUSH`, sends wait for the slaves' disks too, at an unmeasured cost.
   limits: A slave that joins a busy master can be electable one flush too early. Fixed roles are not covered.
@@ -88,12 +103,17 @@
   caution: >-
     With `ASYNC_FLUSH`, **a power loss still loses messages** if their only other replica is unreachable for 10 s, is down and outside the
     SyncStateSet, or has an unregistered address.
-  limits: Copying takes one request per message, and ends after 60 s. A start after a mere kill waits too.
+  limits: >-
+    Copying takes one request per message, and ends after 60 s. A start after a mere kill waits too. Without a master, each start waits up
+    to 2 s per silent member, and 15 s for one with a longer log. With authentication, copying needs `innerClientAuthenticationCredentials`.
 40-rewind-progress:
+  caution: >-
+    At a rollback, delete the store's `config/safeProgress`, or reinstalling within an hour can repeat deliveries.
   limits: >-
     A crash repeats the deliveries since the last replicated save: about a second, or a whole stall. Without `allAckInSyncStateSet`, a
     master that is isolated for over 5 minutes can still skip messages. A slave trusts what it copies, also from an unpatched master or one
-    that then loses power. A busy master flushes its log and rewrites its POP offsets every second, at an unmeasured cost.
+    that then loses power. A master with timers, delays, transactions or POP flushes its log and rewrites its POP offsets every second, at
+    an unmeasured cost.
 41-forget-ended-transactions:
   limits: A dropped mark makes the next master check the transaction again, which can deliver it twice.
 42-forget-pending-pops:

@@ -79,7 +79,7 @@ function traceOf(id: string): string {
   assert(trace !== undefined, `${id} has an analysis, so it needs an entry in matrix/signatures/evidence/traces.yaml`);
   return trace.steps.length === 0
     ? `\`explain\` has no trace for it. ${trace.text}`
-    : `[\`explain\`](../explain.md) searches the brokers' logs for this trace:\n\n> ${trace.text}`;
+    : `[\`explain\`](../explain.md) looks for this trace:\n\n> ${trace.text}`;
 }
 
 /** Counts as the track record does, and also names the runs that decided nothing. */
@@ -96,7 +96,7 @@ function patchSection(id: string, patches: readonly SourcePatch[]): string[] {
   return [
     '## The patch',
     ...patches.map(({ number, file, invariant }) => `[Patch ${number}](../../${file}): **${invariant}**`),
-    `\`sh matrix/fixes/patch.sh --series ${id}\` prints it. See its [limits](../reference/patch-series.md); Apache has not reviewed it.`,
+    `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)).`,
   ];
 }
 

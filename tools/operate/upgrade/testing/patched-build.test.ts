@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { samplePath } from '../../../base/paths/user-folder.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
@@ -10,7 +10,11 @@ import { sampleServers } from './samples.fixture.ts';
 const installation = { plan: 'elected-roles', from: '5.5.1', to: '5.5.1', patches: ['learner-becomes-master'] };
 
 test("every server, also a controller, gets the patched build instead of Apache's download", async () => {
-  const { files, preparation } = await runbookFor({ ...installation, paths: [samplePath('production')] });
+  const { files, preparation } = await runbookFor({
+    ...installation,
+    base: projectRoot,
+    paths: ['configs/samples/production'],
+  });
   const upgraded = files.script.flatMap(({ action, members }) => (action.verb === 'upgrade' ? members : []));
   assert.deepEqual(new Set(upgraded), new Set(files.members));
   assert.match(JSON.stringify(preparation), /Unpack your patched build of 5\.5\.1/);
