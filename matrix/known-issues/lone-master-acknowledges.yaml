@@ -45,7 +45,7 @@ analysis:
 
     In one run of each on two cores of AMD EPYC, the lone master of 5.5.1 acknowledged 354 messages in 5 s, and all were lost. The core of
     the patch deletes lines 111 and 112 of `AutoSwitchHAService.java`, which shrink the local set. Sends then time out until the controllers
-    agree, as on 5.3.3: the lone master acknowledged none, and none was lost.
+    agree, as on 5.3.3. With an earlier version of the patch, the lone master acknowledged none, and none was lost.
 
     The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912; RocketMQ opens 10912 and 11912 on all interfaces. Logs and
     stores stay in `run-*`.
