@@ -21,6 +21,7 @@ analysis:
   reproduction: |-
     The scenario stalls replication to widen the window. B still has the original message, so a consumer that restarts from an older offset
     gets it again.
+  rulesFor: '>=5.0.0'
   fixLimits: >-
     The rule blocks a send thread while it waits for the replicas.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AbstractSendMessageProcessor.java]
@@ -40,4 +41,3 @@ note: >-
   The retry that upgrade-controllers/controllers-out-of-nameservers lost on 5.3.3 fits too: a replaced master accepts retries until it learns
   of the election. With a forced election (heartbeats-skip-returning-controller) and a retry of every delayed message, that plan lost 3 retries,
   and none with the fix (one run each). The published result stays unexplained, because its logs were not kept.
-  A fix would wait for the replicas as an ordinary send does, without blocking the thread.
