@@ -58,6 +58,14 @@ test('a power loss allows a loss only if every in-sync copy lost power', () => {
   assert.equal(classOf(95_000, [record(90_000, first, 1, first), ...powerLoss], allAck), 'allowed');
 });
 
+test('a slave that left the SyncStateSet between the last poll and a power loss need not have a copy', () => {
+  const leftWith = (...inSync: string[]) =>
+    classOf(99_990, [...powerLoss, record(100_200, null, 2, ...inSync)], allAck);
+  assert.equal(leftWith(first), 'allowed');
+  assert.match(leftWith(first, second), /^lost/);
+  assert.match(leftWith(second), /^lost/);
+});
+
 test('a DLedger group may lose messages only if a majority lost power', () => {
   const dledger = { enableDLegerCommitLog: true };
   assert.match(classOf(95_000, powerLoss, dledger), /^lost/);

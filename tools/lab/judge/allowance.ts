@@ -145,6 +145,9 @@ export class Allowances {
     if (mayBeUnclean && this.#terms.some(isUnclean)) return [];
     const last = this.#records.findLast(({ atMs, master }) => atMs < period.atMs && master === period.broker);
     if (last === undefined) return [];
+    // The set can shrink between the last poll and the failure. A group that is left without a master keeps that set.
+    const after = this.#records[this.#records.indexOf(last) + 1];
+    const { inSync } = after?.master === null && after.inSync.includes(period.broker) ? after : last;
     const next = this.#masterAfter(period);
     // An election cannot wait for a replica that is down, and without allAckInSyncStateSet it need not.
     const isDown = (name: string) =>
@@ -157,7 +160,7 @@ export class Allowances {
       this.#waitsForAll(period.broker) &&
       wasInSync(this.#records, name, send.sentMs, Math.min(last.atMs, send.answeredMs + noticeMs * this.#stretch));
     return intact
-      .filter((name) => name === next || (last.inSync.includes(name) && !isDown(name)))
+      .filter((name) => name === next || (inSync.includes(name) && !isDown(name)))
       .filter((name) => this.#hasCopy(name, send) || wasRequired(name) || this.#caughtUpAfter(name, send, period));
   }
 

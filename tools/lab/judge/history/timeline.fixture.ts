@@ -4,7 +4,7 @@ export const [first, second] = ['broker-a-0', 'broker-a-1'] as const;
 export const allAck = { allAckInSyncStateSet: true };
 export const unclean = { enableElectUncleanMaster: true };
 
-export const record = (atMs: number, master: string, masterEpoch: number, ...inSync: string[]): Timed => {
+export const record = (atMs: number, master: string | null, masterEpoch: number, ...inSync: string[]): Timed => {
   return {
     kind: 'record',
     controller: 'controller-0',
