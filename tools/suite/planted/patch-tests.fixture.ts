@@ -1,6 +1,6 @@
 // Runs the JUnit classes in `matrix/fixes/tests`, which has the layout of Apache's repository.
 import assert from 'node:assert/strict';
-import { globSync } from 'node:fs';
+import { cpSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { execa } from 'execa';
@@ -12,12 +12,33 @@ import { selectFixes } from '../../lab/targets/fixes.ts';
 import { patchesIn } from '../../lab/targets/patched-jars.ts';
 import { buildPatchedRelease } from '../../lab/targets/patched-release.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { fixedRelease, seriesDigest } from '../../model/known-issues/patches.ts';
+import { fixedRelease, type SourcePatch, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 
-const classMs = 300_000;
+const classMs = 600_000;
+const passed = /^OK \(\d+ tests?\)/m;
 
 export const junitSources = (module: string): string[] =>
   globSync(`matrix/fixes/tests/${module}/**/*.java`, { cwd: projectRoot }).sort();
+
+export const junitClassOf = ({ file }: SourcePatch): string =>
+  `${path.parse(file).name.replaceAll(/\d*-(.)/g, (_, initial: string) => initial.toUpperCase())}Test`;
+
+/** The patches that the README offers for filing on their own. */
+export function standalonePatches(): SourcePatch[] {
+  const readme = readFileSync(path.join(projectRoot, 'matrix/fixes/tests/README.md'), 'utf8');
+  return sourcePatches().filter(({ file }) => readme.includes(`Patch: \`${path.parse(file).name}\``));
+}
+
+/** Returns the folder of the changed jars. An issue can select several patches, so `patch.sh` gets a series of one. */
+async function buildAlone(patch: SourcePatch, stock: string, parent: string): Promise<string> {
+  const copy = path.join(parent, path.parse(patch.file).name);
+  const filter = (file: string) => !file.endsWith('.edit') || file.endsWith(patch.file);
+  cpSync(path.join(projectRoot, 'matrix/fixes'), copy, { recursive: true, filter });
+  const lib = path.join(copy, 'lib');
+  await execa('sh', [path.join(copy, 'patch.sh'), '--jars', stock, lib]);
+  assert.equal(patchesIn(lib).series, seriesDigest([patch]));
+  return lib;
+}
 
 /** The classes mostly sleep, so several run at once. */
 export async function describePatchTests(module: string): Promise<void> {
@@ -30,7 +51,7 @@ export async function describePatchTests(module: string): Promise<void> {
 function defineTests(sources: readonly string[]): void {
   let folder: Folder;
   let jars: Record<'junit' | 'stock' | 'patched', string>;
-  const classPath = (lib: string) => [folder.path, `${jars.junit}/*`, `${lib}/*`].join(path.delimiter);
+  const classPath = (lib: string) => [folder.path, `${jars.junit}/*`, `${lib}/*`, `${jars.stock}/*`].join(path.delimiter);
 
   before(async () => {
     folder = await temporaryFolder();
@@ -59,10 +80,16 @@ function defineTests(sources: readonly string[]): void {
     return (await execa('unshare', args, { cwd: folder.path, reject: false, all: true, timeout: classMs })).all;
   }
 
-  for (const file of sources.filter((one) => one.endsWith('Test.java')))
-    void test(`${path.parse(file).name} passes with the series, and fails without it`, async () => {
-      const name = /\/java\/(.+)\.java$/.exec(file)![1]!.replaceAll('/', '.');
-      assert.match(await junit(jars.patched, name), /^OK \(\d+ tests?\)/m);
+  for (const file of sources.filter((one) => one.endsWith('Test.java'))) {
+    const title = path.parse(file).name;
+    const name = /\/java\/(.+)\.java$/.exec(file)![1]!.replaceAll('/', '.');
+    void test(`${title} passes with the series, and fails without it`, async () => {
+      assert.match(await junit(jars.patched, name), passed);
       assert.match(await junit(jars.stock, name), /^FAILURES!!!/m);
     });
+    for (const patch of standalonePatches().filter((one) => junitClassOf(one) === title))
+      void test(`${title} passes with its patch alone`, async () => {
+        assert.match(await junit(await buildAlone(patch, jars.stock, folder.path), name), passed);
+      });
+  }
 }
