@@ -102,11 +102,12 @@ for (const [text, watch] of Object.entries(watches))
 
 // A master that begins a new epoch when it restarts is the only member, and may deliver its whole log.
 Then(
-  'the master is alone in the SyncStateSet, or reaches that failpoint and withholds the latest direct messages for {int} s',
+  'the master is alone in a new epoch, or reaches that failpoint and delivers none of the latest direct messages for {int} s',
   after('from now on …'),
   async function (this: SwitchlabWorld, seconds: number) {
     const { trial } = this;
-    if ((await syncStateSetNames(trial)).length === 1) return await trial.with(ArmedFaults).withdrawLast();
+    const [{ masterEpoch }, members] = [await trial.record(), await syncStateSetNames(trial)];
+    if (masterEpoch > 1 && members.length === 1) return await trial.with(ArmedFaults).withdrawLast();
     await trial.with(ArmedFaults).awaitLast();
     await trial.with(DirectMessages).assertWithheldBy(await trial.master(), seconds * 1000);
   },

@@ -66,7 +66,7 @@ Feature: What a broker recovers and sets up when it starts
       And provided that the second replica has not left the SyncStateSet
       And provided that the group is still in its first epoch
       And that master comes back as master
-      Then the master is alone in the SyncStateSet, or reaches that failpoint and withholds the latest direct messages for 2 s
+      Then the master is alone in a new epoch, or reaches that failpoint and delivers none of the latest direct messages for 2 s
       When the first replica comes back
       And only the master is in the SyncStateSet
       And the master is sent 3 direct messages

@@ -64,6 +64,7 @@ test('a slave that left the SyncStateSet between the last poll and a power loss 
   assert.equal(leftWith(first), 'allowed');
   assert.match(leftWith(first, second), /^lost/);
   assert.match(leftWith(second), /^lost/);
+  assert.match(classOf(99_990, [...powerLoss, record(160_000, null, 2, first)], allAck), /^lost/);
 });
 
 test('a DLedger group may lose messages only if a majority lost power', () => {

@@ -7,7 +7,7 @@ import { type SendReceipt, storedBy, physicalOffsetOf } from './history/ledger.t
 import { type MasterTerm, wasInSync, masterTerms, recordsOf } from './history/master-terms.ts';
 import type { GroupEvidence, Allowance } from './history/reading.ts';
 import { type LossWindow, arrivalMs } from './invariants/checker.ts';
-import { lossWindows, outOfSyncSince, isReplicatedSafely } from './loss-windows.ts';
+import { lossWindows, outOfSyncSince, isReplicatedSafely, startedBetween } from './loss-windows.ts';
 
 /** With the default settings, a message acknowledged at least this long before a fault must have been replicated. */
 export const replicationLagMs = 2_000;
@@ -145,9 +145,7 @@ export class Allowances {
     if (mayBeUnclean && this.#terms.some(isUnclean)) return [];
     const last = this.#records.findLast(({ atMs, master }) => atMs < period.atMs && master === period.broker);
     if (last === undefined) return [];
-    // The set can shrink between the last poll and the failure. A group that is left without a master keeps that set.
-    const after = this.#records[this.#records.indexOf(last) + 1];
-    const { inSync } = after?.master === null && after.inSync.includes(period.broker) ? after : last;
+    const { inSync } = this.#leftBehind(last, period) ?? last;
     const next = this.#masterAfter(period);
     // An election cannot wait for a replica that is down, and without allAckInSyncStateSet it need not.
     const isDown = (name: string) =>
@@ -162,6 +160,13 @@ export class Allowances {
     return intact
       .filter((name) => name === next || (inSync.includes(name) && !isDown(name)))
       .filter((name) => this.#hasCopy(name, send) || wasRequired(name) || this.#caughtUpAfter(name, send, period));
+  }
+
+  /** The SyncStateSet can shrink between the last poll and a failure. While the master is down and has no successor, it stays so. */
+  #leftBehind(last: Timed<RecordEvent>, { broker, atMs }: Granted): RecordEvent | undefined {
+    const after = this.#records[this.#records.indexOf(last) + 1];
+    if (after?.master !== null || !after.inSync.includes(broker)) return undefined;
+    return startedBetween(this.#group.history, broker, atMs, after.atMs) ? undefined : after;
   }
 
   /** The other replicas whose disks kept what they had of this message. */

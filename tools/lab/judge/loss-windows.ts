@@ -89,7 +89,7 @@ export function outOfSyncSince(history: readonly Timed[], group: string, { broke
   return lastInSync === -1 ? -Infinity : (before[lastInSync + 1]?.atMs ?? Infinity);
 }
 
-function startedBetween(history: readonly Timed[], name: string, fromMs: number, untilMs: number): boolean {
+export function startedBetween(history: readonly Timed[], name: string, fromMs: number, untilMs: number): boolean {
   const isStart = (event: Timed) => event.kind === 'process' && event.process === name && event.what === 'started';
   return history.some((event) => isStart(event) && event.atMs > fromMs && event.atMs < untilMs);
 }

@@ -135,7 +135,7 @@ test('a failover excuses neither a message that was found after it, nor a stored
 
 test('a retry may be lost only where a message that was sent at the same moment may', () => {
   const periods = [{ event: 'failover', broker: 'b', afterMs: 10_000, untilMs: 20_000, atMs: 20_000 }] as const;
-  const lostOf = (readMs: number, master: string, ...survivors: WorkloadSend[]) => {
+  const lostOf = (readMs: number, master: string, log: Partial<WorkloadReading> = { retried: new Set() }) => {
     const group = {
       name: 'a',
       history: [{ kind: 'claim', group: 'a', broker: master, masterEpoch: 1, atMs: 0 }],
@@ -148,14 +148,16 @@ test('a retry may be lost only where a message that was sent at the same moment 
     } as const;
     const reading = {
       group,
-      served: stored(first, ...survivors),
-      deliveries: stored(...survivors),
+      served: stored(first),
+      logged: keysOf([first]),
+      ...log,
       failed: [{ ...stored(first)[0]!, readMs }],
     };
-    return checked([first, ...survivors], [reading, { ...reading, needsDelivery: true }]).lost;
+    return checked([first], [reading, { ...reading, needsDelivery: true }]).lost;
   };
   assert.equal(lostOf(11_000, 'b'), 0);
   assert.equal(lostOf(9_000, 'b'), 1);
   assert.equal(lostOf(11_000, 'c'), 1);
-  assert.equal(lostOf(11_000, 'b', sent('quiet', 19, { offsetMsgId: '7F00000100000001000000000000076C' })), 1);
+  assert.equal(lostOf(11_000, 'b', { retried: keysOf([first]) }), 1);
+  assert.equal(lostOf(11_000, 'b', {}), 1);
 });

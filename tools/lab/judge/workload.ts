@@ -9,10 +9,8 @@ import {
   type SendAttempt,
   type SendReceipt,
   keysOf,
-  storedBy,
 } from './history/ledger.ts';
 import { masterTerms } from './history/master-terms.ts';
-import { arrivalMs } from './invariants/checker.ts';
 import { Allowances } from './allowance.ts';
 import { redeliveryMs, overtakenMs, passedIn } from './deadlines.ts';
 import type { Judgement } from './account.ts';
@@ -48,6 +46,8 @@ export interface WorkloadReading extends BaseReading {
   readonly truncated?: ReadonlySet<string>;
   /** Keys of the messages that the master's commit log has, if it was read. */
   readonly logged?: ReadonlySet<string>;
+  /** Keys of the messages of which that log has a retry. Without it, no retry may be lost. */
+  readonly retried?: ReadonlySet<string>;
   /** The deliveries that a consumer has failed, and that its broker must therefore repeat. */
   readonly failed?: readonly Delivery[];
   /** The pull consumers must have received every served message. */
@@ -90,7 +90,9 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
       return plain('found');
     if (stored.has(key) && send.kind === 'pop') return { ...held('pop'), isIntact: true };
     if (owed.has(key) && sentBackMs.has(key))
-      return { ...held('retry'), send: retryOf(send, sentBackMs.get(key)!, reading), isCopy: true };
+      return reading.retried?.has(key) === false
+        ? { ...held('retry'), send: retryOf(send, sentBackMs.get(key)!, reading.group), isCopy: true }
+        : { ...held('retry'), isIntact: true };
     if (stored.has(key))
       return owed.has(key) && send.sentMs >= consumedSinceMs
         ? { key, kind: 'delivery', state: 'missing', id: inOrder.has(key) ? undefined : 'consumer-ahead' }
@@ -101,7 +103,8 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
   const due = sends.filter((send) => send.outcome === 'SEND_OK' && dueMsOf(send) < untilMs);
   const withLog = (send: WorkloadSend): Sighting => {
     const sighting = sightingOf(send);
-    if (sighting.isCopy || !reading.logged?.has(send.key)) return sighting;
+    if (!reading.logged?.has(send.key)) return sighting;
+    if (sighting.isCopy) return { ...sighting, traits: ['in-log'] };
     // A held message is written again when it is due, and an allowed loss can cost that record alone.
     return {
       ...sighting,
@@ -114,13 +117,12 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
   return { ...judgement, violations: [...judgement.violations, ...wronglyServed(reading)] };
 }
 
-/** A retry is a new message, which the master of that moment stores. Its offset is unknown, but below that of a later send. */
-function retryOf(original: WorkloadSend, atMs: number, { group, sends }: Omit<WorkloadReading, 'atMs'>): SendReceipt {
+/** A retry is a new message, which the master of that moment stores. */
+function retryOf(original: WorkloadSend, atMs: number, group?: GroupEvidence): SendReceipt {
   if (group === undefined) return original;
   const master = masterTerms(group.history, group.name).findLast(({ seenMs }) => seenMs <= atMs)?.broker;
-  const later = sends.find((send) => send.sentMs > atMs + arrivalMs && storedBy(send, group.brokers) === master);
   const address = [...group.brokers].find(([, name]) => name === master)?.[0];
-  return { ...original, sentMs: atMs, answeredMs: atMs, offsetMsgId: later?.offsetMsgId ?? null, address };
+  return { ...original, sentMs: atMs, answeredMs: atMs, offsetMsgId: null, address };
 }
 
 /** Returns whether a message that was sent and due later arrived in the same queue long ago. */

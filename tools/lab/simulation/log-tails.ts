@@ -32,7 +32,10 @@ export class LogTails {
   }
 
   /** What the master's log has, and for which messages it lacks a later record, such as a due timer's or a POP checkpoint. */
-  compareWith(master: BrokerReader, sends: readonly WorkloadSend[]): Pick<WorkloadReading, 'logged' | 'truncated'> {
+  compareWith(
+    master: BrokerReader,
+    sends: readonly WorkloadSend[],
+  ): Pick<WorkloadReading, 'logged' | 'truncated' | 'retried'> {
     const kept = recordsOf(master, 0);
     const places = new Set([
       ...kept.map(({ place }) => place),
@@ -44,8 +47,10 @@ export class LogTails {
     );
     const popped = new Set(gone.flatMap(({ poppedOffsets }) => poppedOffsets));
     const withoutCheckpoint = sends.filter(({ kind, queueOffset }) => kind === 'pop' && popped.has(queueOffset!));
-    const logged = master.dledgerFolder === undefined ? keysOf(kept) : keysInDledgerLog([master.dledgerFolder]);
-    return { logged, truncated: keysOf([...gone, ...withoutCheckpoint]) };
+    const truncated = keysOf([...gone, ...withoutCheckpoint]);
+    if (master.dledgerFolder !== undefined) return { logged: keysInDledgerLog([master.dledgerFolder]), truncated };
+    const retried = keysOf(kept.filter(({ message }) => message.reconsumeTimes > 0));
+    return { logged: keysOf(kept), truncated, retried };
   }
 }
 

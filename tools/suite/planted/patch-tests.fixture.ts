@@ -51,7 +51,8 @@ export async function describePatchTests(module: string): Promise<void> {
 function defineTests(sources: readonly string[]): void {
   let folder: Folder;
   let jars: Record<'junit' | 'stock' | 'patched', string>;
-  const classPath = (lib: string) => [folder.path, `${jars.junit}/*`, `${lib}/*`, `${jars.stock}/*`].join(path.delimiter);
+  const classPath = (lib: string) =>
+    [folder.path, `${jars.junit}/*`, `${lib}/*`, `${jars.stock}/*`].join(path.delimiter);
 
   before(async () => {
     folder = await temporaryFolder();

@@ -13,5 +13,9 @@ test('every patch has a JUnit class that is named after it', () => {
 });
 
 test('the three patches that have a text for Apache are tested alone', () => {
-  assert.deepEqual(standalonePatches().map(junitClassOf), ['ShrinkAfterCommitTest', 'RecoverConfirmedTest', 'MasterTermTest']);
+  assert.deepEqual(standalonePatches().map(junitClassOf), [
+    'ShrinkAfterCommitTest',
+    'RecoverConfirmedTest',
+    'MasterTermTest',
+  ]);
 });

@@ -117,6 +117,7 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
     ...cluster,
     settings: { ...cluster.settings, ...(layout.roles === 'elected' && space.settings) },
     workload: { without, isAlone: true },
+    ...(!hasAll && random.int(2) === 0 && { hasOwnHosts: true }),
     actions,
   };
 }
