@@ -34,6 +34,7 @@
   limits: It does not repair batch queues, shifted entries, or a file that has lost only some pages.
 13-keep-refused-checkpoint:
   limits: >-
+    While the store refuses writes, a clean stop can take 90 s.
     A refused checkpoint delays its revive queue, for up to two hours with a low `timerMaxDelaySec`, and can cause duplicates (worse than
     unpatched). Failed or asynchronous reads, or a restart or failover after a partly stored batch, can still lose a redelivery.
 14-record-empty-epochs:
@@ -127,3 +128,7 @@
   limits: Checks without a connected producer still count. It waits for replicas only in controller mode.
 46-flush-whole-timer-log:
   limits: It acts in every mode. Entries that a killed broker left unflushed still count as flushed after its restart.
+47-miss-expired-start:
+  limits: DLedger mode is not covered.
+48-await-undispatched-offset:
+  limits: A former master that has not heard of its successor still corrects offsets. Batch queues are not covered.
