@@ -132,3 +132,5 @@
   limits: DLedger mode is not covered.
 48-await-undispatched-offset:
   limits: A former master that has not heard of its successor still corrects offsets. Batch queues are not covered.
+49-flush-queues-before-expiry:
+  limits: A file can still be deleted before it is dispatched.
