@@ -78,3 +78,8 @@ test('an entry without a message is attributed to the broker that has it', () =>
   assert.equal(queueDifferences(damaged, whole, damaged, 0)[0]!.isOfMaster, true);
   assert.equal(queueDifferences(whole, damaged, whole, 0)[0]!.isOfMaster, undefined);
 });
+
+test('a queue whose entries have moved down differs, although it serves every message', () => {
+  const master = queue(null, null, 60, 70);
+  assert.equal(queueDifferences(master, [{ ...master[0]!, maxOffset: 3 }], master, 50)[0]?.id, 'behind');
+});
