@@ -131,6 +131,6 @@
 47-miss-expired-start:
   limits: DLedger mode is not covered.
 48-await-undispatched-offset:
-  limits: A former master that has not heard of its successor still corrects offsets. Batch queues are not covered.
+  limits: A former master that has not heard of its successor still corrects offsets. After a failover with a loss, consumers can skip slightly more (worse than unpatched). Batch queues are not covered.
 49-flush-queues-before-expiry:
-  limits: A file can still be deleted before it is dispatched.
+  limits: That cleanup waits for the flush. It can still delete undispatched or newer messages. Batch queues are not covered.
