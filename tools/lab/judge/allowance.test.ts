@@ -64,6 +64,8 @@ test('a slave that left the SyncStateSet between the last poll and a power loss 
   assert.equal(leftWith(first), 'allowed');
   assert.match(leftWith(first, second), /^lost/);
   assert.match(leftWith(second), /^lost/);
+  // A silent host stays the recorded master until its heartbeats time out.
+  assert.equal(classOf(99_990, [...powerLoss, record(100_200, first, 1, first)], allAck), 'allowed');
   assert.match(classOf(99_990, [...powerLoss, record(160_000, null, 2, first)], allAck), /^lost/);
 });
 

@@ -163,9 +163,10 @@ export class Allowances {
   }
 
   /** The SyncStateSet can shrink between the last poll and a failure. While the master is down and has no successor, it stays so. */
-  #leftBehind(last: Timed<RecordEvent>, { broker, atMs }: Granted): RecordEvent | undefined {
+  #leftBehind(last: Timed<RecordEvent>, { event, broker, atMs }: Granted): RecordEvent | undefined {
+    if (event === 'failover') return undefined;
     const after = this.#records[this.#records.indexOf(last) + 1];
-    if (after?.master !== null || !after.inSync.includes(broker)) return undefined;
+    if (after === undefined || (after.master ?? broker) !== broker || !after.inSync.includes(broker)) return undefined;
     return startedBetween(this.#group.history, broker, atMs, after.atMs) ? undefined : after;
   }
 
