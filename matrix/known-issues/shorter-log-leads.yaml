@@ -31,3 +31,4 @@ audit:
 note: >-
   The range of releases was derived from the source. Switchlab's own server loses these messages too. The election matters only with three
   or more replicas and without allAckInSyncStateSet. It cost one message in an ending of slaves-catch-up-without-controller on 5.5.1.
+  Patch 39 leaves the loss if the complete replica stays unreachable, because waiting for it could stop the group for good.

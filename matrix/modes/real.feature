@@ -6,7 +6,8 @@ Feature: The main simulated results of fixed roles and DLedger, on real processe
   - fixed roles: 57 on 5.5.1, and 114 on 5.3.3. The default ASYNC_FLUSH allows that, and the slave's copy was not checked.
   - DLedger: 42 and 33 on 5.5.1. On 5.3.3 none, but the replicas differed. Each kill stopped writes for 6 to 8 s.
 
-  The cause in DLedger mode is unproven. The brokers log that they build queue entries repeatedly and out of order.
+  The cause in DLedger mode is unproven. The logs suggest that crash recovery (dledgerRecoverAbnormally) queues uncommitted messages,
+  whose entries stay when DLedger truncates them.
 
   Scenario: a master with a fixed role keeps what it acknowledged before a power loss
     Given the topology "./fixed-roles.yaml", with traffic
