@@ -162,7 +162,7 @@ export class Allowances {
       .filter((name) => this.#hasCopy(name, send) || wasRequired(name) || this.#caughtUpAfter(name, send, period));
   }
 
-  /** The SyncStateSet can shrink between the last poll and a failure. While the master is down and has no successor, it stays so. */
+  /** The first record after a crash, if the master was still down and had no successor. It shows a shrink that the last poll missed. */
   #leftBehind(last: Timed<RecordEvent>, { event, broker, atMs }: Granted): RecordEvent | undefined {
     if (event === 'failover') return undefined;
     const after = this.#records[this.#records.indexOf(last) + 1];

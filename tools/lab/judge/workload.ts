@@ -46,7 +46,7 @@ export interface WorkloadReading extends BaseReading {
   readonly truncated?: ReadonlySet<string>;
   /** Keys of the messages that the master's commit log has, if it was read. */
   readonly logged?: ReadonlySet<string>;
-  /** Keys of the messages of which that log has a retry. Without it, no retry may be lost. */
+  /** Keys of the retries in the master's commit log. If the log was not read, no retry may be lost. */
   readonly retried?: ReadonlySet<string>;
   /** The deliveries that a consumer has failed, and that its broker must therefore repeat. */
   readonly failed?: readonly Delivery[];
