@@ -69,6 +69,18 @@ test('a slave that left the SyncStateSet between the last poll and a power loss 
   assert.match(classOf(99_990, [...powerLoss, record(160_000, null, 2, first)], allAck), /^lost/);
 });
 
+test('a controller that has forgotten a slave’s return does not excuse the loss of that slave’s copy', () => {
+  const set = (atMs: number, syncStateSetEpoch: number, ...inSync: string[]) => ({
+    ...record(atMs, first, 1, ...inSync),
+    syncStateSetEpoch,
+  });
+  const rejoined = [set(90_000, 2, first), set(99_000, 3, first, second)];
+  const outage = [...fault('controller-0', 'power-loss', 99_010), ...powerLoss];
+  const withEpoch = (epoch: number) =>
+    classOf(99_500, [...rejoined, ...outage, set(103_900, epoch, first)], allAck, copyOn(second));
+  assert.deepEqual([2, 4].map(withEpoch), ['lost, discarded', 'allowed']);
+});
+
 test('a DLedger group may lose messages only if a majority lost power', () => {
   const dledger = { enableDLegerCommitLog: true };
   assert.match(classOf(95_000, powerLoss, dledger), /^lost/);

@@ -167,6 +167,8 @@ export class Allowances {
     if (event === 'failover') return undefined;
     const after = this.#records[this.#records.indexOf(last) + 1];
     if (after === undefined || (after.master ?? broker) !== broker || !after.inSync.includes(broker)) return undefined;
+    // A controller that has lost the end of its log reports an earlier set, which the master no longer used.
+    if (after.syncStateSetEpoch < last.syncStateSetEpoch) return undefined;
     return startedBetween(this.#group.history, broker, atMs, after.atMs) ? undefined : after;
   }
 
