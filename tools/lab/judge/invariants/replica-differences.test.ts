@@ -81,5 +81,10 @@ test('an entry without a message is attributed to the broker that has it', () =>
 
 test('a queue whose entries have moved down differs, although it serves every message', () => {
   const master = queue(null, null, 60, 70);
-  assert.equal(queueDifferences(master, [{ ...master[0]!, maxOffset: 3 }], master, 50)[0]?.id, 'behind');
+  assert.equal(queueDifferences(master, [{ ...master[0]!, maxOffset: 3 }], master, 50)[0]?.id, 'differs');
+});
+
+test('messages that arrive between two reads do not hide that entries have moved down', () => {
+  const [before, after] = [queue(null, null, 60, 70), queue(null, null, 60, 70, 80)];
+  assert.equal(queueDifferences(before, [{ ...after[0]!, maxOffset: 4 }], after, 50)[0]?.id, 'differs');
 });

@@ -107,8 +107,8 @@ export function queueDifferences(
     if (at === undefined && hasMasterExtra)
       return [{ check: 'replica-queues', id: 'extra', text: ends, isOfMaster: true }];
     // Entries at too low a position still point to the right messages, so only the end of the queue reveals them.
-    if (at === undefined && kept.length > 0 && own.maxOffset < servedEnd(wanted))
-      return [{ check: 'replica-queues', id: 'behind', text: `its queue ${name} has entries at too low an offset` }];
+    if (at === undefined && kept.length > 0 && own.maxOffset < Math.max(servedEnd(wanted), servedEnd(own)))
+      return [{ check: 'replica-queues', id: 'differs', text: `its queue ${name} has entries at too low an offset` }];
     if (at === undefined)
       return own.maxOffset > masterEnd && !hasExpired ? [{ check: 'replica-queues', id: 'extra', text: ends }] : [];
     if (at >= own.maxOffset) return [{ check: 'replica-queues', id: 'behind', text: ends }];
