@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { offsetMsgId } from '../../../reference-impl/message/ids.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
 import type { TimedDelivery } from './invariants/timers.ts';
 import { type MessageKind, parseLeftOut, partsFor } from '../traffic/workload/kinds.ts';
 import { inUntruncatedQueues, type WorkloadReading, wronglyServed, type WorkloadSend } from './workload.ts';
 import { keysOf } from './history/ledger.ts';
+import { allAck, begins, failover, fault } from './history/timeline.fixture.ts';
+import type { Timed } from './history/events.ts';
 import { judgeHistory } from './judge.ts';
 
 /** The message number `n` of its kind is sent at `n` seconds. */
@@ -133,6 +137,8 @@ test('a failover excuses neither a message that was found after it, nor a stored
   assert.equal(checked([popped], [{ group, served: stored(popped) }]).lost, 1);
 });
 
+const idAt = (port: number, offset: number) => offsetMsgId(`7F0000010000000${port}`, offset);
+
 test('a retry may be lost only where a message that was sent at the same moment may', () => {
   const periods = [{ event: 'failover', broker: 'b', afterMs: 10_000, untilMs: 20_000, atMs: 20_000 }] as const;
   const lostOf = (readMs: number, master: string, log: Partial<WorkloadReading> = { retried: new Set() }) => {
@@ -150,6 +156,7 @@ test('a retry may be lost only where a message that was sent at the same moment 
       group,
       served: stored(first),
       logged: keysOf([first]),
+      erasedRetries: new Map([[first.key, idAt(master === 'b' ? 1 : 2, 500)]]),
       ...log,
       failed: [{ ...stored(first)[0]!, readMs }],
     };
@@ -160,4 +167,58 @@ test('a retry may be lost only where a message that was sent at the same moment 
   assert.equal(lostOf(11_000, 'c'), 1);
   assert.equal(lostOf(11_000, 'b', { retried: keysOf([first]) }), 1);
   assert.equal(lostOf(11_000, 'b', {}), 1);
+});
+
+/** Whether a retry from 99 s is lost. Its master's log has kept a message at offset 900. */
+function isRetryLost(erasedId: string | null, events: Timed[], settings: Settings = {}): boolean {
+  const names = ['broker-a-0', 'broker-a-1'];
+  const group = {
+    name: 'broker-a',
+    history: [begins, ...events].sort((a, b) => a.atMs - b.atMs),
+    brokers: new Map(names.map((name, i) => [`127.0.0.1:${i + 1}`, name])),
+    copies: [],
+    tolerance: { of: 'settings' },
+    durability: {
+      group: 'broker-a',
+      brokers: new Map(names.map((name) => [name, [settings]])),
+      controllers: [{}],
+      lagMs: 2_000,
+    },
+  } as const;
+  const kept = sent('ordinary', 9, { sentMs: 99_010, answeredMs: 99_015, offsetMsgId: idAt(1, 900) });
+  const reading = {
+    group,
+    served: stored(first, kept),
+    deliveries: stored(kept),
+    failed: [{ ...stored(first)[0]!, readMs: 99_000 }],
+    logged: keysOf([first, kept]),
+    retried: new Set<string>(),
+    erasedRetries: new Map<string, string>(erasedId === null ? [] : [[first.key, erasedId]]),
+    needsDelivery: true,
+    readMs: 200_000,
+    untilMs: Infinity,
+  };
+  return checked([first, kept], [reading]).lost === 1;
+}
+
+const replacedAfter = (name: string) => [...fault('broker-a-0', name), failover];
+
+test('a failover excuses a retry only at the end of the replaced master’s log', () => {
+  assert.deepEqual(
+    [idAt(1, 1_000), idAt(1, 800), idAt(2, 1_000)].map((id) => isRetryLost(id, replacedAfter('paused'))),
+    [false, true, true],
+  );
+});
+
+test('a retry that no log was seen to have is lost, unless a crash has emptied the transient store pool', () => {
+  const pooled = { transientStorePoolEnable: true };
+  const blackout = [...fault('broker-a-0', 'power-loss'), ...fault('broker-a-1', 'power-loss')];
+  assert.deepEqual(
+    [
+      isRetryLost(null, blackout, allAck),
+      isRetryLost(null, replacedAfter('paused'), pooled),
+      isRetryLost(null, replacedAfter('killed'), pooled),
+    ],
+    [true, true, false],
+  );
 });

@@ -1,5 +1,6 @@
 // Judges the messages of the production workload, which continues from one reading to the next.
 import type { FailureFields } from '../../base/failure.ts';
+import { isOn } from '../../base/input/settings-file.ts';
 import { contentsKept } from './history/contents.ts';
 import {
   type Delivery,
@@ -19,6 +20,7 @@ import type { Wait, GroupEvidence, BaseReading } from './history/reading.ts';
 import { movedMessages } from './invariants/messages.ts';
 import type { QueueEntry } from './invariants/replica-differences.ts';
 import type { TransactionDecision } from './invariants/transactions.ts';
+import { lossWindows } from './loss-windows.ts';
 import type { Sighting, DeliveryKind, Earlier } from './sighting.ts';
 
 export interface WorkloadSend extends SendAttempt {
@@ -48,6 +50,8 @@ export interface WorkloadReading extends BaseReading {
   readonly logged?: ReadonlySet<string>;
   /** Keys of the retries in the master's commit log. If the log was not read, no retry may be lost. */
   readonly retried?: ReadonlySet<string>;
+  /** The `offsetMsgId` of each retry that a replica was seen to have, and that the master's log lacks, by key. */
+  readonly erasedRetries?: ReadonlyMap<string, string>;
   /** The deliveries that a consumer has failed, and that its broker must therefore repeat. */
   readonly failed?: readonly Delivery[];
   /** The pull consumers must have received every served message. */
@@ -89,10 +93,10 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
     if ((earlier.places.get(key) ?? Infinity) < expiredBelow || (consumed.has(key) && (isDrained || stored.has(key))))
       return plain('found');
     if (stored.has(key) && send.kind === 'pop') return { ...held('pop'), isIntact: true };
-    if (owed.has(key) && sentBackMs.has(key))
-      return reading.retried?.has(key) === false
-        ? { ...held('retry'), send: retryOf(send, sentBackMs.get(key)!, reading.group), isCopy: true }
-        : { ...held('retry'), isIntact: true };
+    if (owed.has(key) && sentBackMs.has(key)) {
+      const retry = erasedRetryOf(send, sentBackMs.get(key)!, reading);
+      return retry ? { ...held('retry'), send: retry, isCopy: true } : { ...held('retry'), isIntact: true };
+    }
     if (stored.has(key))
       return owed.has(key) && send.sentMs >= consumedSinceMs
         ? { key, kind: 'delivery', state: 'missing', id: inOrder.has(key) ? undefined : 'consumer-ahead' }
@@ -117,12 +121,30 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
   return { ...judgement, violations: [...judgement.violations, ...wronglyServed(reading)] };
 }
 
-/** A retry is a new message, which the master of that moment stores. */
-function retryOf(original: WorkloadSend, atMs: number, group?: GroupEvidence): SendReceipt {
-  if (group === undefined) return original;
-  const master = masterTerms(group.history, group.name).findLast(({ seenMs }) => seenMs <= atMs)?.broker;
-  const address = [...group.brokers].find(([, name]) => name === master)?.[0];
-  return { ...original, sentMs: atMs, answeredMs: atMs, offsetMsgId: null, address };
+/** A retry is a new message with its own place in a log. Undefined if nothing shows that it was stored and then erased. */
+function erasedRetryOf(
+  original: WorkloadSend,
+  atMs: number,
+  { retried, erasedRetries, group }: Omit<WorkloadReading, 'atMs'>,
+): SendReceipt | undefined {
+  if (retried?.has(original.key) !== false) return undefined;
+  const offsetMsgId = erasedRetries?.get(original.key) ?? null;
+  const retry = { ...original, sentMs: atMs, answeredMs: atMs, offsetMsgId };
+  if (offsetMsgId !== null) return retry;
+  const address = group && masterThatLostPool(group, atMs);
+  return address === undefined ? undefined : { ...retry, address };
+}
+
+/** The address of the master at that time, if it then lost its transient store pool, whose messages no file shows. */
+function masterThatLostPool({ history, name, brokers, durability }: GroupEvidence, atMs: number): string | undefined {
+  const master = masterTerms(history, name).findLast(({ seenMs }) => seenMs <= atMs)?.broker;
+  if (master === undefined || durability === undefined) return undefined;
+  const isPooled = durability.brokers.get(master)?.some((settings) => isOn(settings.transientStorePoolEnable));
+  const hasCrashed = lossWindows(history, durability).some(
+    ({ event, broker, afterMs, untilMs }) =>
+      event !== 'failover' && broker === master && afterMs < atMs && atMs <= untilMs,
+  );
+  return isPooled && hasCrashed ? [...brokers].find(([, broker]) => broker === master)?.[0] : undefined;
 }
 
 /** Returns whether a message that was sent and due later arrived in the same queue long ago. */

@@ -45,6 +45,8 @@ export class SimulatedCheck {
       const server = cluster.named(name)!;
       if (server.role === 'broker' && endsWithinMessage(this.readerOf(server)))
         cluster.tell(server, { do: 'note', text: 'The log ends within a message.' });
+      // The log may be damaged or shortened before the broker serves again.
+      if (server.role === 'broker' && workload.failed.size > 0) this.tails.noteRetries(this.readerOf(server));
     });
     cluster.simulation.on('truncates', ({ server }) =>
       this.tails.noteEndangered(this.readerOf(cluster.named(server)!)),

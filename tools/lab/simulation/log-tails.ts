@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { hostHex, offsetMsgId } from '../../../reference-impl/message/ids.ts';
 import { decodeRecords } from '../../../reference-impl/message/record.ts';
 import { keyOf } from '../judge/history/contents.ts';
 import { keysOf, physicalOffsetOf } from '../judge/history/ledger.ts';
@@ -18,6 +19,8 @@ export class LogTails {
   fromOffset = 0;
   /** The records that were about to be truncated or to lose power. */
   readonly #endangered = new Map<string, ReturnType<typeof recordsOf>[number]>();
+  /** The key and `offsetMsgId` of each retry that was in danger, by place and in the order of discovery. */
+  readonly #retries = new Map<string, readonly [string, string]>();
 
   /** A slave's last message can be incomplete, and is no copy then. */
   noteCopy(slave: BrokerReader): void {
@@ -28,14 +31,23 @@ export class LogTails {
   }
 
   noteEndangered(replica: BrokerReader): void {
-    for (const record of recordsOf(replica, this.fromOffset)) this.#endangered.set(record.place, record);
+    const records = recordsOf(replica, this.fromOffset);
+    for (const record of records) this.#endangered.set(record.place, record);
+    this.noteRetries(replica, records);
+  }
+
+  /** A consumer does not learn where its retry is stored. The record in the retry topic is only a later copy of the delayed one. */
+  noteRetries(replica: BrokerReader, records = recordsOf(replica, this.fromOffset)): void {
+    for (const { key, place, offset, message } of records)
+      if (message.reconsumeTimes > 0 && !message.topic.startsWith('%RETRY%'))
+        this.#retries.set(place, [key, offsetMsgId(hostHex(message.storeHost), offset)]);
   }
 
   /** What the master's log has, and for which messages it lacks a later record, such as a due timer's or a POP checkpoint. */
   compareWith(
     master: BrokerReader,
     sends: readonly WorkloadSend[],
-  ): Pick<WorkloadReading, 'logged' | 'truncated' | 'retried'> {
+  ): Pick<WorkloadReading, 'logged' | 'truncated' | 'retried' | 'erasedRetries'> {
     const kept = recordsOf(master, 0);
     const places = new Set([
       ...kept.map(({ place }) => place),
@@ -50,7 +62,8 @@ export class LogTails {
     const truncated = keysOf([...gone, ...withoutCheckpoint]);
     if (master.dledgerFolder !== undefined) return { logged: keysInDledgerLog([master.dledgerFolder]), truncated };
     const retried = keysOf(kept.filter(({ message }) => message.reconsumeTimes > 0));
-    return { logged: keysOf(kept), truncated, retried };
+    const erasedRetries = new Map([...this.#retries.values()].filter(([key]) => !retried.has(key)));
+    return { logged: keysOf(kept), truncated, retried, erasedRetries };
   }
 }
 
