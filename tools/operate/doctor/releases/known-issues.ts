@@ -124,7 +124,7 @@ function modesByFile({ files, brokers, groups, controllers }: Deployment): Map<C
   const modeOf = (broker: ConfFile): Mode => {
     if (inControllerMode(broker)) return 'controller';
     if (broker.flag('enableDLegerCommitLog')) return 'dledger';
-    return alone.has(broker) && broker.text('brokerRole') !== 'SLAVE' ? 'single' : 'fixed-roles';
+    return alone.has(broker) && !impliesReplica(broker) ? 'single' : 'fixed-roles';
   };
   const around: Mode[] = brokers.length === 0 ? ['fixed-roles'] : [...new Set(brokers.map(modeOf))];
   const modes = new Map(files.map((file) => [file, file.role === 'broker' ? [modeOf(file)] : around]));
@@ -132,10 +132,22 @@ function modesByFile({ files, brokers, groups, controllers }: Deployment): Map<C
   return modes;
 }
 
+/** Operators often pass the file of only one host, so the settings must show that its group has another broker. */
+function impliesReplica(broker: ConfFile): boolean {
+  return (
+    broker.text('brokerRole') !== 'ASYNC_MASTER' ||
+    broker.number('totalReplicas') > 1 ||
+    broker.flag('enableSlaveActingMaster')
+  );
+}
+
+/** A file made from a broker's printed settings has an empty value for each unset key. */
+const isSet = (file: ConfFile, key: string) => file.given(key) !== undefined && file.text(key).trim() !== '';
+
 /** Whether the file has all of these settings in effect. A number is a minimum. */
 function holds(file: ConfFile, settings: KnownIssue['hits']['settings']): boolean {
   return Object.entries(settings).every(([key, wanted]) => {
-    if (wanted === 'set' || wanted === 'unset') return (file.given(key) !== undefined) === (wanted === 'set');
+    if (wanted === 'set' || wanted === 'unset') return isSet(file, key) === (wanted === 'set');
     if (wanted === 'changed') return file.changes(key);
     if (typeof wanted === 'number') return file.number(key) >= wanted;
     return file.text(key).trim() === String(wanted);
