@@ -1,4 +1,5 @@
 // The changes that the plans in matrix/plans make to brokers' files, as far as they decide which known issues apply.
+// `plan-agreement.test.ts` compares them with the plans.
 import { gte, major } from 'semver';
 import { firstReleaseWithoutAcl1 } from '../../../model/deployment/access-control.ts';
 import { acknowledgementsOf } from '../../../model/deployment/acknowledgements.ts';
@@ -20,6 +21,9 @@ interface MigrationRule {
   readonly settings: Settings;
 }
 
+const stopsWaiting = (broker: ConfFile) =>
+  broker.text('brokerRole') === 'SYNC_MASTER' && broker.number('inSyncReplicas') < 2;
+
 const migrationRules: Readonly<Record<Migration, MigrationRule>> = {
   accounts: {
     isNeeded: (broker) =>
@@ -30,11 +34,9 @@ const migrationRules: Readonly<Record<Migration, MigrationRule>> = {
     isNeeded: (broker, from, { groups }) =>
       major(from) < 5 &&
       broker.release === 'new' &&
-      broker.text('brokerRole') === 'SYNC_MASTER' &&
-      broker.given('inSyncReplicas') === undefined &&
       !inControllerMode(broker) &&
       !inDLedgerMode(broker) &&
-      groups.some(({ replicas }) => replicas.length > 1 && replicas.includes(broker)),
+      groups.some(({ replicas }) => replicas.length > 1 && replicas.includes(broker) && replicas.some(stopsWaiting)),
     settings: { inSyncReplicas: 2 },
   },
 };
@@ -98,6 +100,8 @@ export function asControllerModeDeployment(deployment: Deployment): Deployment {
 }
 
 function waitingSettings(replicas: readonly ConfFile[]): Settings {
+  // No plan edits files that already enable the mode, although 4.x ignores that line.
+  if (replicas.every(({ facts }) => inControllerMode(new ConfFile({ ...facts, version: defaultVersion })))) return {};
   const size = replicas.filter((one) => !isLearner(one)).length;
   const awaited = Math.max(...replicas.map((one) => acknowledgementsOf(one, size).awaited));
   if (size < 2 || awaited < 2) return {};
@@ -107,7 +111,13 @@ function waitingSettings(replicas: readonly ConfFile[]): Settings {
   };
 }
 
-const replacedKeys = new Set(['brokerRole', 'brokerId', 'enableDLegerCommitLog', 'enableControllerMode']);
+const replacedKeys = new Set([
+  'brokerRole',
+  'brokerId',
+  'enableDLegerCommitLog',
+  'dLegerPeers',
+  'enableControllerMode',
+]);
 
 /** Adds `defaults` before the user's own settings, so that the user's values take precedence. */
 function elected({ facts }: ConfFile, defaults: Settings): ConfFile {
