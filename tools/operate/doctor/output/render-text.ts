@@ -73,11 +73,11 @@ export function renderText(
 function issuesOf(cluster: Deployment, columns: number): string[] {
   const count = issueCount(cluster);
   if (count === null) return [];
-  const command = releasesCommand(cluster, count.version);
+  const advice = adviceOn(cluster);
+  const command = releasesCommand(cluster, advice?.hasOlderServers ? advice.from : count.version);
   const first = cluster.files.some(({ path }) => isServerAddress(path))
     ? `--save ${unsavedFolder} writes the files, and `
     : '';
-  const advice = adviceOn(cluster);
   return [
     ...(advice === null ? [] : [wrap(adviceText(advice), columns, '  ')]),
     oneLine(`${count.text}: ${first}${command} --all lists them.`),

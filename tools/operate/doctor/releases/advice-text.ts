@@ -7,7 +7,15 @@ import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { usageWarning } from '../../../model/known-issues/usages.ts';
 import { type Advice, adviceOn } from './advice.ts';
 import { releasesCommand } from './better-release.ts';
-import { bySeverity, classOf, graveIssues, issuesOnlyIn, isTested, remainingIssues } from './ranking.ts';
+import {
+  bySeverity,
+  classOf,
+  graveIssues,
+  issuesOnlyIn,
+  isTested,
+  isUnsupportedSetting,
+  remainingIssues,
+} from './ranking.ts';
 import type { Migration, ReleaseHits } from './release-hits.ts';
 import type { Prerequisite } from './upgraded-files.ts';
 
@@ -25,9 +33,10 @@ export function adviceWithCommand(deployment: Deployment): string | null {
   return `${adviceText(advice)} ${releasesCommand(deployment, advice.from)} compares the releases.${otherMode}`;
 }
 
-export function answerText({ best, from, isFromUnknown, controllerMode }: Advice): string {
+export function answerText({ best, from, isFromUnknown, hasOlderServers, controllerMode }: Advice): string {
   const { version } = best;
-  const sameMode = version === from && !isFromUnknown ? t`Stay with ${version}.` : t`Use ${version}.`;
+  const sameMode =
+    version === from && !isFromUnknown && !hasOlderServers ? t`Stay with ${version}.` : t`Use ${version}.`;
   return [
     controllerMode === 'entered' ? t`Use ${version} for controller mode.` : sameMode,
     moveText(best) ?? [],
@@ -131,13 +140,15 @@ export function upgradeVerdict(advice: Advice | null, version: string): UpgradeV
   const answer = adviceText(advice);
   const wanted = advice.releases.find((one) => one.version === version);
   if (wanted === undefined) return noObjection(`${unknown} ${answer}`);
-  if (wanted === best) return noObjection(answer);
+  const isNew = (issue: KnownIssue) => advice.isFromUnknown === true || !isPresent(issue, wanted);
+  // No plan removes such a setting, so the files must change first, even for the recommended release.
+  const unsupported = bySeverity(wanted).filter(isUnsupportedSetting).find(isNew);
+  if (wanted === best && unsupported === undefined) return noObjection(answer);
   const harmful = issuesOnlyIn(wanted, best).filter((issue) =>
     ['data loss', 'security'].includes(classOf(issue, wanted)),
   );
   const grave = objectionsTo(wanted, advice);
-  const isNew = (issue: KnownIssue) => advice.isFromUnknown === true || !isPresent(issue, wanted);
-  const worst = grave.find(isNew) ?? grave[0] ?? harmful.find(isNew);
+  const worst = grave.find(isNew) ?? unsupported ?? grave[0] ?? harmful.find(isNew);
   if (worst === undefined) {
     const acceptable = t`${version} is acceptable, but ${best.version} ranks better for this configuration.`;
     return noObjection([acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), answer].flat().reduce(followedBy));

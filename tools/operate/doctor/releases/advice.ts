@@ -1,6 +1,7 @@
 // The one place that chooses a release. `releases`, the doctor and `rehearse` only print its result.
 import { compare, major } from 'semver';
 import { memoized } from '../../../base/memoized.ts';
+import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { comparedReleases } from './better-release.ts';
 import { asRelease } from './known-issues.ts';
@@ -28,6 +29,8 @@ export interface Advice {
   /** Whether the brokers use controller mode now, will after the upgrade, or stay outside it. */
   readonly controllerMode: 'kept' | 'entered' | 'unused';
   readonly hasBrokers: boolean;
+  /** True if another server runs an older release than the brokers, so that it cannot stay as it is. */
+  readonly hasOlderServers: boolean;
   /** What the files lack for a plan that enters controller mode. */
   readonly missing: readonly Prerequisite[];
 }
@@ -56,12 +59,20 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
     releases,
     controllerMode,
     hasBrokers: planned.brokers.length > 0,
+    hasOlderServers: oldestRelease(present.files) !== runningRelease(present),
     missing,
   };
 }
 
-/** The oldest release that the input names as running; null if it names none. */
-export function runningRelease({ files }: Deployment): string | null {
+/**
+ * The release that the input names as running; null if it names none. The brokers decide, as in a rehearsal: they have the stores,
+ * and other servers are often left on an older release.
+ */
+export function runningRelease({ brokers, files }: Deployment): string | null {
+  return oldestRelease(brokers) ?? oldestRelease(files);
+}
+
+function oldestRelease(files: readonly ConfFile[]): string | null {
   const named = files.flatMap(({ facts }) => facts.from ?? (facts.versionGiven ? facts.version : []));
   return named.sort(compare)[0] ?? null;
 }

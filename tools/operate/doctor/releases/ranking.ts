@@ -64,9 +64,14 @@ export function bySeverity(release: Ranked): KnownIssue[] {
   return issueClasses.flatMap((name) => byClass.get(name) ?? []);
 }
 
+/** Whether a setting always fails, and no release will fix that. The answer is to change it, not to stay on an old release for good. */
+export function isUnsupportedSetting({ always, fixed, avoid }: KnownIssue): boolean {
+  return always === true && fixed === null && avoid?.settings !== undefined;
+}
+
 /** The issues that the recommended settings are not proven to prevent, the most serious first. */
 export const remainingIssues = memoized((release: Ranked): readonly KnownIssue[] =>
-  bySeverity(release).filter((issue) => !isWorkaroundProven(issue)),
+  bySeverity(release).filter((issue) => !isWorkaroundProven(issue) && !isUnsupportedSetting(issue)),
 );
 
 /** The remaining issues that need no failure, or only one. */
