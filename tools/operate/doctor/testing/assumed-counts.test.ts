@@ -48,3 +48,35 @@ test('a Compose service without replicas causes no error', async () => {
   };
   assert.deepEqual([await severityWith(1), await severityWith(0)], ['error', 'warning']);
 });
+
+for (const [kustomization, severity] of [
+  ['replicas: [{name: names, count: 3}]', 'warning'],
+  ['patches: [{target: {name: names}, patch: "[{op: replace, path: /spec/replicas, value: 3}]"}]', 'warning'],
+  ['patches: [{path: size.yaml}]', 'warning'],
+  ['patchesStrategicMerge: [size.yaml]', 'warning'],
+  ['patches: [{target: {name: orders}, path: size.yaml}]', 'error'],
+  ['patches: [{patch: "[{op: remove, path: /metadata/labels}]"}]', 'error'],
+  ['namespace: mq', 'error'],
+])
+  test(`a list of three pods, one replica and an overlay with ${kustomization}: ${severity}`, async () => {
+    await using folder = await folderWith({
+      'base/mq.yaml': sized(unscaled, '1'),
+      'prod/kustomization.yaml': `resources: [../base]\n${kustomization}\n`,
+    });
+    const found = diagnose(...readDeploymentIn(folder.base, { paths: ['.'] }).clusters);
+    assert.equal(found.find(({ rule }) => rule.id === 'D46')?.severity, severity);
+  });
+
+for (const [image, isListed] of [
+  ['name: apache/rocketmq, newTag: 5.1.0', true],
+  ['name: apache/rocketmq, newTag: 5.5.1', false],
+  ['name: busybox, newTag: 1.36.0', false],
+] as const)
+  test(`an overlay with ${image} ${isListed ? 'must' : 'need not'} be rendered first`, async () => {
+    await using folder = await folderWith({ 'mq.yaml': manifest, 'kustomization.yaml': `images: [{${image}}]\n` });
+    const { leftOut } = readDeploymentIn(folder.base, { paths: ['.'] });
+    assert.equal(
+      leftOut.some(({ why }) => why.includes('kubectl kustomize')),
+      isListed,
+    );
+  });

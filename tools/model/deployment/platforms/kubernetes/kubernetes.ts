@@ -13,6 +13,7 @@ import { isHelmValuesFile, isManifest, readManifests, type KubernetesResource } 
 import { commonText, isOperatorResource, operatedBrokers, operatedServices, operatedWorkload } from './operator.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
 import type { ReaderResult, FoundConf, FileLocation, Workload } from '../workload.ts';
+import { replacedReleases } from './kustomize.ts';
 import { isAutoscaler } from './pod-count.ts';
 
 export const kubernetesReader: SourceReader = {
@@ -23,10 +24,12 @@ export const kubernetesReader: SourceReader = {
     // An overlay is in another folder than the resources that it changes.
     const overlays = resources.filter(({ kind }) => kind === 'Kustomization');
     const found = sets.map((set) => readSet(set, [...set.resources.filter(isAutoscaler), ...overlays], around));
+    const workloads = found.flatMap((one) => one.workloads);
+    const replaced = overlays.flatMap((overlay) => replacedReleases(overlay, workloads));
     return {
       confs: found.flatMap(({ confs }) => confs),
-      workloads: found.flatMap(({ workloads }) => workloads),
-      leftOut: [...leftOut, ...alternatives, ...found.flatMap((one) => one.leftOut)],
+      workloads,
+      leftOut: [...leftOut, ...alternatives, ...replaced, ...found.flatMap((one) => one.leftOut)],
       scripts: found.flatMap(({ scripts = [] }) => scripts),
       auxiliaryFiles: found.flatMap(({ auxiliaryFiles = [] }) => auxiliaryFiles),
     };

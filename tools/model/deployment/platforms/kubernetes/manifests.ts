@@ -17,7 +17,11 @@ const helm =
   /\{\{-?\s*(\/\*|\.(Values|Release|Chart|Files|Capabilities)\b|\$|(include|template|define|if|range|with|end|toYaml|tpl|printf|default)\b)/;
 const ofRocketMq = /rocketmq|mqbroker|mqnamesrv|namesrv/i;
 
+/** Kustomize finds its file by name, so `apiVersion` and `kind` are optional there. */
+const isKustomization = (file: string) => /^kustomization\.ya?ml$/.test(path.basename(file));
+
 export function isManifest({ path: file, text }: SourceText): boolean {
+  if (isKustomization(file)) return true;
   return (
     /\.(ya?ml|json)$/i.test(file) &&
     /^[^\S\r\n]*["']?apiVersion["']?\s*:/m.test(text) &&
@@ -89,10 +93,10 @@ function misspeltKind({ path: file, kind, tree }: KubernetesResource): ReaderRes
 }
 
 function resourcesOf(tree: YamlTree, file: string): KubernetesResource[] {
-  const kind = tree.at('kind').text ?? '';
+  const kind = tree.at('kind').text ?? (isKustomization(file) ? 'Kustomization' : '');
   const items = tree.at('items').items;
   if (kind.endsWith('List') && items.length > 0) return items.flatMap((item) => resourcesOf(item, file));
-  const apiVersion = tree.at('apiVersion').text;
+  const apiVersion = tree.at('apiVersion').text ?? (isKustomization(file) ? 'kustomize.config.k8s.io/v1beta1' : null);
   if (apiVersion === null || kind === '') return [];
   const metadata = tree.at('metadata');
   const name = metadata.at('name').text ?? metadata.at('generateName').text ?? '';

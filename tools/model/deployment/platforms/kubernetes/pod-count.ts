@@ -1,4 +1,5 @@
 import { type KubernetesResource, sameNamespace } from './manifests.ts';
+import { mayPatchCount } from './kustomize.ts';
 import { manyCopies, type Workload } from '../workload.ts';
 
 export type PodCount = Pick<Workload, 'replicas' | 'isCountUnknown' | 'otherCount'> & {
@@ -34,7 +35,8 @@ export function podCountOf(resource: KubernetesResource, scalers: readonly Kuber
   const override = scalers
     .flatMap(({ tree }) => tree.at('replicas').items)
     .find((item) => item.at('name').text === resource.name);
-  return override === undefined ? { replicas } : { replicas, otherCount: override.at('count').number ?? manyCopies };
+  if (override !== undefined) return { replicas, otherCount: override.at('count').number ?? manyCopies };
+  return scalers.some((one) => mayPatchCount(one, resource)) ? { replicas, otherCount: manyCopies } : { replicas };
 }
 
 function scales(scaler: KubernetesResource, resource: KubernetesResource): boolean {
