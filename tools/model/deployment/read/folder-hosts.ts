@@ -10,6 +10,8 @@ export type FolderHost = Pick<ConfFacts, 'host' | 'hostFolder'>;
 const standard =
   /^(conf|configs?|etc|opt|usr|local|srv|var|home|root|data|apps?|bin|scripts?|systemd|dledger|\dm-.+|(apache-)?rocketmq([-_]?(all-)?\d(\.\d+){1,2}(-.*)?)?)$/i;
 
+const namesPurpose = (name: string) => roleByName(name) !== null || /^(master|slave|group)/i.test(name);
+
 /**
  * The host of each file. All paths are absolute.
  * @param given the paths that the user named. A folder above one of them is a host only if no other can be.
@@ -38,13 +40,16 @@ export function folderHosts(files: readonly string[], given: readonly string[]):
     (isRepeated(name) && fillsParents(name)) ||
     [isRepeated(name), roleByName(name) !== null || /^(master|slave)/.test(name), !/\d/.test(name)].filter(Boolean)
       .length > 1;
+  // One host can appear under several roles or groups. Under other folders, such as sites, a name can stand for several hosts.
+  const isListedByPurpose = (name: string) =>
+    [...parents.get(name)!].every((parent) => namesPurpose(path.basename(parent)));
   return new Map(
     all.map((folders, i) => {
       const top = given.find((one) => files[i]!.startsWith(one + path.sep)) ?? '';
       const from = Math.max(shared, top.split(path.sep).length - 1);
       const { host, isInnermost } = hostAmong(folders, from, isWithinHost);
       // Above the file's own folder, a repeated name may also be that of an installation on each host.
-      const isCertain = isInnermost && (host === folders.at(-1) || !isRepeated(host));
+      const isCertain = isInnermost && (!isRepeated(host) || (host === folders.at(-1) && isListedByPurpose(host)));
       return [files[i]!, { host, hostFolder: isCertain ? 'read' : 'assumed' }];
     }),
   );
