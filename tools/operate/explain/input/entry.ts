@@ -74,10 +74,13 @@ export class LogEntry {
   /** Whether the last line reports a failure without its reason. Pasted lines have no header that marks an entry. */
   #lacksReason(): boolean {
     const last = this.#hits.at(-1);
-    if (last === undefined || last.index !== this.#length - 1 || this.#reasons().length > 0) return false;
+    // Mail programs and a repeated conversion of line ends put a blank line after each line.
+    const end = this.#length - (this.#lines[this.#length - 1]!.trim() === '' ? 2 : 1);
+    if (last === undefined || last.index !== end || this.#reasons().length > 0) return false;
     const isFailure = ({ vague, unreachable, impact }: LogLineSignature) =>
       impact !== 'start' && (vague === true || unreachable === true);
-    return last.hit.signatures.every(({ owner }) => isFailure(owner)) && last.hit.signatures.length > 0;
+    // A specific signature can share the fragment, and needs the exception to match.
+    return last.hit.signatures.some(({ owner }) => isFailure(owner));
   }
 
   add(line: string, number: number, hits: readonly FragmentOccurrence[]): void {

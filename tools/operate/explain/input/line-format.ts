@@ -65,11 +65,13 @@ function levelOf(word: string | undefined): Level {
 export const exceptionLine =
   /^(?!\s*at ).{0,200}?\b([a-z]\w{0,40}\.(?:[A-Z][\w$]{0,80})?(?:Exception|Error|Throwable))(?::|\s*$)/;
 
-/** Captures pod, service, path and host. The groups are unnamed, because names would cost an object per line. */
+/** Captures pod, service, two forms of a path, and host. The groups are unnamed, because names would cost an object per line. */
 const prefix = new RegExp(
   `^(?:${[
     String.raw`\[pod/([^/\]]+/[^/\]]+)\] ?`, // kubectl logs --prefix
     String.raw`([a-z][\w.-]*) +\|(?: |$)`, // docker compose logs; lower case only, to exclude a logger's own columns
+    // The context lines of grep -r have dashes for colons. A dash can also begin the date of a rotated file.
+    String.raw`([^\s:]+?\.(?:log|out)(?:\.\d+)?)-(?![\d-]+(?:\.\w+)?:)(?:(?!${dateTime})\d+-)?`,
     String.raw`([^\s:]+\.(?:log|out)[^\s:]*):(?:\d+:)?`, // grep -r
     String.raw`[A-Z][a-z]{2} [ \d-]{2,10} [\d:]{8} (?:[A-Z+\d]{2,5} )?(\S+ [^\s[]+)\[\d+\]: ?`, // journalctl
   ].join('|')})?` +
@@ -87,7 +89,7 @@ export interface Unwrapped {
 export function unwrapped(line: string): Unwrapped {
   if (line.startsWith('{"')) return { text: jsonMessage(line) };
   const found = prefix.exec(line)!;
-  return { text: line.slice(found[0].length), container: found[1] ?? found[2] ?? found[4], path: found[3] };
+  return { text: line.slice(found[0].length), container: found[1] ?? found[2] ?? found[5], path: found[3] ?? found[4] };
 }
 
 /** Docker and Fluent Bit keep the line in `log`, Filebeat and Vector in `message`, and journalctl in `MESSAGE`. */

@@ -3,11 +3,11 @@ const colors = new RegExp(String.raw`${escape}\[[\d;]*[mK]`, 'g');
 
 /** What web pages and chat programs put in place of plain characters. */
 const substitutes: readonly (readonly [RegExp, string])[] = [
-  [/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, ' '],
+  [/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&(?:nbsp|#160|#x[aA]0);/g, ' '],
   [/[\u00ad\u200b-\u200f\u2060\ufeff]/g, ''],
   [/[\u2010-\u2013]/g, '-'],
-  [/[\u2018\u2019]|&#39;/g, "'"],
-  [/[\u201c\u201d]|&quot;/g, '"'],
+  [/[\u2018\u2019]|&(?:apos|#0?39|#x27);/g, "'"],
+  [/[\u201c\u201d]|&(?:quot|#34|#x22);/g, '"'],
   [/&lt;/g, '<'],
   [/&gt;/g, '>'],
 ];

@@ -19,3 +19,21 @@ test('a stray character in a logged setting is kept', () => {
   const lines = '2026-05-11 08:15:02 INFO main - brokerName=a\u00a0\nbrokerName=a\u200b\n';
   assert.equal(plainText(lines), lines);
 });
+
+const [failure, exception] = pasted.replaceAll('\u00a0', ' ').split('\n');
+const entry = `${failure}\n${exception}\n`;
+
+for (const [form, text] of Object.entries({
+  'grep -r -A': `mq-1/broker.log:${failure}\nmq-1/broker.log-${exception}\n--\n`,
+  'grep -rn -A': `mq-1/broker.log.1:7:${failure}\nmq-1/broker.log.1-8-${exception}\n`,
+  'grep -r -B': `mq-1/broker.log-${failure}\nmq-1/broker.log:${exception}\n`,
+  'grep -rn -B': `mq-1/broker.log-2026-${failure}\nmq-1/broker.log:2027:${exception}\n`,
+  'a mail with a blank line after each line': entry.replaceAll('\n', '\n\n'),
+  'a file whose line ends were converted twice': entry.replaceAll('\n', '\r\r\n'),
+  'a paste without the header': entry.replace(/^.*? - /, ''),
+  'HTML with decimal references': entry.replaceAll(' ', '&#160;'),
+  'HTML with hexadecimal references': entry.replaceAll(' ', '&#xA0;'),
+}))
+  test(`an entry keeps its exception in ${form}`, async () => {
+    assert.deepEqual(await causesOf(text), ['offsets-not-copied']);
+  });
