@@ -98,3 +98,7 @@ test('integers may use any Unicode digits and must fit their Java type', () => {
   assert.equal(apply('new', 'brokerId=9223372036854775807').remarks.length, 0);
   assert.equal(apply('new', 'brokerId=9223372036854775808').remarks.length, 1);
 });
+
+test('only the last line of a key counts, even if its value is invalid', () => {
+  assert.deepEqual(apply('new', 'listenPort=10921\nlistenPort=10931x').values, {});
+});

@@ -38,8 +38,11 @@ export function applyProperties<Table extends KeyTable>(
       continue;
     }
     const value = convertValue(spec, pair.value, release);
-    if (value === undefined) remarks.push({ ...pair, text: `not ${wanted(spec)}: the default is used` });
-    else values[pair.key] = value;
+    if (value === undefined) {
+      remarks.push({ ...pair, text: `not ${wanted(spec)}: the default is used` });
+      // Java's Properties keeps only the last line of a key.
+      delete values[pair.key];
+    } else values[pair.key] = value;
     if (spec.kind === 'boolean' && !/^(true|false)$/i.test(pair.value)) {
       remarks.push({ ...pair, text: 'neither true nor false: treated as false' });
     }

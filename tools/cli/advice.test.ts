@@ -1,6 +1,6 @@
 // The commands and the manual must give the same advice on the same files.
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../base/paths/project-root.ts';
@@ -122,4 +122,25 @@ test('a runbook names the loss through a busy slave only if it stops one', async
   assert.match(await pageOf(path.join(projectRoot, production), { from: '5.3.3', plan: 'rolling-restart' }), note);
   assert.doesNotMatch(await pageOf(pair, { controllers: '10.4.0.20,10.4.0.21,10.4.0.22' }), note);
   assert.doesNotMatch(await pageOf(caseNamed('loss-without-a-scenario'), {}), note);
+});
+
+test('two clusters in one folder each get the advice that they get alone', async () => {
+  await using folder = await temporaryFolder();
+  const modes = { elected: 'enableControllerMode=true\ncontrollerAddr=10.1.0.9:9878\n', single: '' };
+  const files = Object.entries(modes).map(([name, mode], i) => {
+    const file = path.join(folder.path, name, 'broker.conf');
+    mkdirSync(path.dirname(file));
+    writeFileSync(file, `brokerClusterName=${name}\nbrokerName=${name}\nnamesrvAddr=10.${i + 1}.0.1:9876\n${mode}`);
+    return file;
+  });
+  const run = async (...args: string[]) => (await runInProcess('releases.ts', [...args, '--from', '5.1.4'])).stdout;
+  const json = async (file: string) =>
+    JSON.parse(await run(file, '--json')) as { take: string; clusters: { take: string }[] };
+  const alone = [(await json(files[0]!)).take, (await json(files[1]!)).take];
+  assert.notEqual(alone[0], alone[1]);
+  assert.deepEqual(
+    (await json(folder.path)).clusters.map(({ take }) => take),
+    alone,
+  );
+  assert.match(await run(folder.path), new RegExp(`elected.*\nUse ${alone[0]}[^]*single.*\nUse ${alone[1]}`));
 });

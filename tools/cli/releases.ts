@@ -4,11 +4,13 @@ import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../ope
 import { adviceText, changesOf } from '../operate/doctor/releases/advice-text.ts';
 import { measurementOf } from '../operate/doctor/releases/ranking.ts';
 import { renderRanking } from '../operate/doctor/output/render-ranking.ts';
-import { incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
+import { abridged, incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
 import { renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
 import { SetupError } from '../base/errors.ts';
+import { oneLine } from '../base/text/one-line.ts';
+import type { Deployment } from '../model/deployment/deployment.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createProgram } from './program.ts';
@@ -36,18 +38,36 @@ function releases(
   const paths = standIn === undefined ? given : [samplePath(standIn.sample) || '.'];
   const sample = switchlabCommand('releases', samplePath('production'));
   const request = { base: userFolder(), paths, versions: [named ?? []].flat(), hosts: host, hostsByFolder, sample };
-  const { deployment, leftOut } = withUnresolved(readDeployment(request));
-  const running = named ?? runningRelease(deployment);
-  const from = running ?? defaultVersion;
-  const advice = adviceFor(deployment, from, goal ?? (standIn && 'controller-mode'));
-  if (advice === null) throw new SetupError(`Switchlab knows no release from ${from} on.`);
-  const assumed = [standIn?.text ?? [], running === null ? `You run ${from} (--from).` : []].flat();
-  if (json) return JSON.stringify({ ...jsonOf(advice), assumed, leftOut }, null, 1);
+  const { deployment, clusters, leftOut } = withUnresolved(readDeployment(request));
+  const answerFor = (cluster: Deployment) => {
+    const running = named ?? runningRelease(cluster);
+    const from = running ?? defaultVersion;
+    const advice = adviceFor(cluster, from, goal ?? (standIn && 'controller-mode'));
+    if (advice === null) throw new SetupError(`Switchlab knows no release from ${from} on.`);
+    const assumed = [standIn?.text ?? [], running === null ? `You run ${from} (--from).` : []].flat();
+    return { cluster, advice, assumed, files: cluster.files.map(({ path }) => path) };
+  };
+  const withBrokers = clusters.filter(({ brokers }) => brokers.length > 0);
+  const whole = answerFor(deployment);
+  const separate = withBrokers.length > 1 ? withBrokers.map(answerFor) : [];
+  const agree = separate.every(({ advice }) => adviceText(advice) === adviceText(whole.advice));
+  const answers = agree ? [whole] : separate;
+  if (json) {
+    const each = separate.map(({ files, advice, assumed }) => Object.assign({ files, assumed }, jsonOf(advice)));
+    const result = { ...jsonOf(whole.advice), assumed: whole.assumed, leftOut, clusters: agree ? undefined : each };
+    return JSON.stringify(result, null, 1);
+  }
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
+  const screens = answers.map(({ cluster, advice, assumed, files }) =>
+    [
+      ...(agree ? [] : [`The cluster of ${oneLine(abridged(files, 3))}:`]),
+      renderReleases(cluster, advice, columns, assumed),
+      ...folderHostsLines(cluster.files),
+      ...(all ? ['', renderRanking(advice, columns)] : []),
+    ].join('\n'),
+  );
   return [
-    renderReleases(deployment, advice, columns, assumed),
-    ...folderHostsLines(deployment.files),
-    ...(all ? ['', renderRanking(advice, columns)] : []),
+    screens.join('\n\n'),
     ...(leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)]),
   ].join('\n');
 }
@@ -96,7 +116,7 @@ await createProgram('releases')
   .option(...hostOption)
   .option(...hostsByFolderOption)
   .option('--all', 'list every release and every issue, also those that were only read in the source')
-  .option('--json', 'print the result as JSON')
+  .option('--json', 'print the result as JSON; clusters that need different advice are also listed under "clusters"')
   .addHelpText('after', '\nExit codes: 0 success, 3 usage error.')
   .action((paths: string[], options: Options) =>
     runWithExitCode(() => {

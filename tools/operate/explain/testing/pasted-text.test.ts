@@ -20,6 +20,13 @@ test('a stray character in a logged setting is kept', () => {
   assert.equal(plainText(lines), lines);
 });
 
+test('escapes of Markdown are removed, and a Windows path is kept', () => {
+  assert.equal(
+    plainText(String.raw`\[TIMEOUT\_CLEAN\_QUEUE\] in D:\mq\_data`),
+    String.raw`[TIMEOUT_CLEAN_QUEUE] in D:\mq\_data`,
+  );
+});
+
 const [failure, exception] = pasted.replaceAll('\u00a0', ' ').split('\n');
 const entry = `${failure}\n${exception}\n`;
 
