@@ -1,5 +1,5 @@
-Feature: DLedger groups of old brokers
-  Old brokers can keep their commit log in a DLedger group of three (enableDLegerCommitLog). Raft elects the master, and a
+Feature: DLedger groups
+  Brokers can keep their commit log in a DLedger group of three (enableDLegerCommitLog). Raft elects the master, and a
   message is acknowledged when two brokers have it. Upgrades to controller mode can start from such groups.
 
   Rule: A DLedger group of three brokers works with two of them
@@ -31,4 +31,18 @@ Feature: DLedger groups of old brokers
       Then the last broker withholds messages that no other broker has
       When every replica comes back
       Then sends are acknowledged
+      And no acknowledged message is lost
+
+    @id:dledger-uncommitted-at-crash
+    Scenario: a DLedger master that is killed with uncommitted messages returns with the queues of its successor
+      Given brokers with the settings
+        | slaveReadEnable | true |
+      And three new brokers in a DLedger group, with traffic
+      And every replica has the topic of the producers
+      And a producer that knows only the master
+      When the master is disconnected
+      Then another replica becomes master and accepts writes
+      When the old master is killed
+      Then the old master comes back as a slave
+      And every replica returns the same messages
       And no acknowledged message is lost

@@ -172,6 +172,20 @@ Feature: Master epochs and logs after a failover
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
+    @id:reelected-while-replicating
+    Scenario: replication continues when a master that is elected again is slow to record its epoch
+      Given the second replica with asyncLearner=true
+      And 2 replicas under an embedded controller, with traffic
+      And from now on the master is delayed before it records the epoch of its re-election
+      When the network from the master to the controllers is cut
+      And the master counts as dead
+      And the network is restored
+      And that failpoint is reached
+      Then the same replica is master with a newer epoch
+      And producers and consumers work
+      And all replicas have the same epochs and the same log
+      And no acknowledged message is lost
+
   @CTL-REG-18
   Rule: Messages that a replaced master truncated do not come back
 

@@ -17,6 +17,14 @@ avoid:
 cause: >-
   A master that lost unflushed messages with its power stays master if it returns before an election. An election compares only the
   offsets of the last heartbeats. In both cases, the slaves truncate their logs to the master's.
+analysis:
+  history:
+    - Master A acknowledges messages that slave B has too, and loses power before it flushes them.
+    - A returns without them, before B is elected.
+    - B connects to A, and truncates the only copy.
+  fixLimits: >-
+    With [patch 39](../patches.md#known-limits), A first copies what it lacks. The loss remains if B stays unreachable, because waiting for
+    it could stop the group for good.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/elect/impl/DefaultElectPolicy.java]
 proof:
   scenario: master-resumes-with-shorter-log
@@ -31,4 +39,3 @@ audit:
 note: >-
   The range of releases was derived from the source. Switchlab's own server loses these messages too. The election matters only with three
   or more replicas and without allAckInSyncStateSet. It cost one message in an ending of slaves-catch-up-without-controller on 5.5.1.
-  Patch 39 leaves the loss if the complete replica stays unreachable, because waiting for it could stop the group for good.

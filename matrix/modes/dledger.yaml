@@ -2,4 +2,5 @@
 namesrvs:
   - { release: new }
 brokers:
-  - { group: broker-a, release: new, roles: dledger, replicas: 3, config: { timerEnableRetryUntilSuccess: true } }
+  # Slaves must serve reads, so that the scenario can compare them.
+  - { group: broker-a, release: new, roles: dledger, replicas: 3, config: { timerEnableRetryUntilSuccess: true, slaveReadEnable: true } }

@@ -4,10 +4,10 @@ Feature: The main simulated results of fixed roles and DLedger, on real processe
   Both scenarios fail. These are the lost messages of each completed run, on two cores of AMD EPYC:
 
   - fixed roles: 57 on 5.5.1, and 114 on 5.3.3. The default ASYNC_FLUSH allows that, and the slave's copy was not checked.
-  - DLedger: 42 and 33 on 5.5.1. On 5.3.3 none, but the replicas differed. Each kill stopped writes for 6 to 8 s.
+  - DLedger: 42 and 33 on 5.5.1. On 5.3.3 none, but its slaves were not compared. Each kill stopped writes for 6 to 8 s.
 
-  The cause in DLedger mode is unproven. The logs suggest that crash recovery (dledgerRecoverAbnormally) queues uncommitted messages,
-  whose entries stay when DLedger truncates them.
+  On two busy cores of Intel Xeon, with the tuned profile, DLedger on 5.5.1 lost 83 messages in one run, and none in one with
+  --fixes dledger-queues-keep-truncated-entries.
 
   Scenario: a master with a fixed role keeps what it acknowledged before a power loss
     Given the topology "./fixed-roles.yaml", with traffic

@@ -265,7 +265,9 @@
       releases: '>=5.1.4 <=5.5.1'
       pattern: 'NegativeArraySizeException'
   issue: slave-stays-with-former-master
-  confirm: "`mqadmin haStatus` on the slave shows an address that is not the current master's."
+  confirm: >-
+    `mqadmin haStatus` on the slave shows an address that is not the current master's. Otherwise, see the known issue
+    reelected-master-sends-past-its-epoch.
   follows: [slave-before-first-epoch]
 
 - id: no-common-epoch

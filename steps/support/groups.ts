@@ -17,6 +17,7 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   'a group with RocksDB stores': ['nameservers/new-with-controller', 'brokers/rocksdb'],
   'a group whose slave can act as master, and a second group': ['acting-master'],
   'three old brokers in a DLedger group': [old, 'brokers/old-dledger'],
+  'three new brokers in a DLedger group': ['nameservers/new-without-controller', 'brokers/new-dledger'],
   'a DLedger group of two brokers of the implementation under test and one of the second': [
     old,
     'brokers/old-dledger-and-a-guest',

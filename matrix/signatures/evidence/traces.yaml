@@ -22,6 +22,9 @@
     - { mark: dledger-leads-since-start }
     - { mark: queue-drops, withinSeconds: 600, unless: [became-master, became-slave, store-opened] }
 
+- issue: dledger-queues-keep-truncated-entries
+  text: After a leader was killed, compare the messages that each replica returns for that time.
+
 - issue: dledger-store-opens-empty
   text: A broker that had used DLedger started without it, and found no commit log. Consumers no longer get the messages in its DLedger folder.
   steps:
@@ -80,6 +83,9 @@
   steps:
     - { mark: role-update-requested }
     - { mark: role-setting-raised, withinSeconds: 5 }
+
+- issue: reelected-master-sends-past-its-epoch
+  text: Check whether `mqadmin haStatus` on that slave shows the current master.
 
 - issue: replaced-master-skips-its-slaves
   text: >-
@@ -148,6 +154,9 @@
 
 - issue: sent-back-message-not-replicated
   text: Check whether the messages on which consumers failed just before a failover were retried.
+
+- issue: shorter-log-leads
+  text: Check whether a slave truncated its log just after a master returned from a power loss.
 
 - issue: slave-reports-log-it-lacks
   text: A slave reported an offset beyond the end of its log. If it was then elected, the messages that it lacked are lost.

@@ -40,7 +40,7 @@ const failpointFile = z.strictObject({
   role: z.enum(roles),
   /** Whether Switchlab's own server has this failpoint too, by calling `failpoint` with the same name. */
   reference: z.boolean(),
-  /** The situations in which a server reaches the failpoint. Empty if only a rare periodic task does. */
+  /** The situations in which a server reaches the failpoint. Empty if none of them does. */
   reachedBy: z.array(situation),
   java: z.array(location).min(1),
 });

@@ -9,7 +9,7 @@ export { fixedRelease };
 /** The number of runs that a proof needs with the fix, and also without it. */
 export const proofRuns = 3;
 
-interface FixTrial {
+export interface FixTrial {
   readonly fixes: readonly string[];
   /** One for each recorded run of the scenario with exactly these fixes. */
   readonly outcomes: readonly ProofOutcome[];

@@ -152,7 +152,7 @@ const issueFile = z.strictObject({
     .nullable(),
   /** The technical cause, for readers of logs or source code. */
   cause: text,
-  /** Gives an issue with a fix a page in `docs/causes`. The texts are Markdown. */
+  /** Gives an issue a page in `docs/causes`. The texts are Markdown. */
   analysis: z
     .strictObject({
       /** The events that lead to the harm, in order. */
@@ -161,7 +161,7 @@ const issueFile = z.strictObject({
       reproduction: text.optional(),
       /** The range of releases whose code the Byteman rules match. Default: all affected ones. */
       rulesFor: releaseRange.optional(),
-      /** What the Byteman rules leave open or break. `matrix/fixes/limits.yaml` says that of source patches. */
+      /** What the Byteman rules leave open or break, or why there is no fix. Patches have `matrix/fixes/limits.yaml`. */
       fixLimits: text.optional(),
     })
     .optional(),

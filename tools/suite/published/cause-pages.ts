@@ -7,10 +7,10 @@ import { markdownTable } from '../../base/text/table.ts';
 import { counted } from '../../base/text/units.ts';
 import { fixFile, ruleIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
-import { fixedRelease, fixTrials, patchTrial } from '../../model/known-issues/fix-proofs.ts';
+import { fixedRelease, type FixTrial, fixTrials, patchTrial } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, rangeText } from '../../model/known-issues/known-issue.ts';
 import { issueLink, linkedWorkaround } from '../../model/known-issues/page.ts';
-import { patchesNaming, type SourcePatch } from '../../model/known-issues/patches.ts';
+import { patchesNaming } from '../../model/known-issues/patches.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { lossTraces } from '../../model/known-issues/traces.ts';
 import { type ProofOutcome, proofsOf } from '../../model/known-issues/track-record.ts';
@@ -26,14 +26,11 @@ export function causePages(): [string, string][] {
 function causePage(issue: KnownIssue): string {
   const { id, title, cause, analysis, proof } = issue;
   assert(analysis !== undefined && proof !== undefined, `${id} has an analysis, so it needs "proof"`);
-  const own = patchesNaming([id]);
-  const [isPatched, hasRules] = [own.length > 0, ruleIds().includes(id)];
   const trials = fixTrials(
     issue,
     allRecordedRuns().filter(({ patches }) => !patches?.includes(id)),
   );
   const stock = proofsOf(issue).flatMap(({ release, outcome }) => (release === fixedRelease ? outcome : []));
-  const fixed = isPatched ? patchTrial(issue) : trials[1];
   const hiding = (proof.hiddenBy ?? []).map(
     (other) => `The command fixes [${other}](${other}.md), which would fail the scenario first. `,
   );
@@ -50,9 +47,8 @@ function causePage(issue: KnownIssue): string {
     '## Reproduce it',
     analysis.reproduction ?? [],
     shell([`npm run conformance -- ${proof.scenario} --target ${fixedRelease} --no-endings${others}`]),
-    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}. The ${isPatched ? 'present patch' : 'fix'} ${tally(fixed.outcomes, 'passed')} (\`--fixes ${fixed.fixes.join()}\`).`,
-    isPatched ? patchSection(id, own) : rulesSection(issue),
-    isPatched && hasRules ? `Other releases get ${rulesLink(id)}, for tests only.` : [],
+    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}.`,
+    fixSection(issue, trials[1]),
     '## For operators',
     linkedWorkaround(issue) ?? 'No workaround is known.',
     traceOf(id),
@@ -90,23 +86,26 @@ function tally(outcomes: readonly ProofOutcome[], wanted: 'reproduced' | 'passed
   return `${wanted === 'passed' ? 'passed' : 'showed the bug in'} ${hits.length} of ${counted(outcomes.length - undecided.length, 'run')}${rest}`;
 }
 
-const rulesLink = (id: string) => `[Byteman rules](../../matrix/fixes/${id}.btm)`;
-
-function patchSection(id: string, patches: readonly SourcePatch[]): string[] {
-  return [
-    '## The patch',
-    ...patches.map(({ number, file, invariant }) => `[Patch ${number}](../../${file}): **${invariant}**`),
-    `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)).`,
-  ];
-}
-
-/** The comments of the rule file describe the rules. */
-function rulesSection({ id, analysis }: KnownIssue): string[] {
+/** Describes the source patches of an issue or else its Byteman rules, whose comments give the text. */
+function fixSection(issue: KnownIssue, withRules: FixTrial): string[] {
+  const { id, analysis } = issue;
+  const patches = patchesNaming([id]);
+  const rules = ruleIds().includes(id) ? `[Byteman rules](../../matrix/fixes/${id}.btm)` : undefined;
+  const limits = analysis?.fixLimits ?? [];
+  const result = ({ outcomes, fixes }: FixTrial) => `${tally(outcomes, 'passed')} (\`--fixes ${fixes.join()}\`)`;
+  if (patches.length > 0)
+    return [
+      '## The patch',
+      ...patches.map(({ number, file, invariant }) => `[Patch ${number}](../../${file}): **${invariant}**`),
+      `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)). It ${result(patchTrial(issue))}.`,
+      ...(rules === undefined ? [] : [`Other releases get ${rules}, for tests only.`]),
+    ];
+  if (rules === undefined) return ['## Why it is open', limits].flat();
   const comments = readFileSync(fixFile(id), 'utf8').match(/(?:^#.*\n)+/gm) ?? [];
   return [
     '## The fix',
-    `${rulesLink(id)} demonstrate the cause, and are not for production.`,
+    `${rules} demonstrate the cause, and are not for production. This fix ${result(withRules)}.`,
     comments.map((lines) => `- ${lines.replaceAll(/\s*^# /gm, ' ').trim()}`).join('\n'),
-    ...(analysis?.fixLimits === undefined ? [] : ['### Limits', analysis.fixLimits]),
-  ];
+    limits,
+  ].flat();
 }

@@ -190,7 +190,9 @@ export async function assertSameMessagesServed(trial: Trial, servers: Servers): 
   ).catch((thrown: unknown) => {
     // Replace the error, whose raw value would list every message of every replica.
     if (!(thrown instanceof ConditionFailure)) throw thrown;
-    throw new ConditionFailure('The replicas return different messages.', { seen: thrown.details.seen });
+    const { seen, wait } = thrown.details;
+    if (wait?.lastIsJson === false) throw new ConditionFailure(`A replica could not be read: ${wait.last}`);
+    throw new ConditionFailure('The replicas return different messages.', { id: 'replica-messages-equal', seen });
   });
   const count = logs[0]!.length;
   trial.observe('equal', count, `${logs.length} replicas return the same ${count} messages`);

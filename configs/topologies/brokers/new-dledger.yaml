@@ -1,0 +1,3 @@
+# Three new brokers in DLedger mode (enableDLegerCommitLog).
+brokers:
+  - { group: broker-a, release: new, roles: dledger, replicas: 3 }

@@ -1,0 +1,31 @@
+title: If a busy master is elected again, a slave can stop replicating, and sends that wait for it time out.
+harm: stopped
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.3.4 <=5.5.1'
+seen: []
+fixed: null
+source:
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#changeToMasterWhenLastRoleIsMaster
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection.AbstractWriteSocketService#transferToSlave
+avoid:
+  text: Restart the slave that logs NegativeArraySizeException.
+cause: A master that keeps its role goes on replicating while it records its new epoch.
+analysis:
+  history:
+    - The master reads the end of its log, as the start of the epoch.
+    - Before it records that, it stores another message and sends it to a slave.
+    - It cuts the next frame at the start of the epoch, which gives a negative length. The slave fails on that frame again and again, but stays connected.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.1/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAConnection.java]
+searched: 2027-01-01
+proof:
+  scenario: reelected-while-replicating
+shows:
+  # The slave has kept its connection since the election.
+  - log: "master doesn't change(?:(?!Begin to change to|connect to master)[^])*NegativeArraySizeException"
+    failure:
+      - { kind: timeout, id: [replica-logs-equal] }
+note: >-
+  The patches leave this race. It stopped a patched pair's writes for the remaining minute of a test, on an overloaded machine. The
+  first affected release was derived from the source.
