@@ -42,7 +42,6 @@ const lostIn: Readonly<Record<string, number>> = {
   'pop-redelivery-dropped': 1,
   'promoted-slave-reuses-queue-offsets': 0,
   'recopied-log-not-queued': 640,
-  'reelected-master-sends-past-its-epoch': 0,
   'replaced-master-skips-its-slaves': 2,
   'restart-skips-first-unconfirmed-message': 1,
   'resumed-epoch-loses-its-start': 0,
