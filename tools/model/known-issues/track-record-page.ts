@@ -11,6 +11,7 @@ import { referenceLink } from './upstream.ts';
 export const trackRecordFile = path.join(projectRoot, 'docs/reference/track-record.md');
 
 const isReproduced = (issue: KnownIssue) => evidenceOf(issue).level === 'reproduced';
+const isDecided = ({ outcome }: Proof) => outcome !== 'undecided';
 const upstreamBugs = () => knownIssues().filter(({ upstream }) => upstream !== undefined);
 const controlsOf = (issue: KnownIssue) => proofsOf(issue).filter(({ release }) => isFixedIn(release, issue));
 
@@ -66,6 +67,8 @@ inconclusive, or that another known issue ended, is recorded but not counted.
 
 ## Reproduced
 
+A release without a count had that result in every run.
+
 ${reproducedTable(upstreamBugs().filter(isReproduced))}
 
 ## Not reproduced
@@ -83,17 +86,19 @@ function reproducedTable(issues: readonly KnownIssue[]): string {
       issue.upstream === undefined ? '' : referenceLink(issue),
       tally(affected, 'reproduced'),
       onFixed,
+      String([...affected, ...controlsOf(issue)].filter(isDecided).length),
     ];
   });
-  return markdownTable(['Bug', 'Upstream', 'Reproduced', 'Passes after the fix'], rows).join('\n');
+  return markdownTable(['Bug', 'Upstream', 'Reproduced', 'Passes after the fix', 'Runs'], rows).join('\n');
 }
 
-/** Counts the decisive runs with the wanted outcome per release, such as `5.3.3: 3 of 3`. */
+/** The releases of these runs, with a count where some lacked the wanted outcome: `5.3.3, 5.5.1 (2 of 3)`. */
 function tally(runs: readonly Proof[], wanted: ProofOutcome): string {
   const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, own]) => {
-    const decided = own.filter(({ outcome }) => outcome !== 'undecided');
+    const decided = own.filter(isDecided);
     const count = decided.filter(({ outcome }) => outcome === wanted).length;
-    return `${release}: ${decided.length === 0 ? 'no result' : `${count} of ${decided.length}`}`;
+    if (decided.length === 0) return `${release} (no result)`;
+    return count === decided.length ? release : `${release} (${count} of ${decided.length})`;
   });
-  return parts.join('; ');
+  return parts.join(', ');
 }
