@@ -26,6 +26,7 @@ shows:
   - log: "master doesn't change(?:(?!Begin to change to|connect to master)[^])*NegativeArraySizeException"
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
+sometimes: true
 note: >-
   The patches leave this race. It stopped a patched pair's writes for the remaining minute of a test, on an overloaded machine. The
   first affected release was derived from the source.
