@@ -1,4 +1,4 @@
-title: A killed DLedger leader can restart with wrong consume queues. If it leads again, some acknowledged messages are never delivered.
+title: A killed DLedger leader can restart with wrong consume queues. If it leads again, some acknowledged messages cannot be read.
 harm: lost
 role: broker
 hits:
@@ -27,4 +27,6 @@ shows:
     log: 'dledger recover physics file end[^]*\[TRUNCATE\]'
     failure:
       - { kind: assertion, id: [replica-messages-equal] }
-note: The first affected release was derived from the source.
+note: >-
+  The first affected release was derived from the source. The same method also removes valid queue entries, because it counts
+  the log without DLedger's headers. No loss was traced to that.

@@ -7,7 +7,7 @@ Feature: The main simulated results of fixed roles and DLedger, on real processe
   - DLedger: 42 and 33 on 5.5.1. On 5.3.3 none, but its slaves were not compared. Each kill stopped writes for 6 to 8 s.
 
   On two busy cores of Intel Xeon, with the tuned profile, DLedger on 5.5.1 lost 83 messages in one run, and none in one with
-  --fixes dledger-queues-keep-truncated-entries.
+  --fixes dledger-queues-keep-truncated-entries. Consumers had received the 83 before they became unreadable.
 
   Scenario: a master with a fixed role keeps what it acknowledged before a power loss
     Given the topology "./fixed-roles.yaml", with traffic

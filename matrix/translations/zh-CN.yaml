@@ -229,8 +229,8 @@
   "在副本组的每个 Broker（包括 Slave）上删除该消费者组及其位点。"
 "A DLedger broker that is leader right after its restart can give new messages the queue offsets of old ones. They are never delivered.":
   "重启后立即成为 Leader 的 DLedger Broker 可能把旧消息的队列位点分配给新消息，这些新消息永远不会被投递。"
-"A killed DLedger leader can restart with wrong consume queues. If it leads again, some acknowledged messages are never delivered.":
-  "被强制终止的 DLedger Leader 重启后 ConsumeQueue 可能出错。若它再次成为 Leader，部分已确认的消息永远不会被投递。"
+"A killed DLedger leader can restart with wrong consume queues. If it leads again, some acknowledged messages cannot be read.":
+  "被强制终止的 DLedger Leader 重启后 ConsumeQueue 可能出错。若它再次成为 Leader，部分已确认的消息将无法读取。"
 "A DLedger broker that was killed restarts with truncated consume queues, and messages that are in its log are not delivered.":
   "被强制终止的 DLedger Broker 重启后 ConsumeQueue 被截断，CommitLog 中已有的消息不会被投递。"
 "A broker that is switched from DLedger to another mode in place starts without any of its messages.":

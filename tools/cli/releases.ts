@@ -50,7 +50,8 @@ function releases(
   const withBrokers = clusters.filter(({ brokers }) => brokers.length > 0);
   const whole = answerFor(deployment);
   const separate = withBrokers.length > 1 ? withBrokers.map(answerFor) : [];
-  const agree = separate.every(({ advice }) => adviceText(advice) === adviceText(whole.advice));
+  const agree =
+    new Set([whole, ...separate].map(({ advice, assumed }) => [adviceText(advice), assumed].join())).size === 1;
   const answers = agree ? [whole] : separate;
   if (json) {
     const each = separate.map(({ files, advice, assumed }) => Object.assign({ files, assumed }, jsonOf(advice)));

@@ -10,8 +10,8 @@ const substitutes: readonly (readonly [RegExp, string])[] = [
   [/[\u201c\u201d]|&(?:quot|#34|#x22);/g, '"'],
   [/&lt;/g, '<'],
   [/&gt;/g, '>'],
-  // Markdown's escapes. A backslash before any other underscore may belong to a Windows path.
-  [/\\(?=[[\]]|_[A-Z])/g, ''],
+  // Markdown's escapes. A backslash after a drive letter belongs to a Windows path.
+  [/\\(?=[[\]_])(?<!\b[A-Za-z]:\\\S{0,260})/g, ''],
 ];
 const anySubstitute = new RegExp(substitutes.map(([{ source }]) => source).join('|'));
 

@@ -22,8 +22,8 @@ test('a stray character in a logged setting is kept', () => {
 
 test('escapes of Markdown are removed, and a Windows path is kept', () => {
   assert.equal(
-    plainText(String.raw`\[TIMEOUT\_CLEAN\_QUEUE\] in D:\mq\_data`),
-    String.raw`[TIMEOUT_CLEAN_QUEUE] in D:\mq\_data`,
+    plainText(String.raw`\[TIMEOUT\_CLEAN\_QUEUE\] in D:\[mq]\_Data`),
+    String.raw`[TIMEOUT_CLEAN_QUEUE] in D:\[mq]\_Data`,
   );
 });
 
