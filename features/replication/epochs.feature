@@ -182,6 +182,7 @@ Feature: Master epochs and logs after a failover
       And the network is restored
       And that failpoint is reached
       Then the same replica is master with a newer epoch
+      And the first replica has an epoch list that ends with the epoch of the master
       And producers and consumers work
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
