@@ -28,5 +28,5 @@ shows:
       - { kind: timeout, id: [replica-logs-equal] }
 sometimes: true
 note: >-
-  The patches leave this race, and patch 14 extends it to elections after an empty epoch. It stopped a patched pair's writes for the
-  remaining minute of a test, on an overloaded machine. The workaround and the first affected release were derived from the source.
+  The patches leave this race, and patch 14 extends it to elections after an empty epoch. It stopped a patched pair's writes in
+  acl-user-survives and controller-faults. Stock has shown it only with a forced delay. The workaround and the first affected release were derived from the source.
