@@ -134,3 +134,5 @@
   limits: A former master that has not heard of its successor still corrects offsets. After a failover with a loss, consumers can skip slightly more (worse than unpatched). Batch queues are not covered.
 49-flush-queues-before-expiry:
   limits: That cleanup waits for the flush. It can still delete undispatched or newer messages. Batch queues are not covered.
+50-begin-epoch-under-lock:
+  limits: A patched slave still fails on such a frame from an unpatched master.
