@@ -7,10 +7,13 @@ import type { LaunchSpec } from './target.ts';
 
 /**
  * Small heaps, because lab processes run for seconds and many share one laptop. Each broker thread that writes messages
- * holds 4 MB of direct memory, and POP consumers keep dozens of threads busy. A heap that starts at its full size needs
+ * holds 4 MB of direct memory, and POP consumers keep dozens of threads busy. A heap that starts at its usual size needs
  * no collections to grow, and uses memory only when touched.
  */
-const memory = ['-Xms256m', '-Xmx256m', '-XX:MaxDirectMemorySize=1g'];
+const memory = ['-Xms256m', '-XX:MaxDirectMemorySize=1g'];
+
+/** In DLedger mode, each of those threads also holds 4 MB of heap, and their number grows with the cores. */
+const heapLimitOf = (role: LaunchSpec['role']) => (role === 'broker' ? '-Xmx2g' : '-Xmx256m');
 
 /** Huge pages save most page faults, which are expensive in virtual machines. Only JVMs for Linux accept the option. */
 const hugePages = process.platform === 'linux' ? ['-XX:+UseTransparentHugePages'] : [];
@@ -74,6 +77,7 @@ export function labJvm({ role, folder, hosts, tls }: LaunchSpec, release: Releas
   return {
     options: [
       ...memory,
+      heapLimitOf(role),
       ...hugePages,
       '-Xshare:auto',
       '-XX:+UnlockDiagnosticVMOptions',
