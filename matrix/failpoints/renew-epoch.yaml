@@ -1,4 +1,5 @@
-# The master has read the end of its log, and still accepts sends. Campaigns have no situation that elects a master again.
+# An unpatched master has read the end of its log, and still accepts sends. Even the idle rule probably makes the race there likelier.
+# Campaigns have no situation that elects a master again.
 text: before it records the epoch of its re-election
 role: broker
 reference: false
