@@ -113,6 +113,14 @@
   "rehearse 需要独立部署的 Controller。"
 "rehearse needs a slave in each group.":
   "rehearse 要求每个组都有 Slave。"
+"rehearse needs three replicas in each DLedger group.":
+  "rehearse 要求每个 DLedger 组有三个副本。"
+"rehearse has no plan for groups in different modes.":
+  "rehearse 没有适用于各组模式不同的方案。"
+"rehearse needs the files without enableControllerMode.":
+  "rehearse 需要不含 enableControllerMode 的文件。"
+"rehearse has no plan that moves the accounts in this upgrade.":
+  "rehearse 没有在此次升级中迁移账号的方案。"
 "A downgrade of stores that {0} created is untested and has no plan.":
   "{0} 所建存储目录的降级未经测试，也没有对应的方案。"
 "{0} {1}":

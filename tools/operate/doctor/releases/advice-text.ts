@@ -17,7 +17,7 @@ import {
   remainingIssues,
 } from './ranking.ts';
 import type { Migration, ReleaseHits } from './release-hits.ts';
-import type { Prerequisite } from './upgraded-files.ts';
+import type { PlanGap } from './plan-gaps.ts';
 
 /** The answer, what to change, and its conditions. */
 export function adviceText(advice: Advice): string {
@@ -57,7 +57,7 @@ export function changeTexts({ settings, migrations }: ReleaseHits): string[] {
 }
 
 /** What a reader who is told to use the best release must also know. */
-export function cautionTexts({ best: release, hasBrokers, missing }: Advice): string[] {
+export function cautionTexts({ best: release, hasBrokers, planGaps }: Advice): string[] {
   const { version, current } = release;
   const grave = graveIssues(release).filter(({ always, avoid }) => always !== true || avoid?.settings === undefined);
   return [
@@ -73,17 +73,21 @@ export function cautionTexts({ best: release, hasBrokers, missing }: Advice): st
           : t`${version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
       ),
     ...usageWarningsOf(release),
-    ...missing.map(missingText),
+    ...planGaps.map(gapText),
   ];
 }
 
-function missingText(prerequisite: Prerequisite): string {
-  const texts: Record<Prerequisite, string> = {
+function gapText(gap: PlanGap): string {
+  const texts: Record<PlanGap, string> = {
     controllers: t`rehearse needs --controllers.`,
     'standalone controllers': t`rehearse needs standalone controllers.`,
     slaves: t`rehearse needs a slave in each group.`,
+    'three replicas': t`rehearse needs three replicas in each DLedger group.`,
+    'one mode': t`rehearse has no plan for groups in different modes.`,
+    'unedited files': t`rehearse needs the files without enableControllerMode.`,
+    accounts: t`rehearse has no plan that moves the accounts in this upgrade.`,
   };
-  return texts[prerequisite];
+  return texts[gap];
 }
 
 export function confirmedLosses(release: ReleaseHits['current']): KnownIssue[] {

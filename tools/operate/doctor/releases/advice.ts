@@ -5,15 +5,10 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { comparedReleases } from './better-release.ts';
 import { asRelease } from './known-issues.ts';
+import { type PlanGap, planGapsOf } from './plan-gaps.ts';
 import { leastHarmful } from './ranking.ts';
 import type { ReleaseHits } from './release-hits.ts';
-import {
-  asControllerModeDeployment,
-  entersControllerMode,
-  missingForControllerMode,
-  type Prerequisite,
-  withPreparedMode,
-} from './upgraded-files.ts';
+import { asControllerModeDeployment, entersControllerMode, withPreparedMode } from './upgraded-files.ts';
 
 export const goals = ['controller-mode', 'new-release'] as const;
 export type Goal = (typeof goals)[number];
@@ -31,8 +26,8 @@ export interface Advice {
   readonly hasBrokers: boolean;
   /** True if another server runs an older release than the brokers, so that it cannot stay as it is. */
   readonly hasOlderServers: boolean;
-  /** What the files lack for a plan that enters controller mode. */
-  readonly missing: readonly Prerequisite[];
+  /** Why `rehearse` has no plan for the move to `best`. */
+  readonly planGaps: readonly PlanGap[];
 }
 
 /**
@@ -52,15 +47,15 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
   const before = present.controllerModeBrokers.some(({ facts }) => major(facts.from ?? facts.version) >= 5);
   const after = planned.controllerModeBrokers.length > 0;
   const controllerMode = after ? (before ? 'kept' : 'entered') : 'unused';
-  const missing = migrates && controllerMode === 'entered' ? missingForControllerMode(present) : [];
+  const best = leastHarmful(releases)!;
   return {
     from,
-    best: leastHarmful(releases)!,
+    best,
     releases,
     controllerMode,
     hasBrokers: planned.brokers.length > 0,
     hasOlderServers: oldestRelease(present.files) !== runningRelease(present),
-    missing,
+    planGaps: planGapsOf(present, best, migrates && controllerMode === 'entered'),
   };
 }
 

@@ -4,12 +4,7 @@ import { gte, major } from 'semver';
 import { firstReleaseWithoutAcl1 } from '../../../model/deployment/access-control.ts';
 import { acknowledgementsOf } from '../../../model/deployment/acknowledgements.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
-import {
-  type Deployment,
-  hasEmbeddedController,
-  inControllerMode,
-  isLearner,
-} from '../../../model/deployment/deployment.ts';
+import { type Deployment, inControllerMode, isLearner } from '../../../model/deployment/deployment.ts';
 import { inDLedgerMode } from '../../../model/deployment/dledger-groups.ts';
 import { defaultVersion } from '../../../model/deployment/read/read-deployment.ts';
 import { asRelease } from './known-issues.ts';
@@ -68,18 +63,6 @@ export function configured(deployment: Deployment, changed: readonly ConfFile[],
 /** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
 export function entersControllerMode({ controllers, brokers, controllerModeBrokers }: Deployment): boolean {
   return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
-}
-
-export type Prerequisite = 'controllers' | 'standalone controllers' | 'slaves';
-
-/** What the plans that enter controller mode require, and the files lack. */
-export function missingForControllerMode({ controllers, groups }: Deployment): Prerequisite[] {
-  const fixed = groups.filter(({ replicas }) => !replicas.some(inDLedgerMode));
-  const missing: Prerequisite[] = [];
-  if (controllers.length === 0) missing.push('controllers');
-  if (fixed.length > 0 && controllers.some(hasEmbeddedController)) missing.push('standalone controllers');
-  if (fixed.some(({ replicas }) => replicas.length < 2)) missing.push('slaves');
-  return missing;
 }
 
 /** 4.x ignores `enableControllerMode`, so files that already have the line enter that mode with any upgrade to 5.x. */
