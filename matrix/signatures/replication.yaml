@@ -264,10 +264,20 @@
       class: [AutoSwitchHAClient]
       releases: '>=5.1.4 <=5.5.1'
       pattern: 'NegativeArraySizeException'
-  issue: slave-stays-with-former-master
-  confirm: >-
-    `mqadmin haStatus` on the slave shows an address that is not the current master's. Otherwise, see the known issue
-    reelected-master-sends-past-its-epoch.
+  cause: A slave received a frame of negative length. It stays connected, but no longer replicates.
+  candidates:
+    - id: former-master
+      issue: slave-stays-with-former-master
+      cause: After an election, it connected to the former master.
+      check: "`mqadmin haStatus` on the slave shows an address that is not the current master's."
+      remedy: Restart the slave. Run getSyncStateSet after each election.
+      shownBy:
+        - release: '>=5.0.0 <5.3.4'
+    - id: reelected-master
+      issue: reelected-master-sends-past-its-epoch
+      cause: Its master was elected again, and sent data past the end of its epoch.
+      check: The slave logged "master doesn't change" just before, and `mqadmin haStatus` on it shows the current master.
+      remedy: Restart the slave.
   follows: [slave-before-first-epoch]
 
 - id: no-common-epoch

@@ -6,6 +6,7 @@ import { listText } from '../../base/text/list.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import type { Finding } from '../doctor/diagnose.ts';
 import { type Diagnosis, withAdvice } from './diagnosis/advice.ts';
+import { issuesBehind } from './diagnosis/candidates.ts';
 import { rankCauses, type RootCause } from './diagnosis/causes.ts';
 import { type Unchecked, uncheckedInput } from './diagnosis/coverage.ts';
 import { Matcher } from './diagnosis/matcher.ts';
@@ -68,7 +69,7 @@ export async function explain(paths: readonly string[], version: string | null =
   const [errors, warnings] = [unexplained.ERROR.ranked(), unexplained.WARN.ranked()];
   const traces = findTraces(evidence, timeline, state.scope.release);
   const symptoms = [...causes, ...ranking.notices].flatMap((root) => root.consequences.concat(root));
-  const shown = new Set([...symptoms.map(({ signature }) => issueOf(signature)), ...traces.map(({ issue }) => issue)]);
+  const shown = new Set([...symptoms.flatMap(issuesBehind), ...traces.map(({ issue }) => issue)]);
   return {
     ...timeline,
     causes,

@@ -1,10 +1,17 @@
 // Weighs the possible causes of a symptom against the rest of the input.
 import { satisfies } from 'semver';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import { isProcessOf } from '../input/writers.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { SignatureMatch } from './course.ts';
-import { type CauseCandidate, differenceOf, type EvidenceCondition, type LogLineSignature } from './signatures.ts';
+import {
+  type CauseCandidate,
+  differenceOf,
+  type EvidenceCondition,
+  issueOf,
+  type LogLineSignature,
+} from './signatures.ts';
 
 export interface Verdict {
   /** The remaining causes: those that the input confirms or, if it confirms none, all that it does not rule out. */
@@ -45,7 +52,9 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
 
   const ruledOut = candidates.flatMap((candidate) => {
     const isRefuted = candidate.unreachable === true && match.isAnswered;
-    const because = isRefuted ? 'the server responded' : candidate.ruledOutBy.find(holds)?.because;
+    const because = isRefuted
+      ? 'the server responded'
+      : (whyUnaffected(candidate, known) ?? candidate.ruledOutBy.find(holds)?.because);
     return because === undefined ? [] : [{ candidate, because }];
   });
   const left = candidates.filter((one) => !ruledOut.some(({ candidate }) => candidate === one));
@@ -57,6 +66,18 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
     ruledOut,
     values,
   };
+}
+
+/** The known issue of a signature, or those of its remaining causes. */
+export function issuesBehind({ signature, verdict }: { signature: LogLineSignature; verdict: Verdict }): KnownIssue[] {
+  return [signature, ...verdict.candidates].flatMap((one) => issueOf(one) ?? []);
+}
+
+function whyUnaffected(candidate: CauseCandidate, { scope: { release } }: Known): string | undefined {
+  const issue = issueOf(candidate);
+  return issue === undefined || release === null || satisfies(release, issue.affected)
+    ? undefined
+    : `${release} does not have this bug`;
 }
 
 /** The values of a key such as `broker.brokerRole` on the servers for which the input shows it. */

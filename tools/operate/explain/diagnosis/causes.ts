@@ -3,7 +3,7 @@ import type { LogEvidence } from '../input/evidence.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { settlingMs } from '../timeline/disturbances.ts';
 import type { LogTimeline } from '../timeline/timeline.ts';
-import { verdictOn } from './candidates.ts';
+import { issuesBehind, verdictOn } from './candidates.ts';
 import { uncheckedMatch } from './coverage.ts';
 import { Courses } from './course.ts';
 import { modeAgainst, settingAgainst } from './issue-settings.ts';
@@ -172,7 +172,7 @@ function byLikelihood(a: RootCause, b: RootCause): number {
     Number(root.signature.impact === 'notice'),
     Number(root.signature.vague === true && root.verdict.shown === null),
     Math.min(...[root, ...root.consequences].map(({ signature }) => impacts.indexOf(signature.impact))),
-    Number(root.signature.issue === undefined),
+    Number(issuesBehind(root).length === 0),
     -root.consequences.length,
     -(root.match.lastMs ?? 0),
     -root.match.count,

@@ -21,6 +21,7 @@ export function possibleIssues(ofCluster: readonly KnownIssue[]): PossibleIssue[
 function checkOf({ id }: KnownIssue): string {
   const trace = lossTraces().find(({ issue }) => issue === id);
   if (trace?.steps.length === 0) return trace.text;
-  const hasLines = trace !== undefined || signatures().some(({ issue }) => issue === id);
+  const hasLines =
+    trace !== undefined || signatures().some((one) => [one, ...one.candidates].some(({ issue }) => issue === id));
   return hasLines ? 'Its lines are not in these logs.' : 'No log line is known to identify it.';
 }

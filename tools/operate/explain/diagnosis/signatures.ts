@@ -68,6 +68,8 @@ const condition = z.strictObject({
 const candidate = z.strictObject({
   id,
   cause: text,
+  /** The id of the known issue that is this cause. A release without that issue rules it out. */
+  issue: text.optional(),
   /** How to tell this cause from the others. */
   check: text,
   remedy: text,
@@ -173,6 +175,6 @@ export function entryPatternsOf(owner: LogLineSignature): string[] {
   return [...new Set(conditionsOf(owner).flatMap(({ entry }) => entry ?? []))];
 }
 
-export function issueOf({ issue }: LogLineSignature): KnownIssue | undefined {
+export function issueOf({ issue }: LogLineSignature | CauseCandidate): KnownIssue | undefined {
   return issue === undefined ? undefined : knownIssues().find(({ id }) => id === issue);
 }

@@ -3,7 +3,7 @@ import { wrap } from '../../../base/text/wrap.ts';
 import { harmLevels, rangeText } from '../../../model/known-issues/known-issue.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import { causeText, type Diagnosis, filledIn } from '../diagnosis/advice.ts';
-import { issueOf } from '../diagnosis/signatures.ts';
+import { issuesBehind } from '../diagnosis/candidates.ts';
 import { isOverruledByResponse, type Symptom } from '../diagnosis/symptom.ts';
 import type { Course } from '../diagnosis/course.ts';
 import type { QuotedLine } from '../input/quote.ts';
@@ -19,8 +19,7 @@ const courseNotes: Partial<Record<Course, string>> = {
 const row = (label: string, text: string) => `  ${label.padEnd(8)}${wrap(oneLine(text), width, quoteIndent)}`;
 
 export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
-  const { signature, match, consequences, findings, certainty, unchecked } = diagnosis;
-  const issue = issueOf(signature);
+  const { match, consequences, findings, certainty, unchecked } = diagnosis;
   const note = certainty === 'likely' ? undefined : noteOn(diagnosis);
   return [
     wrap(`${titleOf(diagnosis, rank)}: ${oneLine(causeText(diagnosis))}`, width + quoteIndent.length, '  '),
@@ -28,14 +27,12 @@ export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
     ...(note === undefined ? [] : [row('note', note)]),
     ...(match.endedBy === null ? [] : [row('over', 'as a later line shows') + quoteLogLines([match.endedBy.place])]),
     ...findings.map((finding) => row('config', findingText(finding))),
-    ...(issue === undefined
-      ? []
-      : [
-          row(
-            'bug',
-            `${issue.id}, in ${rangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
-          ),
-        ]),
+    ...issuesBehind(diagnosis).map((issue) =>
+      row(
+        'bug',
+        `${issue.id}, in ${rangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
+      ),
+    ),
     ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoteLogLines(newPlaces(symptom, diagnosis))),
     ...adviceRows(diagnosis),
     ...(unchecked === null ? [] : [row('limit', uncheckedText(unchecked, 'This signature was'))]),

@@ -1,5 +1,5 @@
 import { causeText, filledIn } from '../diagnosis/advice.ts';
-import { issueOf } from '../diagnosis/signatures.ts';
+import { issuesBehind } from '../diagnosis/candidates.ts';
 import type { Symptom } from '../diagnosis/symptom.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { Incident } from '../explain.ts';
@@ -28,7 +28,7 @@ export function incidentJson(incident: Incident) {
         }),
         endedBy: cause.match.endedBy?.place ?? null,
         rules: cause.signature.rules,
-        knownIssue: cause.signature.issue ?? null,
+        knownIssue: cause.signature.issue ?? cause.verdict.shown?.issue ?? null,
         configuration: cause.findings.map(finding),
         consequences: cause.consequences.map(symptom),
       }),
@@ -51,12 +51,11 @@ export function incidentJson(incident: Incident) {
       losses: losses.map(event),
     })),
     otherLosses: incident.otherLosses.map(event),
-    knownIssues: symptoms.flatMap(({ signature, match }) => {
-      const issue = issueOf(signature);
-      return issue === undefined
-        ? []
-        : [{ id: issue.id, title: issue.title, references: issue.references, ...occurrences(match) }];
-    }),
+    knownIssues: symptoms.flatMap((one) =>
+      issuesBehind(one).map(({ id, title, references }) =>
+        Object.assign({ id, title, references }, occurrences(one.match)),
+      ),
+    ),
     traces: incident.traces.map(({ issue, text, atMs, places }) => {
       return {
         knownIssue: issue.id,

@@ -100,3 +100,26 @@ test('skipped timer messages are blamed on DLedger only in that mode, and before
   assert.equal(causes[0]!.certainty, 'possible');
   assert.match(causes[0]!.remedy, /enableDLegerCommitLog=false, so this bug does not apply/);
 });
+
+test('a line that two issues log names each one that the release has', async () => {
+  const log = logOf(
+    '10:00:00 ERROR Error when ha client process read request',
+    'java.lang.NegativeArraySizeException: -3606',
+  );
+  const both = ['slave-stays-with-former-master', 'reelected-master-sends-past-its-epoch'];
+  for (const [version, ids, certainty, only] of [
+    ['5.3.3', both.slice(0, 1), 'likely', both[0]],
+    ['5.3.4', both, 'possible', null],
+    [undefined, both, 'possible', null],
+  ] as const) {
+    const incident = await explainFiles({ 'store.log': log }, version);
+    const json = incidentJson(incident);
+    assert.deepEqual(
+      json.knownIssues.map(({ id }) => id),
+      ids,
+    );
+    assert.equal(json.causes[0]!.knownIssue, only);
+    assert.deepEqual(verdicts(incident), [`slave-on-former-master: ${certainty}`]);
+    assert.deepEqual(incidentText(incident).match(/(?<=^ {2}bug +)[a-z-]+/gm), ids);
+  }
+});

@@ -21,7 +21,7 @@ test('signatures have unique ids, and refer to existing signatures, rules and kn
       byId.get(signature.id) === signature ? [] : 'its id',
       signature.follows.filter((id) => !byId.has(id)),
       signature.rules.filter((id) => !cases.has(id)),
-      signature.issue === undefined || issueOf(signature) !== undefined ? [] : signature.issue,
+      [signature, ...signature.candidates].flatMap((one) => (issueOf(one) === undefined ? (one.issue ?? []) : [])),
     ]
       .flat()
       .map((reference) => `${signature.id}: ${reference}`),
