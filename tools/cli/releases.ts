@@ -4,12 +4,11 @@ import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../ope
 import { adviceText, changesOf } from '../operate/doctor/releases/advice-text.ts';
 import { measurementOf } from '../operate/doctor/releases/ranking.ts';
 import { renderRanking } from '../operate/doctor/output/render-ranking.ts';
-import { abridged, incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
+import { filesText, incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
 import { renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
 import { SetupError } from '../base/errors.ts';
-import { oneLine } from '../base/text/one-line.ts';
 import type { Deployment } from '../model/deployment/deployment.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
@@ -61,7 +60,7 @@ function releases(
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const screens = answers.map(({ cluster, advice, assumed, files }) =>
     [
-      ...(agree ? [] : [`The cluster of ${oneLine(abridged(files, 3))}:`]),
+      ...(agree ? [] : [`The cluster of ${filesText(files)}:`]),
       renderReleases(cluster, advice, columns, assumed),
       ...folderHostsLines(cluster.files),
       ...(all ? ['', renderRanking(advice, columns)] : []),

@@ -20,6 +20,7 @@ const layouts = {
   'mq-0/rmq4/conf mq-1/rmq4/conf': 'mq-0? mq-1?',
   'alpha/rmq4/conf beta/rmq4/conf': 'rmq4? rmq4?',
   'group1/mq-1 group1/mq-2 group2/mq-1 group2/mq-2': 'mq-1 mq-2 mq-1 mq-2',
+  'mq-0/Master mq-1/Slave': 'mq-0? mq-1?',
   'alpha/mq5 beta/mq5': 'mq5? mq5?',
   'east/node1 east/node2 west/node1 west/node2': 'node1? node2? node1? node2?',
 };

@@ -38,8 +38,7 @@ export function folderHosts(files: readonly string[], given: readonly string[]):
   // Two of these signs mark the folder of a process or a purpose, such as broker-a or settings.
   const isWithinHost = (name: string) =>
     (isRepeated(name) && fillsParents(name)) ||
-    [isRepeated(name), roleByName(name) !== null || /^(master|slave)/.test(name), !/\d/.test(name)].filter(Boolean)
-      .length > 1;
+    [isRepeated(name), namesPurpose(name), !/\d/.test(name)].filter(Boolean).length > 1;
   // One host can appear under several roles or groups. Under other folders, such as sites, a name can stand for several hosts.
   const isListedByPurpose = (name: string) =>
     [...parents.get(name)!].every((parent) => namesPurpose(path.basename(parent)));

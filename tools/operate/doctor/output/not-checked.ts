@@ -1,3 +1,4 @@
+import { dirname, sep } from 'node:path';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import type { Ignored } from '../../../model/deployment/read/input-files.ts';
@@ -28,6 +29,12 @@ function lineOf(items: readonly LeftOut[]): string {
 
 export function abridged(names: readonly string[], shown: number): string {
   return `${names.slice(0, shown).join(', ')}${names.length > shown ? ` and ${names.length - shown} more` : ''}`;
+}
+
+/** Names the files of a cluster: their folder if they share one, otherwise the first few. */
+export function filesText(files: readonly string[]): string {
+  const [folder, ...others] = new Set(files.map((file) => dirname(file)));
+  return oneLine(others.length === 0 && files.length > 1 && folder !== '.' ? `${folder}${sep}` : abridged(files, 3));
 }
 
 /** One line for the files that have no bearing on the servers. Those that might deploy something come first. */

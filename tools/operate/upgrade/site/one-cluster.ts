@@ -1,8 +1,7 @@
-import path from 'node:path';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
-import { liveCommand, notCheckedText } from '../../doctor/output/not-checked.ts';
+import { filesText, liveCommand, notCheckedText } from '../../doctor/output/not-checked.ts';
 import { diagnose } from '../../doctor/diagnose.ts';
 import type { DeployedServer } from './server.ts';
 
@@ -35,7 +34,7 @@ export function readAsOneCluster(
         .join('\n');
       throw withLiveAlternative(new SetupError(message, { cause: thrown }));
     }
-    const lists = clusters.map(({ files }) => `  ${oneLine(namesOf(files.map((file) => file.path)))}`);
+    const lists = clusters.map(({ files }) => `  ${filesText(files.map((file) => file.path))}`);
     throw new SetupError(
       `These files belong to ${clusters.length} clusters. Specify the files or the folder of just one.\n${lists.join('\n')}`,
       { cause: thrown },
@@ -50,12 +49,4 @@ function misreadLines(clusters: DeploymentReading['clusters']): string[] {
     )
     .slice(0, namedMost)
     .map(({ file, line, text, about }) => `${oneLine(file)}:${line}: ${text}. ${about.consequence} ${about.remedy}`);
-}
-
-function namesOf(files: readonly string[]): string {
-  const folders = new Set(files.map((file) => path.dirname(file)));
-  const [folder] = folders;
-  if (folders.size === 1 && files.length > 1 && folder !== '.') return `${folder}${path.sep}`;
-  const more = files.length > namedMost ? ` and ${files.length - namedMost} more` : '';
-  return files.slice(0, namedMost).join(', ') + more;
 }
