@@ -4,7 +4,7 @@ import { type ConfFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
 import { manyCopies, type Mount, type PlacedLine, type Workload } from './platforms/workload.ts';
-import { standInsFor } from './stand-ins.ts';
+import { replicaStandIns, standInsFor } from './stand-ins.ts';
 import { userHomeIn } from './platforms/jvm-options.ts';
 import { likelyHomeOf } from './home-folder.ts';
 import { choices } from './values.ts';
@@ -42,6 +42,7 @@ export function assumptionsOf(deployment: Deployment): Assumption[] {
     defaultRelease,
     noOtherServers,
     copyCounts,
+    noOtherReplicas,
   ];
   return finders.flatMap((find) => find(deployment) ?? []);
 }
@@ -75,6 +76,21 @@ function noOtherServers(deployment: Deployment): Assumption | null {
     text: `${others.length === 0 ? `${place} starts` : `${place} and the other unresolved places start`} no further server`,
     check: 'find out which servers run, for example with --live',
     alternatives: [allRead.with([...allRead.files, ...standInsFor(deployment)])],
+  };
+}
+
+/** Assumes that a group is complete although it has only one file, or fewer than its `totalReplicas`. Containers show their own number. */
+function noOtherReplicas(deployment: Deployment): Assumption | null {
+  const partial = deployment.groups.filter(({ replicas }) =>
+    replicas.every(
+      (one) => !one.facts.workload && (replicas.length === 1 || replicas.length < one.number('totalReplicas')),
+    ),
+  );
+  if (partial.length === 0) return null;
+  return {
+    text: 'the files of all replicas were given',
+    check: 'add the file of any other replica',
+    alternatives: [deployment.with([...deployment.files, ...replicaStandIns(partial)])],
   };
 }
 

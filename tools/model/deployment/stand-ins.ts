@@ -13,7 +13,18 @@ const replicasMax = 8;
 
 /** The NameServers, controllers and replicas that the brokers refer to, or that would complete their groups. */
 export function standInsFor(deployment: Deployment): ConfFile[] {
-  const all = [...namesrvsFor(deployment), ...controllersFor(deployment), ...deployment.groups.flatMap(replicasFor)];
+  return filesOf([
+    ...namesrvsFor(deployment),
+    ...controllersFor(deployment),
+    ...deployment.groups.flatMap(replicasFor),
+  ]);
+}
+
+export function replicaStandIns(groups: readonly ConfiguredGroup[]): ConfFile[] {
+  return filesOf(groups.flatMap(replicasFor));
+}
+
+function filesOf(all: readonly StandIn[]): ConfFile[] {
   return all.map(({ like, role, settings, host }, i) => {
     const { version, versionGiven } = like.facts;
     const inherited = role === 'broker' ? like.facts.pairs.map(({ key, value }) => [key, value] as const) : [];
