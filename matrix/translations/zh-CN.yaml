@@ -107,6 +107,10 @@
   "请设置 inSyncReplicas = 2 和 totalReplicas，否则 SYNC_MASTER 不再等待 Slave。"
 "Set {0}.":
   "请设置 {0}。"
+"If a master has a slave, add its file: this advice assumes none.":
+  "如果 Master 有 Slave，请加上它的文件：此建议假定没有。"
+"With a slave, {0} has this issue: {1}":
+  "有 Slave 时，{0} 存在此问题：{1}"
 "rehearse needs --controllers.":
   "rehearse 需要 --controllers。"
 "rehearse needs standalone controllers.":

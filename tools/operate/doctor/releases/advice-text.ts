@@ -2,11 +2,12 @@
 import { lt } from 'semver';
 import { t, translated, translatedCount } from '../../../base/text/language.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { isConfirmed, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
+import { hasLastingHarm, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { usageWarning } from '../../../model/known-issues/usages.ts';
 import { type Advice, adviceOn } from './advice.ts';
 import { releasesCommand } from './better-release.ts';
+import { hitsWithSlaves } from './known-issues.ts';
 import {
   bySeverity,
   classOf,
@@ -57,7 +58,8 @@ export function changeTexts({ settings, migrations }: ReleaseHits): string[] {
 }
 
 /** What a reader who is told to use the best release must also know. */
-export function cautionTexts({ best: release, hasBrokers, planGaps }: Advice): string[] {
+export function cautionTexts(advice: Advice): string[] {
+  const { best: release, hasBrokers, planGaps } = advice;
   const { version, current } = release;
   const grave = graveIssues(release).filter(({ always, avoid }) => always !== true || avoid?.settings === undefined);
   return [
@@ -74,7 +76,23 @@ export function cautionTexts({ best: release, hasBrokers, planGaps }: Advice): s
       ),
     ...usageWarningsOf(release),
     ...planGaps.map(gapText),
+    ...loneMasterTexts(advice),
   ];
+}
+
+function loneMasterTexts(advice: Advice): string[] {
+  const { loneMasters, from, isFromUnknown } = advice;
+  if (loneMasters.length === 0) return [];
+  return [
+    t`If a master has a slave, add its file: this advice assumes none.`,
+    ...(isFromUnknown ? [] : slaveWarnings(advice, from)),
+  ];
+}
+
+function slaveWarnings({ loneMasters }: Advice, version: string): string[] {
+  return graveIssues({ version, hits: hitsWithSlaves(loneMasters, version) }).map(
+    (issue) => t`With a slave, ${version} has this issue: ${issueClause(issue)}`,
+  );
 }
 
 function gapText(gap: PlanGap): string {
@@ -135,7 +153,7 @@ export interface UpgradeVerdict {
 
 /**
  * Judges an upgrade to `version`, and states the advice. It advises against if the recommended release avoids a grave issue, or a
- * new confirmed one that loses messages or grants unauthorized access.
+ * new confirmed one that loses messages, grants unauthorized access, or does lasting harm in the upgrade itself.
  */
 export function upgradeVerdict(advice: Advice | null, version: string): UpgradeVerdict {
   const unknown = t`Switchlab has no data on the known issues of ${version}.`;
@@ -148,14 +166,20 @@ export function upgradeVerdict(advice: Advice | null, version: string): UpgradeV
   // No plan removes such a setting, so the files must change first, even for the recommended release.
   const unsupported = bySeverity(wanted).filter(isUnsupportedSetting).find(isNew);
   if (wanted === best && unsupported === undefined) return noObjection(answer);
-  const harmful = issuesOnlyIn(wanted, best).filter((issue) =>
-    ['data loss', 'security'].includes(classOf(issue, wanted)),
+  const harmful = issuesOnlyIn(wanted, best).filter(
+    (issue) =>
+      ['data loss', 'security'].includes(classOf(issue, wanted)) ||
+      (issue.hits.during === 'upgrade' && isConfirmed(issue) && hasLastingHarm(issue)),
   );
   const grave = objectionsTo(wanted, advice);
   const worst = grave.find(isNew) ?? unsupported ?? grave[0] ?? harmful.find(isNew);
   if (worst === undefined) {
     const acceptable = t`${version} is acceptable, but ${best.version} ranks better for this configuration.`;
-    return noObjection([acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), answer].flat().reduce(followedBy));
+    return noObjection(
+      [acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), slaveWarnings(advice, version), answer]
+        .flat()
+        .reduce(followedBy),
+    );
   }
   const already = isNew(worst) ? '' : t` ${from}, which you run now, has this issue too.`;
   // Where only a downgrade avoids the issue, the upgrade is still better than staying.

@@ -39,3 +39,24 @@ test('files that are already edited for controller mode are told to wait, becaus
   const prepared = pair('4.9.7', { enableControllerMode: true, controllerAddr: addresses });
   assert.match(releaseAdvice(new Deployment([...prepared, controller()]), '4.9.7'), /Set allAckInSyncStateSet = true/);
 });
+
+test('brokers of an unknown release do not take that of the NameServer', () => {
+  const known = namesrv({}, { version: '4.9.4' });
+  assert.equal(adviceOn(new Deployment([known, fixedBroker(0), fixedBroker(1)]))?.from, undefined);
+  assert.equal(adviceOn(new Deployment([known]))?.from, '4.9.4');
+});
+
+test('the advice for a lone master states that it assumes no slave, and the grave issue that one would bring', () => {
+  const lone = new Deployment([fixedBroker(0)]);
+  const hidden = /With a slave, 5\.5\.0 has this issue: slaves never copy consumer offsets/;
+  assert.match(releaseAdvice(lone, '5.5.0'), hidden);
+  assert.match(verdictOn(lone, '5.3.4', '5.5.0').text, hidden);
+  assert.match(releaseAdvice(lone, '5.5.1'), /has a slave, add its file: this advice assumes none\.$/);
+  assert.doesNotMatch(releaseAdvice(new Deployment(pair('5.5.0')), '5.5.0'), /assumes|With a slave/);
+});
+
+test('a release is not acceptable if the upgrade itself does lasting harm that the recommended one avoids', () => {
+  const verdict = (from: string, to: string) => verdictOn(new Deployment(pair(from)), from, to).text;
+  assert.match(verdict('4.9.8', '5.4.0'), /^Do not upgrade to 5\.4\.0 .*does not start after the upgrade/);
+  assert.match(verdict('5.3.0', '5.3.1'), /^5\.3\.1 is acceptable/);
+});

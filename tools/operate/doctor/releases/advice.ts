@@ -1,10 +1,10 @@
 // The one place that chooses a release. `releases`, the doctor and `rehearse` only print its result.
-import { compare, major } from 'semver';
+import { compare, lt, major } from 'semver';
 import { memoized } from '../../../base/memoized.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { comparedReleases } from './better-release.ts';
-import { asRelease } from './known-issues.ts';
+import { asRelease, loneMastersOf } from './known-issues.ts';
 import { type PlanGap, planGapsOf } from './plan-gaps.ts';
 import { leastHarmful } from './ranking.ts';
 import type { ReleaseHits } from './release-hits.ts';
@@ -28,6 +28,8 @@ export interface Advice {
   readonly hasOlderServers: boolean;
   /** Why `rehearse` has no plan for the move to `best`. */
   readonly planGaps: readonly PlanGap[];
+  /** The masters that count as single brokers only because no file of a slave was given. */
+  readonly loneMasters: readonly ConfFile[];
 }
 
 /**
@@ -47,6 +49,7 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
   const before = present.controllerModeBrokers.some(({ facts }) => major(facts.from ?? facts.version) >= 5);
   const after = planned.controllerModeBrokers.length > 0;
   const controllerMode = after ? (before ? 'kept' : 'entered') : 'unused';
+  const oldest = oldestRelease(present.files);
   const best = leastHarmful(releases)!;
   return {
     from,
@@ -54,7 +57,8 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
     releases,
     controllerMode,
     hasBrokers: planned.brokers.length > 0,
-    hasOlderServers: oldestRelease(present.files) !== runningRelease(present),
+    hasOlderServers: oldest !== null && lt(oldest, runningRelease(present) ?? from),
+    loneMasters: controllerMode === 'entered' ? [] : loneMastersOf(present),
     planGaps: planGapsOf(present, best, migrates && controllerMode === 'entered'),
   };
 }
@@ -64,7 +68,7 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
  * and other servers are often left on an older release.
  */
 export function runningRelease({ brokers, files }: Deployment): string | null {
-  return oldestRelease(brokers) ?? oldestRelease(files);
+  return oldestRelease(brokers.length > 0 ? brokers : files);
 }
 
 function oldestRelease(files: readonly ConfFile[]): string | null {

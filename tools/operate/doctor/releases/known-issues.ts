@@ -5,6 +5,7 @@ import { harmLevels, type KnownIssue, knownIssues, type Mode } from '../../../mo
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode, isLearner } from '../../../model/deployment/deployment.ts';
 import { membersOf } from '../../../model/deployment/raft-members.ts';
+import { replicaStandIns } from '../../../model/deployment/stand-ins.ts';
 import { showsUsage } from './shown-usages.ts';
 import { acknowledgementsOf } from '../../../model/deployment/acknowledgements.ts';
 
@@ -130,6 +131,20 @@ function modesByFile({ files, brokers, groups, controllers }: Deployment): Map<C
   const modes = new Map(files.map((file) => [file, file.role === 'broker' ? [modeOf(file)] : around]));
   for (const controller of controllers) modes.set(controller, ['controller']);
   return modes;
+}
+
+/** The brokers that count as single although a slave can exist: an asynchronous master's file does not mention it. */
+export function loneMastersOf(deployment: Deployment): ConfFile[] {
+  if (deployment.running !== null) return [];
+  const modes = modesByFile(deployment);
+  return deployment.brokers.filter((broker) => modes.get(broker)!.includes('single'));
+}
+
+/** The issues that these masters would have on a release only if they had slaves. */
+export function hitsWithSlaves(masters: readonly ConfFile[], version: string): IssueHit[] {
+  const alone = asRelease(new Deployment(masters), version);
+  const paired = alone.with([...alone.files, ...replicaStandIns(alone.groups)]);
+  return issueHitsOf(paired).filter(({ issue }) => !issue.hits.modes.includes('single'));
 }
 
 /** Operators often pass the file of only one host, so the settings must show that its group has another broker. */
