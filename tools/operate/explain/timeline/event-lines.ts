@@ -120,6 +120,7 @@ export const eventLines = {
     seen: controllerMode,
   },
   cutAt: { begins: 'truncateOffset is ', has: /^truncateOffset is (?<offset>\d+)/, seen: controllerMode },
+  controllerMode: { begins: 'enableControllerMode=true', seen: controllerMode },
   dledgerMode: { begins: 'enableDLegerCommitLog=true', seen: ['4.9.7'] },
   fixedRole: { begins: 'brokerRole=', has: /^brokerRole=(?<role>.*)/, seen: ['4.9.7'] },
 

@@ -21,8 +21,9 @@ const startingMs = 5000;
 /** Returns the master of a group with fixed roles and its outages. Null if the logs show no master, or several. */
 export function fixedMaster(logs: ClusterLogs, group: string): FixedMaster | null {
   const members = logs.membersOf(group);
-  // DLedger members elect their master, although each configuration file specifies a master role.
-  if (members.some((broker) => logs.ownOf('dledgerMode', broker).length > 0)) return null;
+  // Brokers that elect their master still log the role of their configuration file.
+  const signsOfElections = ['dledgerMode', 'controllerMode', 'becomesSlave'] as const;
+  if (members.some((broker) => signsOfElections.some((sign) => logs.ownOf(sign, broker).length > 0))) return null;
   const isMaster = (broker: LoggedBroker) => {
     const { address } = broker;
     const routes = [...logs.of('routeChanged', { group, address }), ...logs.of('routeLost', { id: '0', address })];
