@@ -79,11 +79,11 @@ function noOtherServers(deployment: Deployment): Assumption | null {
   };
 }
 
-/** Assumes that a group is complete although it has only one file, or fewer than its `totalReplicas`. Containers show their own number. */
+/** Assumes that a group is complete although it has fewer files than its `totalReplicas`, or one file that nothing is known to start. */
 function noOtherReplicas(deployment: Deployment): Assumption | null {
   const partial = deployment.groups.filter(({ replicas }) =>
     replicas.every(
-      (one) => !one.facts.workload && (replicas.length === 1 || replicas.length < one.number('totalReplicas')),
+      (one) => !one.facts.workload && replicas.length < Math.max(one.facts.start ? 1 : 2, one.number('totalReplicas')),
     ),
   );
   if (partial.length === 0) return null;
