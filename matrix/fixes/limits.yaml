@@ -5,7 +5,8 @@
     If a slave is lost while the controllers have no leader, or have lost their data, **sends time out.** Turning off `allAckInSyncStateSet`
     ends that.
   limits: >-
-    Sends also resume when a leader or the slave returns or, after lost data, when the group is rebuilt.
+    Sends also resume when a leader or the slave returns or, after lost data, when the group is rebuilt. Its retries probably make
+    `old-connection-replaces-master` likelier.
 02-recover-confirmed:
   limits: It does not wait for the threads of `enableBuildConsumeQueueConcurrently`.
 03-durable-truncation:

@@ -667,6 +667,8 @@
   "Broker 首次心跳所用的连接关闭后，Controller 就判定它已宕机，即使它已在使用新连接。"
 "After a fault of a NameServer, a slave can stop copying consumer offsets for a while, so a failover repeats more messages.":
   "NameServer 故障后，Slave 可能暂时停止同步消费位点，此时发生主备切换会导致更多消息被重复消费。"
+"About two minutes after a network fault has ended, the controller can replace a healthy master.":
+  "网络故障结束约两分钟后，Controller 可能替换掉正常的 Master。"
 "A broker that starts while its group has no master can be refused as master, and does not retry until 5 seconds later.":
   "在副本组没有 Master 时启动的 Broker 可能竞选被拒，5 秒后才会重试。"
 "After one failed DNS lookup of controllerAddr, a broker has no controllers for two minutes and is considered dead.":
