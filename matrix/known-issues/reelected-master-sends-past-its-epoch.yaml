@@ -26,10 +26,12 @@ shows:
   - log: &connected "master doesn't change(?:(?!Begin to change to|connect to master)[^])*NegativeArraySizeException"
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
-  - steps: [the cluster recovers once all faults are cleared]
+  - scenarios: [controller-faults]
+    steps: [the cluster recovers once all faults are cleared]
     log: *connected
     failure:
       - { kind: timeout }
+    sometimes: true
 sometimes: true
 note: >-
   Without a forced delay, stock stores in one JVM stalled in 4 of 1,355 re-elections, and patched ones in none of 3,802. A similar race leaves a
