@@ -1,7 +1,6 @@
 // The doctor cannot run a plan, so `upgraded-files.ts` predicts its changes. These tests compare the two.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { folderWith } from '../../../model/deployment/folder.fixture.ts';
@@ -11,6 +10,7 @@ import { planForServers } from '../../upgrade/testing/planned.fixture.ts';
 import { sampleServers } from '../../upgrade/testing/samples.fixture.ts';
 import { broker, controller, dledgerGroup, fixedBroker, type Keys } from '../testing/cluster.fixture.ts';
 import { laterReleases } from './better-release.ts';
+import { standIn, textOf } from './plan-inputs.fixture.ts';
 import { asControllerModeDeployment, configured, entersControllerMode, upgradedTo } from './upgraded-files.ts';
 
 const controllers = [0, 1, 2].map((i) => controller(i));
@@ -57,24 +57,14 @@ function outcomeOf(deployment: Deployment, version: string) {
   return advised.brokers.map(valuesIn);
 }
 
-/** An Apache target would have to be downloaded. */
-const standIn = (rocketmq: string) => ({
-  ...parseOneTarget(rocketmq.startsWith('4.') ? 'reference:old' : 'reference:new'),
-  rocketmq,
-});
-
 /** Some plans need two NameServers. */
-const textOf = ({ facts }: ConfFile) =>
-  facts.pairs
-    .map(({ key, value }) => `${key}=${value}\n`)
-    .join('')
-    .replace(/^namesrvAddr=.*/m, '$&;10.0.0.8:9876');
+const withTwoNameServers = (file: ConfFile) => textOf(file).replace(/^namesrvAddr=.*/m, '$&;10.0.0.8:9876');
 
 for (const [plan, from, files] of upgrades)
   for (const to of ['5.3.3', '5.5.1'])
     test(`${plan} from ${from} to ${to} leaves the predicted settings`, async () => {
       await using folder = await folderWith({
-        ...Object.fromEntries(files.map((file) => [file.path, textOf(file)])),
+        ...Object.fromEntries(files.map((file) => [file.path, withTwoNameServers(file)])),
         'plain_acl.yml': 'accounts:\n  - { accessKey: operator, secretKey: only-for-tests, admin: true }\n',
       });
       const servers = sampleServers(['.'], { base: folder.base });

@@ -1,7 +1,6 @@
 // The doctor cannot choose a plan, so `plan-gaps.ts` predicts whether one fits. These tests compare the two.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { upgradedRoles } from '../../../lab/upgrade/plan-requirements.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
@@ -23,6 +22,7 @@ import {
 import { adviceText } from './advice-text.ts';
 import { adviceFor } from './advice.ts';
 import { asRelease } from './known-issues.ts';
+import { standIn, textOf } from './plan-inputs.fixture.ts';
 
 const controllers = [0, 1, 2].map((i) => controller(i));
 const embedded = [0, 1, 2].map((i) =>
@@ -50,8 +50,6 @@ const layouts: Record<string, (keys: Keys) => ConfFile[]> = {
 const plans = planNames()
   .map(readPlan)
   .filter((plan) => plan.goal !== undefined && upgradedRoles(plan).has('broker'));
-const standIn = (rocketmq: string) => ({ ...parseOneTarget('reference:new'), rocketmq });
-const textOf = ({ facts }: ConfFile) => facts.pairs.map(({ key, value }) => `${key}=${value}\n`).join('');
 
 for (const [name, filesWith] of Object.entries(layouts))
   for (const aclEnable of [false, true])
