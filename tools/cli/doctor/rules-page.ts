@@ -14,36 +14,28 @@ type Cases = readonly (readonly [name: string, about: RuleCase])[];
 
 const issueOf = (name: string) => knownIssues().find((issue) => caseOf(issue) === name);
 
-/** `docs/reference/doctor-rules.md`: the facts of `doctor --rules`, each stated once, with an anchor for each rule id. */
+/** `docs/reference/doctor-rules.md`: the cases of `doctor --rules`, with an anchor for each rule id. */
 export function rulesPage(): string {
-  const parts = rules.map(({ id, title, cases }) => {
+  const paragraphs = rules.flatMap(({ id, title, cases }) => {
     const { own = [], ofIssues = [] } = Object.groupBy(Object.entries(cases), ([name]) =>
       id === 'D19' && issueOf(name) ? 'ofIssues' : 'own',
     );
-    return { id, title, own, ofIssues };
+    return [`## ${id}`, `${title}.`, casesTable(own)].concat(issueLists(ofIssues));
   });
-  const proofs = parts.flatMap(({ own }) => own.map(([, { proof }]) => proof));
-  const footnotes = [...new Set(proofs.filter((proof) => typeof proof === 'string'))];
-  const paragraphs = [
-    ...parts.flatMap(({ id, title, own, ofIssues }) =>
-      [`## ${id}`, `${title}.`, casesTable(own, footnotes)].concat(issueLists(ofIssues)),
-    ),
-    footnotes.map((text, i) => `[^${i + 1}]: ${text}`).join('\n'),
-  ];
   return `# Doctor rules
 
 *Generated from \`tools/operate/doctor/rules\`.*
 
 Every finding of the [doctor](../doctor.md) starts with a rule id, such as [D4](#d4). "Reason" explains why a case is a problem, or gives the id of a
-documented [statement](statements.md); "same" refers to the row above. "Proof" is the scenario that \`--prove\` runs; where there is none, a footnote says why.
-\`npm run doctor -- --rules\` prints every case in full.
+documented [statement](statements.md); "same" refers to the row above. "Proof" is the scenario that \`--prove\` runs.
+\`npm run doctor -- --rules\` prints every case in full, with the reason for each missing proof.
 
 ${paragraphs.join('\n\n').replaceAll(/(?<!\\)<|__/g, (markup) => markup.replaceAll(/./g, '\\$&'))}
 `;
 }
 
 /** Cases with the same reason are adjacent, and only the first spells it out. */
-function casesTable(cases: Cases, footnotes: readonly string[]): string {
+function casesTable(cases: Cases): string {
   const byReason = Map.groupBy(cases, ([, { link, reason, requirement }]) => link ?? reason ?? requirement ?? '');
   const rows = [...byReason].flatMap(([reason, same]) =>
     same.map(([name, { severity, finds, proof }], i) => [
@@ -51,9 +43,7 @@ function casesTable(cases: Cases, footnotes: readonly string[]): string {
       severity,
       finds,
       i > 0 && reason.includes(' ') ? 'same' : reason,
-      typeof proof === 'string'
-        ? `none[^${footnotes.indexOf(proof) + 1}]`
-        : `[${proof.scenario}](../../${scenarioOfProof(proof).uri})`,
+      typeof proof === 'string' ? 'none' : `[${proof.scenario}](../../${scenarioOfProof(proof).uri})`,
     ]),
   );
   return markdownTable(['Case', 'Severity', 'Finds', 'Reason', 'Proof'], rows).join('\n');
