@@ -85,7 +85,7 @@
     - { mark: role-setting-raised, withinSeconds: 5 }
 
 - issue: reelected-master-sends-past-its-epoch
-  text: Check whether `mqadmin haStatus` on that slave shows the current master.
+  text: The exception has two causes. With this one, `mqadmin haStatus` on the slave shows the current master.
 
 - issue: replaced-master-skips-its-slaves
   text: >-
