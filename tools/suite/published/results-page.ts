@@ -23,6 +23,7 @@ import {
   rankOf,
   type ScenarioHashes,
 } from './standing.ts';
+import { stockComparison } from './stock-comparison.ts';
 import { summaryTable } from './summary.ts';
 import { refersTo } from '../../model/known-issues/signature.ts';
 
@@ -45,9 +46,10 @@ export function resultsPage(
   const ofSuite = recorded.filter(({ purpose }) => purpose === 'suite');
   const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
   const superseded = earlierBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
-  const untested = published.every(({ runs }) => isStock(runs[0]!))
-    ? `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`
-    : '';
+  const stock = published.find(({ release, runs }) => release === fixedRelease && isStock(runs[0]!));
+  const patched = published.find(({ runs }) => !isStock(runs[0]!));
+  const untested = patched ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
+  const comparison = stock && patched ? `${stockComparison(stock, patched)}\n\n` : '';
   const observed = observedCauses();
   const causes = knownIssues()
     .map((issue) => causeOf(issue, published))
@@ -103,7 +105,7 @@ ${simulationsSection(simulations)}
 
 ## What the patches leave
 
-Of the ${observed.stock} causes of data loss in controller mode that affect ${fixedRelease} and were seen on a server, ${observed.patched} have no [patch](../patches.md):
+${comparison}Of the ${observed.stock} causes of data loss in controller mode that affect ${fixedRelease} and were seen on a server, ${observed.patched} have no [patch](../patches.md):
 ${seen.map(linkTo).join(', ') || 'none'}.
 
 These have no patch either, but were only read in the source or in a report:
