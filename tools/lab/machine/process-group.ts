@@ -20,16 +20,17 @@ export async function awaitGroupExit(group: number): Promise<void> {
 }
 
 export function isGroupRunning(group: number): boolean {
+  if (!groupExists(group)) return false;
+  const members = everyProcessStat().filter((stat) => stat.group === group);
+  // The list is empty if it hides the members, but also if the last one was reaped while it was read.
+  return members.length === 0 ? groupExists(group) : members.some(({ state }) => state !== 'Z' && state !== 'X');
+}
+
+/** Whether the group has any member, including zombies. */
+function groupExists(group: number): boolean {
   try {
-    process.kill(-group, 0);
+    return process.kill(-group, 0);
   } catch {
     return false; // ESRCH: every process of the group has exited
   }
-  return !onlyDead(group);
-}
-
-/** Whether the group holds only zombies, which `kill` still counts as members. */
-function onlyDead(group: number): boolean {
-  const members = everyProcessStat().filter((stat) => stat.group === group);
-  return members.length > 0 && members.every(({ state }) => state === 'Z' || state === 'X');
 }
