@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { awaitGroupOnline } from '../../lab/assertions/roles/group.ts';
-import { Cluster, type ClusterOptions } from '../../lab/cluster/cluster.ts';
+import { Cluster } from '../../lab/cluster/cluster.ts';
+import type { ClusterOptions } from '../../lab/cluster/cluster-setup.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { Targets } from '../../lab/targets/targets.ts';

@@ -1,0 +1,59 @@
+import type { Settings } from '../../base/input/settings-file.ts';
+import { overriddenSettings } from '../settings/overridden-settings.ts';
+import type { Profile } from '../settings/profile.ts';
+import type { Role } from '../settings/role.ts';
+import type { Topology } from '../settings/topology.ts';
+import type { Target } from '../targets/target.ts';
+import type { Targets } from '../targets/targets.ts';
+import type { ClusterPlan } from './plan.ts';
+
+export interface ClusterOptions {
+  /** Prepared targets. */
+  readonly targets: Targets;
+  readonly profile: Profile;
+  readonly seed: number;
+  /** The API address of the run's link server. With null, connections are direct and cannot be cut. */
+  readonly toxiproxyUrl: string | null;
+  /** Receives configuration files, logs and the timeline. It is created if missing. */
+  readonly evidenceFolder: string;
+  /** Settings by role, which override the profile and the topology. A key is omitted for a release that lacks it. */
+  readonly config?: Partial<Record<Role, Settings>>;
+  /** Settings by process name, which override all others. */
+  readonly configOf?: Readonly<Record<string, Settings>>;
+  /** Processes that `start` prepares but does not start. */
+  readonly heldBack?: readonly string[];
+  /**
+   * Whether any broker may switch to controller mode later. If so, all brokers get links to the controllers from the
+   * start.
+   */
+  readonly mayEnter?: boolean;
+  /**
+   * A prepared target that processes of the new release run until they are upgraded. Their configuration is written for
+   * the new release.
+   */
+  readonly beginsOn?: Target | null;
+  /** Servers start with their failpoints enabled. A JVM then loads Byteman, which slows its start. */
+  readonly failpoints?: boolean;
+}
+
+/** The content of `cluster.json` in the evidence, with secrets not yet masked. */
+export function describeSetup(topology: Topology, options: ClusterOptions, plan: ClusterPlan): string {
+  const { targets, profile, seed } = options;
+  const links = [...plan.links, ...plan.clientLinks].map(({ from, to, proxies, unbreakable }) => ({
+    from: from.name,
+    to: to.name,
+    proxies: proxies.map(
+      ({ announced, proxy, listens, relay }) =>
+        `${announced}: ${proxy} ${relay === null ? '' : `by the relay ${relay.listens} `}to ${listens}`,
+    ),
+    unbreakable,
+  }));
+  const servers = plan.servers.map(({ name, process, target, ports }) => ({
+    name,
+    process,
+    target: target.name,
+    ports,
+  }));
+  const asked = overriddenSettings(options);
+  return JSON.stringify({ seed, versions: targets.versions, profile, asked, topology, servers, links }, null, 1);
+}
