@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { everyProcessStat } from './process-stat.ts';
+import { everyProcessStat, hasExited } from './process-stat.ts';
 
 const pollMs = 20;
 
@@ -23,7 +23,7 @@ export function isGroupRunning(group: number): boolean {
   if (!groupExists(group)) return false;
   const members = everyProcessStat().filter((stat) => stat.group === group);
   // The list is empty if it hides the members, but also if the last one was reaped while it was read.
-  return members.length === 0 ? groupExists(group) : members.some(({ state }) => state !== 'Z' && state !== 'X');
+  return members.length === 0 ? groupExists(group) : !members.every(hasExited);
 }
 
 /** Whether the group has any member, including zombies. */

@@ -20,10 +20,16 @@ export function processStat(pid: number | string): ProcessStat | null {
   const field = (number: number) => fields[number - 3]!;
   return {
     state: field(3),
+    isMultithreaded: Number(field(20)) > 1,
     group: Number(field(5)),
     start: field(22),
     cpuSeconds: (Number(field(14)) + Number(field(15))) / ticksPerSecond,
   };
+}
+
+/** Linux reports a zombie once the main thread has exited, but the process keeps its locks and ports until the last one has. */
+export function hasExited({ state, isMultithreaded }: ProcessStat): boolean {
+  return (state === 'Z' || state === 'X') && !isMultithreaded;
 }
 
 export function everyProcessStat(): ProcessStat[] {

@@ -3,6 +3,8 @@ import { spawnSync } from 'node:child_process';
 export interface ProcessStat {
   /** One letter, such as `Z` for a zombie or `T` for a stopped process. */
   readonly state: string;
+  /** Always false on macOS, whose `ps` has no such flag. */
+  readonly isMultithreaded: boolean;
   readonly group: number;
   /** The start time, as text without spaces or dashes. Together with the pid it identifies a process uniquely. */
   readonly start: string;
@@ -43,7 +45,13 @@ function ps(args: readonly string[]): string[] {
 function parse(line: string): ProcessStat {
   const [group, state, ...rest] = line.split(/\s+/);
   const start = Date.parse(`${rest.slice(0, 5).join(' ')} UTC`) / 1000;
-  return { state: state![0]!, group: Number(group), start: String(start), cpuSeconds: secondsOf(rest[5]!) };
+  return {
+    state: state![0]!,
+    isMultithreaded: state!.includes('l'),
+    group: Number(group),
+    start: String(start),
+    cpuSeconds: secondsOf(rest[5]!),
+  };
 }
 
 /** Parses `[[days-]hours:]minutes:seconds`. On macOS the seconds have two decimals. */
