@@ -129,6 +129,12 @@ test('the results page has one row for each cause, and names a loss that has non
   assert.match(others!, /silent-slave-stalls-sends.* \| 2 \| not seen \|/);
 });
 
+test('a cause that an audit noted does not count as unseen', () => {
+  const ids = ['silent-slave-stalls-sends'];
+  const page = pageOf([runOf({}, { verdict: 'deviates', issues: ids }), runOf({ release: '5.3.3' }, { noted: ids })]);
+  assert.match(page, /silent-slave-stalls-sends.* \| 1 \| noted \|/);
+});
+
 test('the results page lists the losses that have no patch', () => {
   const section = pageOf([runOf({}, {})])
     .split('\n## ')

@@ -89,7 +89,7 @@ npm run conformance -- <scenario> --target apache:<release>
 
 These can lose messages or the progress of consumers. [Known issues](known-issues.md) describes every cause, with its workaround and upstream report.
 The columns of the builds count failed scenarios, with or without a loss, and a
-scenario can have several causes. "Earlier" means that only results which are not current show the cause, and "untested" that the named scenario has no current, conclusive result. "Not seen" refers to the published runs of the suite only.
+scenario can have several causes. "Noted" means that only an audit shows the cause, "earlier" that only outdated results do, and "untested" that the named scenario has no current, conclusive result. "Not seen" refers to the published runs of the suite only.
 
 ${table(losing)}
 ${unexplainedOf(published)}
@@ -142,6 +142,8 @@ function countsOf(cause: Cause, published: readonly PublishedBuild[]): string[] 
   return published.map(({ release, runs, standings }, index) => {
     const { length } = failures[index]!;
     if (length > 0) return String(length);
+    const current = [...standings.values()].flatMap(({ results }) => results);
+    if (current.some((one) => isResultOf(release, one) && one.noted?.includes(issue.id))) return 'noted';
     if (earlier[index]!.length > 0) return 'earlier';
     if (!releaseMayHaveIssue(release, issue)) return 'unaffected';
     if (!standings.get(scenarioOf(cause))?.results.some(isDecided)) return 'untested';

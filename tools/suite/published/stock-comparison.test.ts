@@ -17,7 +17,7 @@ const compare = (stock: Results, patched: Results) => stockComparison(buildWith(
 
 const stall = 'silent-slave-stalls-sends';
 const stalls: Results[number] = { verdict: 'deviates', issues: [stall] };
-const loses = (count: number, kind = 'plain'): Results[number] => ({
+const loses = (count?: number, kind = 'plain'): Results[number] => ({
   verdict: 'deviates',
   loss: 'yes',
   issues: ['lone-master-acknowledges'],
@@ -34,6 +34,14 @@ const cases: readonly (readonly [title: string, stock: Results, patched: Results
   ['another unexplained failure', [fails('a')], [fails('b')], ['`b` | none | yes']],
   ['a larger loss', [loses(1)], [loses(10_000)], ['lost (plain) | 1 | 10000']],
   ['a loss of another kind', [loses(9)], [loses(5, 'timer')], ['lost (timer) | none | 5']],
+  ['a loss without a count', [loses(1)], [loses()], ['lost (plain, not counted) | none | yes']],
+  ['a loss without a count on either build', [loses()], [loses()], ['lost (plain, not counted) | yes | yes']],
+  [
+    'a loss below an unproven one',
+    [loses(1), { ...loses(215), loss: 'unknown' }],
+    [loses(200)],
+    ['lost (plain) | 1 | 200'],
+  ],
   ['a larger allowed loss', [{ allowed: 2 }], [{ allowed: 81 }], ['allowed loss | 2 | 81']],
   ['missing messages', [stalls], [{ verdict: 'inconclusive', missing: true }], ['missing messages | none | yes']],
   ['unchecked messages', [loses(1)], [{ loss: 'unknown' }], ['unchecked messages | none | yes']],

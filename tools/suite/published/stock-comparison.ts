@@ -5,7 +5,7 @@ import { causeLink } from './cause-link.ts';
 import { hasFailed, isDecided, missedMessages, type PublishedRelease } from './standing.ts';
 import { scenariosFor } from './summary.ts';
 
-/** A number of messages, or true for a harm that has no count. */
+/** A number of messages, Infinity if it is unknown, or true for a harm that has no size. */
 type Extent = number | true;
 type Harm = readonly [name: string, extent: Extent];
 
@@ -23,9 +23,10 @@ function harmsOf(result: RecordedResult): Harm[] {
     ...issues.map((id) => causeLink(id, id)),
     ...findings.map((finding) => `\`${finding}\``),
   ];
+  const fate = loss === 'yes' ? 'lost' : 'missing';
   const byKind = Array.from(
-    Map.groupBy(losses, ({ kind }) => kind),
-    ([kind, parts]): Harm => [`lost (${kind})`, parts.reduce((sum, { count = 0 }) => sum + count, 0) || true],
+    Map.groupBy(losses, ({ kind, count }) => `${fate} (${kind}${count === undefined ? ', not counted' : ''})`),
+    ([name, parts]): Harm => [name, parts.reduce((sum, { count = Infinity }) => sum + count, 0)],
   );
   return [
     ...names.map((name): Harm => [name, true]),
@@ -38,7 +39,7 @@ function harmsOf(result: RecordedResult): Harm[] {
 const worstHarms = (results: readonly RecordedResult[]) =>
   new Map(results.flatMap(harmsOf).sort(([, a], [, b]) => Number(a) - Number(b)));
 
-const cellOf = (extent?: Extent) => (extent === true ? 'yes' : String(extent ?? 'none'));
+const cellOf = (extent?: Extent) => (extent === true || extent === Infinity ? 'yes' : String(extent ?? 'none'));
 
 /** Each harm is compared separately, so that less of one cannot hide more of another. */
 export function stockComparison(stock: PublishedRelease, patched: PublishedRelease): string {
@@ -53,7 +54,7 @@ export function stockComparison(stock: PublishedRelease, patched: PublishedRelea
   const rows = pairs.flatMap(({ id, before, after }) => {
     const known = worstHarms(before);
     return [...worstHarms(after)]
-      .filter(([name, extent]) => Number(extent) > Number(known.get(name) ?? 0))
+      .filter(([name, extent]) => extent === Infinity || Number(extent) > Number(known.get(name) ?? 0))
       .map(([name, extent]) => [
         `\`${id}\``,
         name,
