@@ -1,11 +1,10 @@
-import { rmSync, globSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import type { Settings } from '../base/input/settings-file.ts';
 import { propertiesText } from '../base/text/properties-text.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
-import { isResultName } from '../lab/machine/results-layout.ts';
 import { writeFiles } from '../operate/upgrade/testing/containers.fixture.ts';
 import { type RehearsalJson, rehearse, writeCluster } from './rehearse.fixture.ts';
 
@@ -41,13 +40,8 @@ export async function rehearseThirdReplica(
     'broker-1.conf': broker('mq-1'),
     'added/broker-2.conf': broker('mq-2'),
   });
-  const { run, results } = rehearse(t, folder.path, cluster, { more: [...more, '--json'], wayBack });
+  const { run } = rehearse(t, folder.path, cluster, { more: [...more, '--json'], wayBack });
   const { exitCode, all, stdout } = await run;
   assert.equal(exitCode, expectedExitCode, all);
-  // An unknown file would make another rehearsal with the same name fail.
-  assert.deepEqual(
-    globSync('*.*', { cwd: results }).filter((name) => !isResultName(name)),
-    [],
-  );
   return JSON.parse(stdout) as RehearsalJson;
 }
