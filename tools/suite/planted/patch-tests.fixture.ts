@@ -84,7 +84,7 @@ function defineTests(sources: readonly string[]): void {
   for (const file of sources.filter((one) => one.endsWith('Test.java'))) {
     const title = path.parse(file).name;
     const name = /\/java\/(.+)\.java$/.exec(file)![1]!.replaceAll('/', '.');
-    void test(`${title} passes with the series, and fails without it`, async () => {
+    void test(`${title} passes with the series, and fails without it`, { timeout: 2 * classMs }, async () => {
       assert.match(await junit(jars.patched, name), passed);
       assert.match(await junit(jars.stock, name), /^FAILURES!!!/m);
     });
