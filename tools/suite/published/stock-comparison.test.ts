@@ -42,6 +42,8 @@ const cases: readonly (readonly [title: string, stock: Results, patched: Results
     [loses(200)],
     ['lost (plain) | 1 | 200'],
   ],
+  ['a loss with a count of 0', [loses(1)], [loses(0)], ['lost (plain, not counted) | none | yes']],
+  ['a loss without parts', [loses(1)], [{ loss: 'yes' }], ['lost (message, not counted) | none | yes']],
   ['a larger allowed loss', [{ allowed: 2 }], [{ allowed: 81 }], ['allowed loss | 2 | 81']],
   ['missing messages', [stalls], [{ verdict: 'inconclusive', missing: true }], ['missing messages | none | yes']],
   ['unchecked messages', [loses(1)], [{ loss: 'unknown' }], ['unchecked messages | none | yes']],

@@ -24,9 +24,11 @@ function harmsOf(result: RecordedResult): Harm[] {
     ...findings.map((finding) => `\`${finding}\``),
   ];
   const fate = loss === 'yes' ? 'lost' : 'missing';
+  const parts: typeof losses = loss === 'yes' && losses.length === 0 ? [{ kind: 'message' }] : losses;
+  // Reports merge losses without a count into a count of 0.
   const byKind = Array.from(
-    Map.groupBy(losses, ({ kind, count }) => `${fate} (${kind}${count === undefined ? ', not counted' : ''})`),
-    ([name, parts]): Harm => [name, parts.reduce((sum, { count = Infinity }) => sum + count, 0)],
+    Map.groupBy(parts, ({ kind, count }) => `${fate} (${kind}${count ? '' : ', not counted'})`),
+    ([name, some]): Harm => [name, some.reduce((sum, { count = 0 }) => sum + count, 0) || Infinity],
   );
   return [
     ...names.map((name): Harm => [name, true]),
