@@ -6,7 +6,7 @@ import { markerFile } from './results-marker.ts';
 // The files that Switchlab writes into a result folder, in this version and in all earlier ones. A command that writes a new
 // kind of file must add it here, or a second run with the same name is refused.
 
-const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})$`);
+const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})$`, 's');
 
 /**
  * The subfolder of one run of a matrix, campaign or bisection, or of the rerun of failed scenarios. It has the same
