@@ -33,7 +33,7 @@ Feature: DLedger groups
       Then sends are acknowledged
       And no acknowledged message is lost
 
-    @id:dledger-uncommitted-at-crash
+    @id:dledger-uncommitted-at-crash @gate
     Scenario: a DLedger master that is killed with uncommitted messages returns with the queues of its successor
       Given brokers with the settings
         | slaveReadEnable | true |

@@ -172,7 +172,7 @@ Feature: Master epochs and logs after a failover
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
-    @id:reelected-while-replicating
+    @id:reelected-while-replicating @gate
     Scenario: replication continues when a master that is elected again is slow to record its epoch
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
