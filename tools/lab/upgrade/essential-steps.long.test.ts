@@ -24,11 +24,22 @@ async function startTrial(plan: string, groups: number, folder: string, showTheL
   return await UpgradeTrial.start({ ...lab, plan, shape, evidenceFolder, observe() {} }, showTheLoss);
 }
 
+/** A plan can forbid writes before the first delayed message is due, and then has no retry to lose. */
+async function awaitRetry({ load }: UpgradeTrial): Promise<void> {
+  await until(
+    'a broker has accepted a retry',
+    () => load.acceptedRetries,
+    (count) => count > 0,
+    { deadlineMs: 60_000 },
+  );
+}
+
 /** @param without verbs and conditions to remove from the plan */
 async function rehearse(name: string, groups: number, ...without: string[]): Promise<void> {
   await using folder = await temporaryFolder();
   const plan = without.length === 0 ? name : writePlanWithout(name, without, folder.path);
   await using trial = await startTrial(plan, groups, folder.path);
+  await awaitRetry(trial);
   await trial.run();
   trial.assertEveryStepHeld();
   await trial.assertNoLoss();
@@ -87,12 +98,7 @@ test('the audit of an unfinished plan counts a message of an emptied store as lo
   const audit = async (...without: string[]) => {
     await using folder = await temporaryFolder();
     await using trial = await startTrial(writePlanWithout('dledger-emptied', without, folder.path), 1, folder.path);
-    await until(
-      'the first delayed messages are due',
-      () => trial.load.attempts.length,
-      (sent) => sent > 150,
-      { deadlineMs: 60_000 },
-    );
+    await awaitRetry(trial);
     await trial.run(trial.runner.script.find(({ action }) => action.verb === 'clear')!.number);
     assert.equal(trial.result.outcome, 'stopped');
     await trial.auditMessages();

@@ -58,6 +58,10 @@ export class DelayedLoad implements AsyncDisposable {
     return this.#rounds.flatMap(({ receipts }) => receipts);
   }
 
+  get acceptedRetries(): number {
+    return this.#consumer.retries.length;
+  }
+
   get completedKeys(): string[] {
     return this.#consumer.completed;
   }

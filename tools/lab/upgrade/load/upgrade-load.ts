@@ -92,6 +92,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return this.#ledger.attempts;
   }
 
+  get acceptedRetries(): number {
+    return this.#delayed instanceof DelayedLoad ? this.#delayed.acceptedRetries : 0;
+  }
+
   get figures(): LoadCounts {
     const { attempts, deliveries, tally } = this.#ledger;
     return {
