@@ -54,7 +54,9 @@ export class PlannedServer {
     const next = states.findIndex((_, i) => i > done && isStart(i));
     if (next === -1) return [this.at(done)];
     const since = states.findLastIndex(({ runs }, i) => i <= done && runs !== states[done]!.runs) + 1;
-    return states.slice(since, (this.at(done).runs ? done : next) + 1);
+    if (this.at(done).runs) return states.slice(since, done + 1);
+    // A pod's stop step includes its edits, so a pod that a rollback has recreated is in the state from before that step.
+    return states.slice(Math.max(0, since - 1), next + 1);
   }
 
   /**

@@ -1,0 +1,18 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PlannedServer, type Step } from './planned-servers.fixture.ts';
+
+test('a stopped pod may come back as it was, but not on the new release without its setting', () => {
+  const edit = { kind: 'settings', changes: [{ key: 'minInSyncReplicas', to: '2' }] };
+  const steps = [
+    { verb: 'stop', servers: ['pod'], hand: [{ parts: [edit] }] },
+    { verb: 'upgrade', servers: ['pod'], hand: [], release: '5.5.0' },
+    { verb: 'start', servers: ['pod'], hand: [] },
+  ] as unknown as Step[];
+  const plan = new PlannedServer('pod', { version: '5.3.3', pairs: {}, runs: true }, steps, '5.3.3');
+  const deviation = (version: string, done: number) =>
+    plan.deviationOf({ version, pairs: {} }, plan.window(done), [], []);
+  assert.equal(deviation('5.3.3', 2), null);
+  assert.equal(deviation('5.5.0', 2), '5.5.0 with minInSyncReplicas unset instead of 2');
+  assert.equal(deviation('5.3.3', 3), '5.3.3 instead of 5.5.0');
+});
