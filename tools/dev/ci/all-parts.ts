@@ -104,7 +104,7 @@ const labDefects: Readonly<Record<string, LabDefectProof>> = {
   OLD_BROKER_SWITCHES: { scenario: 'table-old-brokers/old-namesrv', step: 'no other replica becomes master' },
   REGISTERS_WITHOUT_CONTROLLER: { scenario: 'table-no-controller/old-namesrv', step: 'the group stays offline' },
   DROPS_TAIL_AT_SWITCH: {
-    scenario: 'table-controller-mode/old-namesrv-standalone-controller',
+    scenario: 'master-replaced/killed',
     step: 'no acknowledged message is lost',
   },
   FORGETS_TAIL_AT_RESTART: { scenario: 'killed-slave-rejoins', step: 'no acknowledged message is lost' },
