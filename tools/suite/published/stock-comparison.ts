@@ -25,7 +25,7 @@ function harmsOf(result: RecordedResult): Harm[] {
   ];
   const fate = loss === 'yes' ? 'lost' : 'missing';
   const parts: typeof losses = loss === 'yes' && losses.length === 0 ? [{ kind: 'message' }] : losses;
-  // Reports merge losses without a count into a count of 0.
+  // Older reports have a count of 0 for several losses without a count.
   const byKind = Array.from(
     Map.groupBy(parts, ({ kind, count }) => `${fate} (${kind}${count ? '' : ', not counted'})`),
     ([name, some]): Harm => [name, some.reduce((sum, { count = 0 }) => sum + count, 0) || Infinity],

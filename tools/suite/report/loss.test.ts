@@ -36,3 +36,13 @@ test('a loss is located by its step, not counting hooks, and one in the audit ma
     [true, false],
   );
 });
+
+test('a loss without a count is never merged into a count, in one run or in two', () => {
+  const losing = (...counts: (number | undefined)[]) =>
+    scenarioWith('x', failedStepWith(counts.map((count) => ({ check: missing.check, count }))));
+  const countsOf = (result: typeof passed) => lossOf(result).parts.map(({ count }) => count);
+  assert.deepEqual(countsOf(losing(undefined, undefined)), [undefined]);
+  assert.deepEqual(countsOf(losing(2, undefined, 3)), [5, undefined]);
+  assert.deepEqual(countsOf({ ...losing(2), runs: joined(losing(2), losing(undefined)).runs }), [2, undefined]);
+  assert.deepEqual(countsOf({ ...losing(2), runs: joined(losing(2), losing(3)).runs }), [3]);
+});

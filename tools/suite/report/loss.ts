@@ -15,7 +15,9 @@ type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs'
 /** The size of a loss varies with timing, so a loss counts as larger only if it exceeds the earlier one by this factor and margin. */
 const [growthFactor, growthMargin] = [3, 10];
 
-const placeOf = ({ kind, step, ending }: LossPart) => [kind, step, ending].join();
+/** Groups the parts that can be merged. A part without a count stays apart, because any count could understate it. */
+const mergeable = (parts: readonly LossPart[]) =>
+  Map.groupBy(parts, ({ kind, step, ending, count }) => [kind, step, ending, count === undefined].join()).values();
 
 /** The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts, and the larger of two. */
 export function lossOf(result: Result): Loss {
@@ -23,8 +25,7 @@ export function lossOf(result: Result): Loss {
   const certain = all.filter(({ answer }) => answer === 'yes');
   const parts = (certain.length > 0 ? certain : all).flatMap((one) => one.parts);
   if (parts.length === 0) return certain[0] ?? all[0]!;
-  const places = Map.groupBy(parts, placeOf);
-  const largest = Array.from(places.values(), (same) =>
+  const largest = Array.from(mergeable(parts), (same) =>
     same.reduce((a, b) => ((b.count ?? 0) > (a.count ?? 0) ? b : a)),
   );
   return { answer: certain.length > 0 ? 'yes' : 'unknown', parts: largest };
@@ -69,8 +70,8 @@ function lossOfRun(result: Result): Loss {
   const listed = found
     .filter(({ isCertain }) => isCertain || !found.some((one) => one.isCertain))
     .map(({ part }) => part);
-  const parts = Array.from(Map.groupBy(listed, placeOf).values(), (same) =>
-    same.reduce((a, b) => Object.assign(a, { count: (a.count ?? 0) + (b.count ?? 0) })),
+  const parts = Array.from(mergeable(listed), (same) =>
+    same.reduce((a, b) => (a.count === undefined ? a : Object.assign(a, { count: a.count + b.count! }))),
   );
   const { lost = 0, unchecked = 0 } = result.messages ?? {};
   if (lost > 0 || found.some(({ isCertain }) => isCertain)) return { answer: 'yes', parts };
