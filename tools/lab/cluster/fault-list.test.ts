@@ -11,6 +11,7 @@ test('each fault keeps the role that its server had, also after it is cleared', 
   list.begin({ server: broker, name: 'paused', wasMaster: true });
   list.begin({ server: broker, name: 'killed', wasMaster: false });
   assert.deepEqual(list.takeFaultsOf(broker), ['killed', 'paused']);
+  assert.deepEqual(list.open, []);
   assert.deepEqual(list.all.map(roleAndFault), ['master paused', 'slave killed']);
   assert.deepEqual(list.ofMasters.map(roleAndFault), ['master paused']);
   assert.equal(list.of(broker).name, 'killed');

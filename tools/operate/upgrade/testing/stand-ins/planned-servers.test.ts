@@ -16,3 +16,11 @@ test('a stopped pod may come back as it was, but not on the new release without 
   assert.equal(deviation('5.5.0', 2), '5.5.0 with minInSyncReplicas unset instead of 2');
   assert.equal(deviation('5.3.3', 3), '5.3.3 instead of 5.5.0');
 });
+
+test('a server that is stopped for the second time may not come back on its first release', () => {
+  const steps = ['5.3.3', '5.5.0'].flatMap((release) =>
+    ['stop', 'upgrade', 'start'].map((verb) => ({ verb, servers: ['pod'], hand: [], release })),
+  ) as unknown as Step[];
+  const plan = new PlannedServer('pod', { version: '4.9.7', pairs: {}, runs: true }, steps, '4.9.7');
+  assert.deepEqual(new Set(plan.window(5).map(({ version }) => version)), new Set(['5.3.3', '5.5.0']));
+});
