@@ -6,12 +6,13 @@ import { test } from 'node:test';
 import { startCluster } from 'rocketmq-switchlab';
 
 test('every order survives the loss of the master', async (t) => {
-  const cluster = await startCluster();
+  const cluster = await startCluster({ config: { broker: { allAckInSyncStateSet: true } } });
   t.after(() => cluster.stop());
+  const order = async (i) => assert.equal((await cluster.send('Orders', `order ${i}`)).sendStatus, 'SEND_OK');
 
-  for (let i = 0; i < 10; i++) await cluster.send('Orders', `order ${i}`);
+  for (let i = 0; i < 10; i++) await order(i);
   await cluster.kill('master');
-  for (let i = 10; i < 20; i++) await cluster.send('Orders', `order ${i}`);
+  for (let i = 10; i < 20; i++) await order(i);
 
   const received = new Set();
   for await (const { text } of cluster.consume('Orders', { group: 'billing' })) {

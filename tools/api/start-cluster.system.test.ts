@@ -97,6 +97,17 @@ test('a master with the slow-disk fault responds slowly until mend() is called',
   await assert.rejects(cluster.hit('master', 'slow-disc'), /no fault "slow-disc"\. Did you mean slow-disk\?/);
 });
 
+test('survives() does not count sends that a frozen slave leaves unacknowledged', onlyInFullRun, async () => {
+  const waits = { slaveTimeout: 200, haMaxTimeSlaveNotCatchup: 600_000, haHousekeepingInterval: 600_000 };
+  await using cluster = await startCluster({ config: { broker: { allAckInSyncStateSet: true, ...waits } } });
+  const master = await cluster.master();
+  const freeze = () => cluster.freeze(cluster.brokers.find(({ name }) => name !== master)!.name);
+  await assert.rejects(
+    cluster.survives(freeze, { topic: 'Orders', withinMs: 10_000 }, (id) => cluster.send('Orders', id)),
+    /after the fault: .*FLUSH_SLAVE_TIMEOUT/,
+  );
+});
+
 test('survives() measures the outage of a failover, and start() restarts killed servers', onlyInFullRun, async () => {
   await using cluster = await startCluster({ config: { broker: { allAckInSyncStateSet: true } } });
   let killed = '';

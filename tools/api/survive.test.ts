@@ -35,6 +35,7 @@ test('survives rejects if the work fails for too long or hangs', async () => {
   const ways: Readonly<Record<string, () => unknown>> = {
     'no master': () => Promise.reject(new Error('no master')),
     'status 503': () => ({ ok: false, status: 503 }),
+    'status FLUSH_SLAVE_TIMEOUT': () => ({ sendStatus: 'FLUSH_SLAVE_TIMEOUT' }),
     'a call has not returned': () => new Promise(() => undefined),
   };
   for (const [text, fail] of Object.entries(ways)) {

@@ -15,6 +15,7 @@ const pauseMs = 20;
 const readingMs = 60_000;
 const shownMax = 3;
 const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g;
+const unconfirmed = new Set<unknown>(['FLUSH_DISK_TIMEOUT', 'FLUSH_SLAVE_TIMEOUT', 'SLAVE_NOT_AVAILABLE']);
 const unended = 'a call has not returned';
 
 /**
@@ -109,10 +110,11 @@ class Calls {
   }
 }
 
-/** `fetch` does not throw on an HTTP error status, so check `ok`. */
+/** `fetch` does not throw on an HTTP error status, nor `send` on a message that was not flushed or replicated. */
 function assertOk(answer: unknown): void {
-  const { ok, status } = Object(answer) as { readonly ok?: unknown; readonly status?: unknown };
+  const { ok, status, sendStatus } = Object(answer) as Readonly<Record<string, unknown>>;
   if (ok === false) throw new Error(`the response has status ${String(status)}`);
+  if (unconfirmed.has(sendStatus)) throw new Error(`the send has status ${String(sendStatus)}`);
 }
 
 async function assertKept(
