@@ -2,6 +2,7 @@
 // simulated, and starts Switchlab's own server for each pod.
 
 import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
@@ -30,14 +31,21 @@ interface Server extends PodServer {
  * @param later the files that the runbook applies to start new servers
  */
 export function kubernetes(manifest: string, ...later: readonly string[]): StandInFactory {
+  return slowKubernetes(0, manifest, ...later);
+}
+
+/** @param lingerMs how much longer than usual the pod of a stopped broker keeps terminating */
+export function slowKubernetes(lingerMs: number, manifest: string, ...later: readonly string[]): StandInFactory {
   return async (files) => {
     await using resources = new AsyncDisposableStack();
     const volumes = new PodVolumes(path.join(files.scratch, 'volumes'));
     const servers = await serversOf([manifest, ...later], volumes, files);
     const objects = objectsIn(path.join(files.folder, manifest));
     const plane = resources.use(await ControlPlane.start(files));
-    const onStopped = async ({ container }: PodServer) => {
-      if (container.process.program.role === 'namesrv') await assertNoBrokerRestarts(objects, plane);
+    const onStopped = async ({ container }: PodServer): Promise<void> => {
+      const { role } = container.process.program;
+      if (role === 'namesrv') await assertNoBrokerRestarts(objects, plane);
+      if (role === 'broker') await delay(lingerMs, null, { signal: kubelet.signal });
     };
     const kubelet = resources.use(new Kubelet({ plane, volumes, servers, mqadmin: files.mqadmin, onStopped }));
     await kubelet.start(await files.ports.reserve());

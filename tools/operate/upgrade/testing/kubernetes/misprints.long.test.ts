@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { executeAndRollBack } from '../stand-ins/execution.fixture.ts';
 import { without, withoutLines } from '../stand-ins/misprints.fixture.ts';
 import type { Misprint } from '../stand-ins/operator.fixture.ts';
+import { slowKubernetes } from './cluster.fixture.ts';
 import { deletingClaims, onControlPlane, withDledger, withFixedRoles, withOperator } from './sites.fixture.ts';
 
 const withoutNamespace: Misprint = (part) => [
@@ -37,7 +38,7 @@ const faults = [
   ],
   [
     'does not wait until the old pod is gone',
-    withDledger,
+    { ...withDledger, setUp: slowKubernetes(60_000, 'mq.yaml') },
     without('--for=delete'),
     /Step \d+: kubectl wait has accepted the terminating pod\/broker-\d instead of its replacement\./,
   ],
