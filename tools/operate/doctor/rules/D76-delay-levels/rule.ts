@@ -7,6 +7,9 @@ import { damageAt } from '../../text/damage.ts';
 const key = 'messageDelayLevel';
 const machine = { cores: 1, home: '', hostName: '', address: '', env: {} };
 
+const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
+const secondsOf = (level: string) => Number(level.slice(0, -1)) * unitSeconds[level.at(-1)!]!;
+
 /** Corrects a list of delay levels that RocketMQ cannot parse; null if the list is valid. */
 function mended(levels: string): string | null {
   // RocketMQ drops only trailing empty words.
@@ -30,7 +33,7 @@ function unreadable(broker: ConfFile): Diagnostic[] {
 }
 
 function differing({ replicas, name }: ConfiguredGroup): Diagnostic[] {
-  const levels = (broker: ConfFile) => broker.text(key).trim().split(/\s+/);
+  const levels = (broker: ConfFile) => broker.text(key).trim().split(/\s+/).map(secondsOf);
   const readable = replicas.filter((broker) => mended(broker.text(key)) === null);
   const longest = readable.toSorted((a, b) => levels(b).length - levels(a).length)[0];
   const other = readable.find((broker) => levels(broker).join(' ') !== levels(longest!).join(' '));
