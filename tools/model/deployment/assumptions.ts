@@ -5,7 +5,7 @@ import { type Deployment, isHostInferred } from './deployment.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
 import { manyCopies, type Mount, type PlacedLine, type Workload } from './platforms/workload.ts';
 import { replicaStandIns, standInsFor } from './stand-ins.ts';
-import { userHomeIn } from './platforms/jvm-options.ts';
+import { type JvmOption, unseenSourcesOf, userHomeIn } from './platforms/jvm-options.ts';
 import { likelyHomeOf } from './home-folder.ts';
 import { choices } from './values.ts';
 
@@ -34,6 +34,9 @@ export function assumptionsOf(deployment: Deployment): Assumption[] {
     imageLayout,
     otherHome,
     folderOwners,
+    unseenOption('home', '-Duser.home', withOtherHome),
+    unseenOption('heap', 'the heap size', withOptions('-Xms1m -Xmx1m')),
+    unseenOption('tls', '-Dtls.enable', withOptions('-Dtls.enable=true')),
     remoteClients,
     noCopy,
     noContainer,
@@ -154,6 +157,31 @@ function folderOwners(deployment: Deployment): Assumption | null {
     check: 'run "ls -ldn" on the mounted folder in the container',
     alternatives: [withWorkloads(deployment, (one) => ({ ...one, mounts: one.mounts.map(withoutOwner) }))],
   };
+}
+
+/** Assumes that the parts of a container's environment that the files do not show leave a JVM option as it is. */
+function unseenOption(option: JvmOption, name: string, change: (workload: Workload) => Workload) {
+  const sourcesOf = ({ environment }: Workload) => unseenSourcesOf(environment, option);
+  return (deployment: Deployment): Assumption | null => {
+    const sources = new Set(deployment.workloads.flatMap(sourcesOf));
+    if (sources.size === 0) return null;
+    return {
+      text: `${name} is not set in ${[...sources].join(' or ')}`,
+      check: `run "env" in the container, and look for ${name}`,
+      alternatives: [withWorkloads(deployment, (one) => (sourcesOf(one).length === 0 ? one : change(one)))],
+    };
+  };
+}
+
+function withOtherHome(workload: Workload): Workload {
+  const { docker, pods, mounts } = workload;
+  // Without a mounted folder, data is lost in any home folder. An unknown one would hide that.
+  const home = mounts.every(({ target }) => /\.\w+$/.test(target)) ? `/${inventedValue}` : null;
+  return { ...workload, ...(docker && { docker: { ...docker, home } }), ...(pods && { pods: { ...pods, home } }) };
+}
+
+function withOptions(value: string): (workload: Workload) => Workload {
+  return (one) => ({ ...one, environment: [...one.environment, { key: '_JAVA_OPTIONS', value, line: one.line }] });
 }
 
 /** Assumes that clients are remote. Programs on a Linux host can reach its containers' addresses directly. */

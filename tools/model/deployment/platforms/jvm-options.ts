@@ -7,10 +7,13 @@ type Variable = Pick<PlacedLine, 'key' | 'value'>;
 /** The variables whose options precede and follow those of the start script, in order. Nothing reads `JAVA_OPTS`. */
 const beforeScript = ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', 'JAVA_OPT'];
 const afterScript = ['BROKER_MEM', 'HEAP_OPTS', 'JAVA_OPT_EXT', '_JAVA_OPTIONS'];
+const allVariables = [...beforeScript, ...afterScript];
+
+const homeOption = /-Duser\.home=(\S+)/g;
 
 /** The value of `-Duser.home`; null if it is not a literal absolute path, and undefined if it is not set. */
 export function userHomeIn(environment: readonly Variable[]): string | null | undefined {
-  const home = lastOption(environment, [...beforeScript, ...afterScript], /-Duser\.home=(\S+)/g)?.match[1];
+  const home = lastOption(environment, allVariables, homeOption)?.match[1];
   if (home === undefined) return undefined;
   return /^\/[^$`%{"']*$/.test(home) ? normalizedPath(home) : null;
 }
@@ -26,6 +29,32 @@ export function heapSizeIn(environment: readonly PlacedLine[], size: keyof typeo
   if (option === undefined) return null;
   const [text, amount, unit] = option.match;
   return { variable: option.variable, text, bytes: Number(amount) * 1024 ** ' kmgt'.indexOf(unit!.toLowerCase()) };
+}
+
+const options = {
+  home: [allVariables, homeOption],
+  heap: [afterScript, /-Xm[sx]|-XX:(?:Initial|Max)HeapSize=/g],
+  tls: [allVariables, /-Dtls\.enable=/g],
+} as const;
+
+export type JvmOption = keyof typeof options;
+
+/** Names the missing files and resources, and the unresolved variables, that may set or override `option`. */
+export function unseenSourcesOf(environment: readonly PlacedLine[], option: JvmOption): string[] {
+  const [names, pattern] = options[option];
+  const visible = lastOption(environment, names, pattern);
+  const sources = names.slice(visible ? names.indexOf(visible.variable.key) : 0).flatMap((name) => {
+    const at = environment.findLastIndex(({ key }) => key === name);
+    // An undocumented variable is not a plausible reason to doubt a visible JAVA_OPT_EXT.
+    const later = name === '_JAVA_OPTIONS' ? [] : environment.slice(at + 1);
+    const missing = later.filter(({ key }) => name.startsWith(key)).flatMap(({ unseenSource }) => unseenSource ?? []);
+    const own = environment[at];
+    if (!own?.isUnresolved) return missing;
+    const rest = own.value.slice(own === visible?.variable ? visible.match.index : 0);
+    // A variable inside an option, as in -Xmx$HEAP, adds no other option.
+    return /(^|\s)[$`]/.test(rest) ? missing.concat(`${name} at ${own.path}:${own.line}`) : missing;
+  });
+  return [...new Set(sources)];
 }
 
 function lastOption<T extends Variable>(environment: readonly T[], names: readonly string[], pattern: RegExp) {

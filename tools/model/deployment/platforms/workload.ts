@@ -15,6 +15,8 @@ export interface PlacedLine extends PropertyLine {
   readonly path?: string;
   /** True if the value depends on running a script, or on the user's environment. */
   readonly isUnresolved?: boolean;
+  /** In an environment: a file or resource that was not given. It may set any variable that starts with `key`. */
+  readonly unseenSource?: string;
 }
 
 /** One process's configuration, from a file of its own or embedded in another file. */

@@ -116,3 +116,13 @@ test('an operator-managed broker on a hostPath volume must be pinned to a node',
     [broker(', nodeSelector: { kubernetes.io/hostname: n1 }'), null],
   ]);
 });
+
+test('a default store that a missing environment file may move is still a danger, which names the file', async () => {
+  const configured = run('--env-file a.env -v data:/data/store');
+  const byDefault = { ...configured, 'a.conf': conf('').replace('storePathRootDir=\n', '') };
+  await assertDangers([
+    [byDefault, /\(\/home\/rocketmq\/store\)\. This assumes that -Duser\.home is not set in a\.env.*docker cp/],
+    [{ ...byDefault, 'a.env': 'JAVA_OPT_EXT=-Duser.home=/data\n' }, null],
+    [configured, /\(\/store\)\. For one container/],
+  ]);
+});

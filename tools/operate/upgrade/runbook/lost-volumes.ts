@@ -4,6 +4,7 @@ import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
 import { isHomeAssumed } from '../../../model/deployment/assumptions.ts';
 import { isBelow, mountAbove } from '../../../model/deployment/place-on-machine.ts';
+import { unseenSourcesOf } from '../../../model/deployment/platforms/jvm-options.ts';
 import type { Mount } from '../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
@@ -59,15 +60,20 @@ export function volumeLossDangers(files: PlannedFiles): string[] {
     const isSwitched = isUpgraded(files.script, keeper.member);
     const lost = dataPlaces(keeper).flatMap(({ folder, mount }) => {
       const loss = lossOf(folder, mount, keeper, isSwitched);
-      return loss === null ? [] : [{ folder, loss, keeper, isAssumed: isAssumed(folder, keeper) }];
+      return loss === null ? [] : [{ folder, loss, keeper, ...homeDoubts(folder, keeper) }];
     });
     return [...Map.groupBy(lost, ({ loss }) => loss).values()].map(([first]) => first!);
   });
-  const byAdvice = Map.groupBy(found, (one) => `${one.isAssumed} ${one.keeper.member.joins} ${one.loss}`);
+  const byAdvice = Map.groupBy(
+    found,
+    (one) => `${one.isAssumed} ${one.unseen.length > 0} ${one.keeper.member.joins} ${one.loss}`,
+  );
   return [...byAdvice.values()].map((own) => {
     const { loss, keeper, isAssumed: isGuess } = own[0]!;
     const places = own.map((one) => `${one.keeper.member.labels.name} (${one.folder})`).join(', ');
-    const danger = `${losses()[loss][0]}: ${places}.`;
+    const unseen = [...new Set(own.flatMap((one) => one.unseen))].join(', ');
+    const doubt = t`This assumes that -Duser.home is not set in ${unseen}. First run "env" in the container; if it shows that option, add it to your files and rehearse again.`;
+    const danger = `${losses()[loss][0]}: ${places}.${unseen === '' ? '' : ` ${doubt}`}`;
     const remedy =
       keeper.member.joins && loss !== 'claim deleted' ? t`Mount a persistent volume there.` : losses()[loss][1];
     return isGuess
@@ -127,8 +133,10 @@ function isComputed({ path: file, line, source }: Mount, { server }: StoreOwner,
   );
 }
 
-/** Whether the folder is the default store under a home folder that is only assumed. */
-function isAssumed(folder: string, { store, server: { container, file, role } }: StoreOwner): boolean {
+/** For a default store: whether the image's home folder is only assumed, and the unseen sources that may set another. */
+function homeDoubts(folder: string, { store, server: { container, file, role } }: StoreOwner) {
   const key = role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
-  return folder === store && file.given(key) === undefined && isHomeAssumed(container!.workload);
+  if (folder !== store || file.given(key) !== undefined) return { isAssumed: false, unseen: [] };
+  const { workload } = container!;
+  return { isAssumed: isHomeAssumed(workload), unseen: unseenSourcesOf(workload.environment, 'home') };
 }

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { normalizedPath } from '../../place-on-machine.ts';
 import type { ComposeLayer } from './compose-layer.ts';
 import { type ComposeProject, type ComposeService, isExternalNetwork } from './compose-project.ts';
-import { interpolate, unresolvedNamesrvAddr, readVariables } from './compose-variables.ts';
+import { interpolate, unseenVariables, readVariables } from './compose-variables.ts';
 import { splitComposeWords } from './compose-words.ts';
 import { type Container, type ContainerMount, isPath, mountOf, publishedPorts, tmpfsOf } from './container.ts';
 import type { FileAccess } from '../reader.ts';
@@ -211,7 +211,7 @@ function environmentOf(fields: Fields, around: FileAccess): PlacedLine[] {
     (tree.text === null ? tree.items : [tree]).flatMap((item): PlacedLine[] => {
       const file = beside(folder, fields.fill(item.text ?? item.at('path').text ?? '').text);
       const text = around.text(file);
-      return text === null ? [unresolvedNamesrvAddr(at(item))] : readVariables(text, file);
+      return text === null ? unseenVariables(file, at(item)) : readVariables(text, file);
     }),
   );
   const own = new Map<string, PlacedLine>();
@@ -223,7 +223,10 @@ function environmentOf(fields: Fields, around: FileAccess): PlacedLine[] {
         own.set(line.key, { ...at(item), ...line });
       }
     }
-  return [...new Map([...fromFiles.map((line) => [line.key, line] as const), ...own]).values()];
+  // The order shows which variables an unseen file may override.
+  const lines = [...fromFiles, ...own.values()];
+  const last = new Map(lines.map((line) => [line.key, line]));
+  return lines.filter((line) => line.unseenSource !== undefined || last.get(line.key) === line);
 }
 
 /** Parses one `environment` entry. `name` is null in the list form, `NAME=value`. */

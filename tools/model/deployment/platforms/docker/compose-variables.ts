@@ -19,9 +19,12 @@ export function readVariables(text: string, path: string): PlacedLine[] {
   });
 }
 
-/** A placeholder for an `env_file` that was not given. Such files are often private and may set NAMESRV_ADDR. */
-export function unresolvedNamesrvAddr(place: FileLocation): PlacedLine {
-  return { ...place, key: 'NAMESRV_ADDR', value: '$NAMESRV_ADDR', isUnresolved: true };
+/** Placeholders for an `env_file` that was not given. Such files are often private and may set NAMESRV_ADDR. */
+export function unseenVariables(file: string, place: FileLocation): PlacedLine[] {
+  return [
+    { ...place, key: 'NAMESRV_ADDR', value: '$NAMESRV_ADDR', isUnresolved: true },
+    { ...place, key: '', value: '', unseenSource: file },
+  ];
 }
 
 /**

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { normalizedPath } from '../../place-on-machine.ts';
-import { interpolate, unresolvedNamesrvAddr, readVariables } from './compose-variables.ts';
+import { interpolate, unseenVariables, readVariables } from './compose-variables.ts';
 import { type Container, mountOf, publishedPorts, tmpfsOf } from './container.ts';
 import type { FileAccess } from '../reader.ts';
 import type { ShellLine } from '../shell/shell-piece.ts';
@@ -182,6 +182,8 @@ function fromFiles(options: readonly Option[], script: string, around: FileAcces
   return options.flatMap(({ text, line }) => {
     const file = path.join(path.dirname(script), interpolate(text, new Map()).text);
     const read = around.text(file);
-    return read === null ? [unresolvedNamesrvAddr({ path: script, line })] : readVariables(read, file);
+    return read === null
+      ? unseenVariables(/^[/~$]/.test(text) ? text : file, { path: script, line })
+      : readVariables(read, file);
   });
 }

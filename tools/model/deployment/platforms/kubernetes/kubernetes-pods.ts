@@ -82,6 +82,8 @@ export interface Variable {
   readonly value: string | null;
   readonly path: string;
   readonly line: number;
+  /** As in `PlacedLine`. */
+  readonly unseenSource?: string;
 }
 
 const namesrvs = 'NAMESRV_ADDR';
@@ -103,9 +105,14 @@ export function variablesOf(
     const unknown: Variable[] = isUnresolved
       ? [{ name: namesrvs, value: null, path: resource.path, line: source.line }]
       : [];
-    const entries = map === null ? [] : entriesOf(map);
+    if (map === null) {
+      const unseenSource = `${kind} ${ref.at('name').text}`;
+      return unknown.concat({ name: prefix, value: '', path: resource.path, line: source.line, unseenSource });
+    }
+    const encoded = kind === 'Secret' ? map.tree.at('data').entries : [];
     return unknown.concat(
-      entries.map(([name, { text, line }]) => ({ name: prefix + name, value: text, path: map!.path, line })),
+      encoded.map(([name, { line }]) => ({ name: prefix + name, value: null, path: map.path, line })),
+      entriesOf(map).map(([name, { text, line }]) => ({ name: prefix + name, value: text, path: map.path, line })),
     );
   });
   const own = container.at('env').items.map((item): Variable => {

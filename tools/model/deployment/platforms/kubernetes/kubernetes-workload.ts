@@ -21,10 +21,8 @@ export function workloadOf(
   const services = all.of(pods);
   const whenScaled = resource.tree.at('spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled');
   const workingDir = container.at('workingDir');
-  const environment = variables.flatMap(({ name, value, path: from, line }) =>
-    name === 'HOSTNAME'
-      ? []
-      : [{ key: name, value: value ?? `$(${name})`, path: from, line, isUnresolved: value === null }],
+  const environment = variables.flatMap(({ name, value, ...origin }) =>
+    name === 'HOSTNAME' ? [] : [{ key: name, value: value ?? `$(${name})`, ...origin, isUnresolved: value === null }],
   );
   return {
     kind: 'kubernetes',
