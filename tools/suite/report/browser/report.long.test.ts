@@ -159,7 +159,7 @@ test('the skip link, search, filters, sections and theme switch all work by keyb
   const focused = () => page.evaluate(() => (globalThis as never as Dom).document.activeElement.textContent);
   await page.keyboard.press('Tab');
   assert.equal(await focused(), 'Skip to the scenarios');
-  for (const stop of ['Result', 'Compatibility', 'Recovery', 'Requirements', 'Scenarios', 'Dark theme']) {
+  for (const stop of ['Result', 'Compatibility', 'Recovery', 'Statements', 'Scenarios', 'Dark theme']) {
     await page.keyboard.press('Tab');
     assert.equal(await focused(), stop);
   }
