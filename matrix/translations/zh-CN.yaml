@@ -109,6 +109,14 @@
   "请设置 {0}。"
 "If a master has a slave, add its file: this advice assumes none.":
   "如果 Master 有 Slave，请加上它的文件：此建议假定没有。"
+"First set {0}, or the data may be lost: see doctor --from {1} --version {2}.":
+  "请先设置 {0}，否则数据可能丢失：参见 doctor --from {1} --version {2}。"
+"{0} has a security issue: {1}":
+  "{0} 存在安全问题：{1}"
+"{0} The runbook sets allAckInSyncStateSet=true, so that sends wait for every in-sync replica, whatever inSyncReplicas is. --configure allAckInSyncStateSet=false keeps the present rule.":
+  "{0}操作手册会设置 allAckInSyncStateSet=true，此后无论 inSyncReplicas 是多少，发送都会等待所有同步副本。使用 --configure allAckInSyncStateSet=false 可保留现有规则。"
+"This assumes that -Duser.home is not set in {0}. First run \"env\" in the container; if it shows that option, add it to your files and rehearse again.":
+  "这里假定 {0} 中没有设置 -Duser.home。请先在容器中执行 \"env\"；如果输出中有该选项，请把它加入你的文件，然后重新演练。"
 "With a slave, {0} has this issue: {1}":
   "有 Slave 时，{0} 存在此问题：{1}"
 "rehearse needs --controllers.":

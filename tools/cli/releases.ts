@@ -100,7 +100,7 @@ function jsonOf(advice: Advice) {
     };
   });
   const { version: take, settings, migrations } = advice.best;
-  return { take, settings, migrations, advice: adviceText(advice), releases: listed };
+  return { take, settings, migrations, dataKeys: advice.dataKeys, advice: adviceText(advice), releases: listed };
 }
 
 await createProgram('releases')

@@ -43,6 +43,7 @@ export function assumptionsOf(deployment: Deployment): Assumption[] {
     sharedHost,
     hostFolders,
     defaultRelease,
+    earlierRelease,
     noOtherServers,
     copyCounts,
     noOtherReplicas,
@@ -316,6 +317,16 @@ function defaultRelease(deployment: Deployment): Assumption | null {
     text: `the release is ${assumed.version}`,
     check: 'run the doctor again with your release as --version',
     alternatives,
+  };
+}
+
+function earlierRelease(deployment: Deployment): Assumption | null {
+  const releases = new Set(deployment.files.flatMap(({ facts }) => (facts.isFromAssumed ? facts.from! : [])));
+  if (releases.size === 0) return null;
+  return {
+    text: `you upgrade from ${[...releases].join(' and ')}, as named in your files`,
+    check: 'run the doctor again with your current release as --from',
+    alternatives: [changed(deployment, ({ facts }) => (facts.isFromAssumed ? { from: facts.version } : null))],
   };
 }
 

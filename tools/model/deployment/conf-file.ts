@@ -37,6 +37,8 @@ export interface ConfFacts {
   readonly version: string;
   /** The release before the upgrade to `version`; absent unless an upgrade is being checked. */
   readonly from?: string;
+  /** True if `from` is the release that the input names, and the user has not confirmed it. */
+  readonly isFromAssumed?: boolean;
   /** True if the user gave the version, so that findings that depend only on the version are worth reporting. */
   readonly versionGiven: boolean;
   /** The file's host as given by the user; null if it must be inferred from the addresses in the file. */

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
-import { valid } from 'semver';
+import { lt, valid } from 'semver';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { type Assignment, Assignments } from './assignments.ts';
@@ -22,7 +22,7 @@ export interface FileOptions {
   readonly stores: readonly string[];
   readonly controllerStores: readonly string[];
   readonly versions: readonly string[];
-  /** The current releases, if `versions` are the targets of an upgrade. */
+  /** The current releases. If the list is present, even empty, `versions` can be the targets of an upgrade. */
   readonly from?: readonly string[];
   readonly hosts: readonly string[];
   readonly hostsByFolder?: boolean;
@@ -67,10 +67,11 @@ export function withFacts(request: FileOptions, named: readonly NamedFile[]): Co
   return named.map((file) => {
     const { release = null, ...facts } = file;
     const host = hosts.of(file)?.value ?? file.host ?? containerHost(file.workload ?? null, isInSeveral);
+    const target = versionFacts(versions.of(file), release);
     const bare = new ConfFile({
       ...facts,
-      ...versionFacts(versions.of(file), release),
-      ...fromFacts(before.of(file)),
+      ...target,
+      ...(request.from && (fromFacts(before.of(file)) ?? impliedFrom(release, target.version))),
       host,
       ...(hosts.of(file) === null && byFolder.get(path.resolve(request.base, file.path))),
       isContained: contained.has(file),
@@ -92,11 +93,17 @@ function versionFacts(given: Assignment | null, release: string | null) {
  * Parses `--from`. It also sets `versionGiven`, because a user who plans an upgrade needs the findings about the target
  * release.
  */
-function fromFacts(given: Assignment | null): Partial<Pick<ConfFacts, 'from' | 'versionGiven'>> {
-  if (given === null) return {};
+function fromFacts(given: Assignment | null): Pick<ConfFacts, 'from' | 'versionGiven'> | null {
+  if (given === null) return null;
   const from = valid(given.value);
   if (from === null) throw new SetupError(`--from ${given.text}: expected your current release, such as 4.9.7.`);
   return { from, versionGiven: true };
+}
+
+/** A `--version` above the release that the files name is probably an upgrade, but it may only correct a misleading name. */
+function impliedFrom(release: string | null, version: string): Pick<ConfFacts, 'from' | 'isFromAssumed'> {
+  const from = valid(release);
+  return from !== null && lt(from, version) ? { from, isFromAssumed: true } : {};
 }
 
 /** A container counts as a host of its own, named after the container, unless it uses the host's network. */

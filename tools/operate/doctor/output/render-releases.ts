@@ -23,6 +23,7 @@ import {
   answerText,
   cautionTexts,
   changeTexts,
+  dataTexts,
   confirmedLosses,
   moveText,
   objectionsTo,
@@ -53,7 +54,7 @@ export function renderReleases(
     wrap(answerText(advice), columns, ''),
     '',
     ...row('Assumed', assumed),
-    ...row('Change', changeTexts(advice.best)),
+    ...row('Change', [...dataTexts(advice), ...changeTexts(advice.best)]),
     ...row('Caution', cautionTexts(advice)),
     ...rivalsOf(advice)
       .slice(0, reasonsMax)

@@ -22,7 +22,9 @@ import type { PlanGap } from './plan-gaps.ts';
 
 /** The answer, what to change, and its conditions. */
 export function adviceText(advice: Advice): string {
-  return [answerText(advice), ...changeTexts(advice.best), ...cautionTexts(advice)].reduce(followedBy);
+  return [answerText(advice), ...dataTexts(advice), ...changeTexts(advice.best), ...cautionTexts(advice)].reduce(
+    followedBy,
+  );
 }
 
 /** `adviceText` with the command that explains it; null if the running release is unknown. */
@@ -46,6 +48,12 @@ export function answerText({ best, from, isFromUnknown, hasOlderServers, control
   ]
     .flat()
     .reduce(followedBy);
+}
+
+export function dataTexts({ dataKeys, best: { version }, from }: Advice): string[] {
+  return dataKeys.map(
+    (key) => t`First set ${key}, or the data may be lost: see doctor --from ${from} --version ${version}.`,
+  );
 }
 
 export function changeTexts({ settings, migrations }: ReleaseHits): string[] {
@@ -173,10 +181,15 @@ export function upgradeVerdict(advice: Advice | null, version: string): UpgradeV
   );
   const grave = objectionsTo(wanted, advice);
   const worst = grave.find(isNew) ?? unsupported ?? grave[0] ?? harmful.find(isNew);
+  // A security hole needs no accident, so it is named even if the user has it already, or another reason comes first.
+  const holes = harmful
+    .filter((issue) => issue !== worst && issue.harm === 'exposed')
+    .map((issue) => t`${version} has a security issue: ${issueClause(issue)}`);
+  const ending = [...holes, answer].reduce(followedBy);
   if (worst === undefined) {
     const acceptable = t`${version} is acceptable, but ${best.version} ranks better for this configuration.`;
     return noObjection(
-      [acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), slaveWarnings(advice, version), answer]
+      [acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), slaveWarnings(advice, version), ending]
         .flat()
         .reduce(followedBy),
     );
@@ -184,9 +197,9 @@ export function upgradeVerdict(advice: Advice | null, version: string): UpgradeV
   const already = isNew(worst) ? '' : t` ${from}, which you run now, has this issue too.`;
   // Where only a downgrade avoids the issue, the upgrade is still better than staying.
   if (!isNew(worst) && lt(best.version, from))
-    return noObjection(t`${version} does not fix this: ${issueClause(worst)}${already} ${answer}`);
+    return noObjection(t`${version} does not fix this: ${issueClause(worst)}${already} ${ending}`);
   return {
-    text: t`Do not upgrade to ${version} with these files: ${issueClause(worst)}${already} ${answer}`,
+    text: t`Do not upgrade to ${version} with these files: ${issueClause(worst)}${already} ${ending}`,
     isAdvisedAgainst: true,
   };
 }

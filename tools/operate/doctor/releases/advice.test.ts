@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { addresses, broker, controller, fixedBroker, type Keys, namesrv } from '../testing/cluster.fixture.ts';
 import { adviceText } from './advice-text.ts';
-import { releaseAdvice, verdictOn } from './advice.fixture.ts';
+import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
 import { adviceOn } from './advice.ts';
 
 const pair = (version: string, keys: Keys = {}) => [
@@ -59,4 +59,26 @@ test('a release is not acceptable if the upgrade itself does lasting harm that t
   const verdict = (from: string, to: string) => verdictOn(new Deployment(pair(from)), from, to).text;
   assert.match(verdict('4.9.8', '5.4.0'), /^Do not upgrade to 5\.4\.0 .*does not start after the upgrade/);
   assert.match(verdict('5.3.0', '5.3.1'), /^5\.3\.1 is acceptable/);
+});
+
+test('the advice names each key without which the new release would not find the data', () => {
+  const keysOf = (...files: ReturnType<typeof pair>) => adviceOn(new Deployment(files))!.dataKeys;
+  const moved = { storePathRootDir: '/data/store', storePathCommitLog: '' };
+  assert.match(releaseAdvice(new Deployment(pair('4.9.2', moved)), '4.9.2'), /First set storePathCommitLog/);
+  assert.match(screenOf(new Deployment(pair('4.9.2', moved)), '4.9.2'), /^Change +First set storePathCommitLog/m);
+  assert.deepEqual(keysOf(...pair('4.9.4', moved)), []);
+  const sized = { storePathCommitLog: '/data/log', mapedFileSizeCommitLog: 1_048_576 };
+  assert.deepEqual(keysOf(...pair('4.5.1', sized)), ['mappedFileSizeCommitLog']);
+  const inDefaultFolder = (version: string) => controller(0, { controllerStorePath: '' }, { version });
+  const brokers = [0, 1].map((i) => broker(i, {}, { version: '5.1.4' }));
+  assert.deepEqual(keysOf(inDefaultFolder('5.1.4'), ...brokers), ['controllerStorePath']);
+  assert.deepEqual(keysOf(inDefaultFolder('5.2.0'), ...brokers), []);
+  assert.deepEqual(keysOf(inDefaultFolder('5.1.4'), ...pair('5.1.4')), []);
+});
+
+test('a verdict names a security hole of the target, even if it is not new or not the first objection', () => {
+  const verdict = (from: string, to: string) => verdictOn(new Deployment(pair(from)), from, to).text;
+  assert.match(verdict('4.9.2', '4.9.4'), /CVE-2023-33246/);
+  assert.match(verdict('4.9.7', '5.1.0'), /^Do not upgrade.*CVE-2023-33246/);
+  assert.doesNotMatch(verdict('4.9.2', '4.9.7'), /CVE/);
 });

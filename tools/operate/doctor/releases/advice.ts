@@ -1,8 +1,9 @@
 // The one place that chooses a release. `releases`, the doctor and `rehearse` only print its result.
 import { compare, lt, major } from 'semver';
 import { memoized } from '../../../base/memoized.ts';
-import type { ConfFile } from '../../../model/deployment/conf-file.ts';
+import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
+import { dataKeysOf } from '../analysis/moved-data.ts';
 import { comparedReleases } from './better-release.ts';
 import { asRelease, loneMastersOf } from './known-issues.ts';
 import { type PlanGap, planGapsOf } from './plan-gaps.ts';
@@ -26,6 +27,8 @@ export interface Advice {
   readonly hasBrokers: boolean;
   /** True if another server runs an older release than the brokers, so that it cannot stay as it is. */
   readonly hasOlderServers: boolean;
+  /** The keys that the files must set first, or `best` will not find the servers' data. */
+  readonly dataKeys: readonly string[];
   /** Why `rehearse` has no plan for the move to `best`. */
   readonly planGaps: readonly PlanGap[];
   /** The masters that count as single brokers only because no file of a slave was given. */
@@ -59,8 +62,17 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
     hasBrokers: planned.brokers.length > 0,
     hasOlderServers: oldest !== null && lt(oldest, runningRelease(present) ?? from),
     loneMasters: controllerMode === 'entered' ? [] : loneMastersOf(present),
+    dataKeys: dataKeysFor(present, from, best.version),
     planGaps: planGapsOf(present, best, migrates && controllerMode === 'entered'),
   };
+}
+
+function dataKeysFor(present: Deployment, from: string, version: string): string[] {
+  // Controllers that no broker uses yet have no data.
+  const keys = (entersControllerMode(present) ? present.brokers : present.files).flatMap((file) =>
+    dataKeysOf(new ConfFile({ ...file.facts, version }), oldestRelease([file]) ?? from),
+  );
+  return [...new Set(keys)];
 }
 
 /**

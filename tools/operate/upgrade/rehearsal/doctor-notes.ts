@@ -58,8 +58,8 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
     ...diagnose(after)
       .filter(({ severity, follows }) => follows === null || (severity === 'error' && follows.severity !== 'error'))
       .filter((finding) => finding.severity !== 'note' && !known.has(kindOf(finding)))
-      // The runbook has its own account of lost hosts.
-      .filter(({ rule }) => rule.name !== 'host-loss')
+      // The runbook has its own account of lost hosts, and of the choice of release.
+      .filter(({ rule, caseName }) => rule.name !== 'host-loss' && caseName !== 'advised-against')
       .map((finding) => noteOf('after', finding)),
   ];
 }

@@ -55,8 +55,16 @@ function withMeasurement(text: string, advice: Advice | null): string {
 
 /** Waiting for slaves costs latency, so a plan leaves an asynchronous group asynchronous unless the user asks. */
 function withAckHint(advice: string, files: UserFiles): string {
-  const { controllerModeBrokers } = deploymentsOf(files).after;
-  const waits = controllerModeBrokers.every((one) => one.flag('asyncLearner') || one.flag('allAckInSyncStateSet'));
+  const { before, after } = deploymentsOf(files);
+  const waits = after.controllerModeBrokers.every(
+    (one) => one.flag('asyncLearner') || one.flag('allAckInSyncStateSet'),
+  );
+  // Such a group stays synchronous, so no change of a guarantee reports its new rule.
+  const countsCopies = before.controllerModeBrokers.some(
+    (one) => !one.flag('asyncLearner') && !one.flag('allAckInSyncStateSet') && one.number('inSyncReplicas') > 1,
+  );
+  if (waits && countsCopies)
+    return t`${advice} The runbook sets allAckInSyncStateSet=true, so that sends wait for every in-sync replica, whatever inSyncReplicas is. --configure allAckInSyncStateSet=false keeps the present rule.`;
   if (waits) return advice;
   return t`${advice} A failover can lose messages unless masters wait for their slaves: --configure allAckInSyncStateSet=true has the runbook set that.`;
 }

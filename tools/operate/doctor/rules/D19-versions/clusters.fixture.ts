@@ -3,12 +3,16 @@ import {
   type RuleTestCase,
   controller,
   embeddedControllerKeys,
+  fixedBroker,
   namesrv,
   withController,
   usualCluster,
 } from '../../testing/cluster.fixture.ts';
 
+const movingTo = (version: string) => [0, 1].map((i) => fixedBroker(i, {}, { from: '5.4.0', version }));
+
 export const cases: readonly RuleTestCase[] = [
+  { finds: ['D19/advised-against'], bad: movingTo('5.5.0'), nearMiss: movingTo('5.5.1') },
   {
     finds: ['D19/no-such-server'],
     bad: [controller(0, {}, { version: '4.9.7' })],

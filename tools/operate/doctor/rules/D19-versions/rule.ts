@@ -1,5 +1,7 @@
 import { gte } from 'semver';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
+import { adviceOn } from '../../releases/advice.ts';
+import { upgradeVerdict } from '../../releases/advice-text.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { issueCases, knownIssueDiagnostics } from './issues.ts';
 
@@ -49,6 +51,19 @@ function missingPrograms({ files }: Deployment): Diagnostic[] {
         },
       ),
     );
+}
+
+/** Reports the targets of an upgrade that `rehearse` advises against. */
+function rejectedTargets(deployment: Deployment): Diagnostic[] {
+  const { brokers, files } = deployment;
+  const moving = (brokers.length > 0 ? brokers : files).filter(
+    ({ facts, version }) => (facts.from ?? version) !== version,
+  );
+  return [...Map.groupBy(moving, ({ version }) => version)].flatMap(([version, [file]]) => {
+    const { text: remedy, isAdvisedAgainst } = upgradeVerdict(adviceOn(deployment), version);
+    const text = `Switchlab advises against the move from ${file!.facts.from} to ${version}`;
+    return isAdvisedAgainst ? [{ ...diagnosticAt('advised-against', file!, '', text), remedy }] : [];
+  });
 }
 
 export const rule: Rule = {
@@ -112,12 +127,22 @@ export const rule: Rule = {
       proof: 'a release before 5.0.0 has no such program to start',
       hidesFile: true,
     },
+    'advised-against': {
+      severity: 'warning',
+      harm: 'release',
+      finds: 'an upgrade that Switchlab advises against',
+      consequence: 'The target has a serious issue that you can avoid.',
+      remedy: 'Use the release that the releases command recommends.',
+      reason: 'The rehearse command gives the same verdict.',
+      proof: 'each issue names its own scenario',
+    },
     ...issueCases,
   },
   check: (deployment) => [
     ...missingPrograms(deployment),
     ...pairs(deployment),
     ...mixedControllers(deployment),
+    ...rejectedTargets(deployment),
     ...knownIssueDiagnostics(deployment),
   ],
 };

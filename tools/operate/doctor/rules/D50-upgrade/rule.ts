@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { generatingReleaseOf } from '../../analysis/generated-file.ts';
 import { changedDefaults, sizedForMachine } from './defaults.ts';
-import { movedControllerDataDiagnostics, movedDataDiagnostics } from './moved.ts';
+import { movedControllerDataDiagnostics, movedDataDiagnostics } from '../../analysis/moved-data.ts';
 
 function otherDefaults(file: ConfFile, from: string): Diagnostic[] {
   const changed = changedDefaults(file, from).filter(({ key }) => file.given(key) === undefined);

@@ -1,10 +1,10 @@
 import { gte, lt } from 'semver';
-import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
-import { diagnosticAt, type Diagnostic } from '../../rule.ts';
-import { settingText } from '../../../../model/deployment/shown.ts';
-import { oneLine } from '../../../../base/text/one-line.ts';
-import { defaultStoreOf, mayBeDefaultStore } from '../../../../model/deployment/home-folder.ts';
+import type { ConfFile } from '../../../model/deployment/conf-file.ts';
+import { hasEmbeddedController } from '../../../model/deployment/deployment.ts';
+import { diagnosticAt, type Diagnostic } from '../rule.ts';
+import { settingText } from '../../../model/deployment/shown.ts';
+import { oneLine } from '../../../base/text/one-line.ts';
+import { defaultStoreOf, mayBeDefaultStore } from '../../../model/deployment/home-folder.ts';
 
 /** The first release that spells `mapedFileSize…` as `mappedFileSize…`. */
 const sizesRenamed = '4.5.2';
@@ -13,13 +13,24 @@ const sizes = [
   ['mapedFileSizeConsumeQueue', 'mappedFileSizeConsumeQueue'],
 ] as const;
 
+/** `key` is the setting with which the new release finds the data. */
+type MovedData = Diagnostic & { readonly key: string };
+
+/** The keys that a file must set before an upgrade from `from`, so that its server finds its data afterwards. */
+export function dataKeysOf(file: ConfFile, from: string): string[] {
+  // The plans from before 5.1.1 discard the epochs and the controllers' data.
+  const ofController = lt(from, '5.1.1') ? [] : movedControllerDataDiagnostics(file, from);
+  const ofBroker = movedDataDiagnostics(file, from).filter((one) => one.case !== 'epochs-left');
+  return [...ofBroker, ...ofController].map(({ key }) => key);
+}
+
 /** Reports data that the new release expects at another path, or with another file size, than the old one used. */
-export function movedDataDiagnostics(file: ConfFile, from: string): Diagnostic[] {
+export function movedDataDiagnostics(file: ConfFile, from: string): MovedData[] {
   const crosses = (release: string) => lt(from, release) && gte(file.version, release);
   const isUnset = (key: string) => (file.given(key)?.value.trim() ?? '') === '';
   const folder =
     file.role === 'broker' && !isUnset('storePathRootDir') ? file.text('storePathRootDir') : defaultStoreOf(file);
-  const found: Diagnostic[] = [];
+  const found: MovedData[] = [];
   const add = (name: string, unsetKey: string, text: string) =>
     found.push(orPossiblyUnset(diagnosticAt(name, file, 'storePathRootDir', text), file, unsetKey));
   // Possible defaults of a running broker prove that its paths are outside the root, whatever the root looks like.
@@ -57,6 +68,7 @@ export function movedDataDiagnostics(file: ConfFile, from: string): Diagnostic[]
     );
     found.push({
       ...diagnostic,
+      key: now,
       remedy: `Check that the store's files have this size, and set ${settingText(now, line.value)} instead.`,
     });
   }
@@ -64,7 +76,7 @@ export function movedDataDiagnostics(file: ConfFile, from: string): Diagnostic[]
 }
 
 /** Reports a controller that relies on the default folder, which was renamed in 5.2.0. */
-export function movedControllerDataDiagnostics(file: ConfFile, from: string): Diagnostic[] {
+export function movedControllerDataDiagnostics(file: ConfFile, from: string): MovedData[] {
   const key = 'controllerStorePath';
   const isOver = lt(from, '5.2.0') && gte(from, '5.0.0') && gte(file.version, '5.2.0');
   const isController = file.role === 'controller' || hasEmbeddedController(file);
@@ -74,12 +86,13 @@ export function movedControllerDataDiagnostics(file: ConfFile, from: string): Di
 }
 
 /** A running server does not show whether its file sets `key`, so reword the finding to ask the user to check. */
-function orPossiblyUnset(diagnostic: Diagnostic, file: ConfFile, key: string): Diagnostic {
+function orPossiblyUnset(diagnostic: Diagnostic, file: ConfFile, key: string): MovedData {
   const value = file.facts.possibleDefaults?.get(key);
-  if (value === undefined) return diagnostic;
+  if (value === undefined) return { ...diagnostic, key };
   const line = settingText(key, value);
   return {
     ...diagnostic,
+    key,
     text: oneLine(`${line} may be the default of ${file.facts.from}, and ${file.version} has a different default`),
     remedy: `Check that this server's configuration file sets ${key} to the path shown, and add the line before the upgrade if it does not. To check the file, pass it together with --live.`,
   };
