@@ -4,7 +4,7 @@ trigger: a master's disk is full
 breaks: [CTL-PND-02]
 role: broker
 hits:
-  modes: [controller]
+  modes: [controller, fixed-roles, dledger, single]
   settings:
     timerWheelEnable: true
     timerEnableRetryUntilSuccess: false
@@ -58,7 +58,7 @@ shows:
 audit:
   avoids: [timers-during-restart]
 note: >-
-  Only controller mode was tested, but the timer has the same code in the other modes.
+  With fixed roles and in DLedger mode, the steps of timers-due-on-full-disk lost 25 messages on 5.5.1, and none with the setting (one run each).
   By the source, 5.5.1 ignores timerEnableRetryUntilSuccess if timerRocksDBEnable is set, and releases before 5.3.2 drop due
   messages in fewer cases: see timer-messages-dropped-while-store-busy.
   The setting has side effects, measured with a full disk on an earlier patched 5.5.1. All due timer messages wait until the store accepts writes.

@@ -2,7 +2,7 @@ title: A timer message can be lost if it becomes due while the master's page cac
 harm: lost
 role: broker
 hits:
-  modes: [controller]
+  modes: [controller, fixed-roles, dledger, single]
   settings:
     timerWheelEnable: true
 affected: '>=5.0.0 <=5.3.1'
@@ -18,5 +18,5 @@ cause: >-
   store that is fenced or has marked its disk as full.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.1/store/src/main/java/org/apache/rocketmq/store/timer/TimerMessageStore.java]
 note: >-
-  Found in the source; no scenario reproduces it on a release. The other modes have the same code. From 5.3.2 on, avoiding the loss requires
+  Found in the source; no scenario reproduces it on a release. From 5.3.2 on, avoiding the loss requires
   timerEnableRetryUntilSuccess=true: see timer-messages-dropped-after-three-tries.

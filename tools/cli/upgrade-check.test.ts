@@ -36,3 +36,15 @@ test('a rehearsal says when its plan makes sends wait for more replicas than inS
   for (const value of [true, false])
     assert.doesNotMatch(await printedWith(`inSyncReplicas=2\nallAckInSyncStateSet=${value}`), /The runbook sets/);
 });
+
+test('outside controller mode, dropped timer messages are a finding before an upgrade, or if timers are configured', async () => {
+  const isReported = async (line: string, ...options: string[]) => {
+    await using folder = await folderWith({ 'broker.conf': `brokerName=a\nnamesrvAddr=10.0.0.9:9876\n${line}\n` });
+    const { stdout } = await runInProcess('doctor.ts', ['.', '--version', '5.5.1', ...options], folder.base);
+    return stdout.includes('Set timerEnableRetryUntilSuccess=true');
+  };
+  assert.equal(await isReported('timerWheelEnable=true'), true);
+  assert.equal(await isReported('', '--from', '5.3.1'), true);
+  assert.equal(await isReported('timerEnableRetryUntilSuccess=true', '--from', '5.3.1'), false);
+  assert.equal(await isReported(''), false);
+});

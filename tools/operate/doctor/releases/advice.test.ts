@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { addresses, broker, controller, fixedBroker, type Keys, namesrv } from '../testing/cluster.fixture.ts';
+import {
+  addresses,
+  broker,
+  controller,
+  dledgerGroup,
+  fixedBroker,
+  type Keys,
+  namesrv,
+} from '../testing/cluster.fixture.ts';
 import { adviceText } from './advice-text.ts';
 import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
 import { adviceOn } from './advice.ts';
@@ -24,7 +32,7 @@ test('an older NameServer is not told to stay, and its brokers are not compared 
 
 test('a setting that no later release supports is removed, and keeps no cluster on an old release', () => {
   const cluster = new Deployment(pair('4.9.7', { compressedRegister: true }));
-  assert.match(releaseAdvice(cluster, '4.9.7'), /^Use 5\.5\.1\. .*Set compressedRegister = false/);
+  assert.match(releaseAdvice(cluster, '4.9.7'), /^Use 5\.5\.1\. .*Set [^.]*compressedRegister = false/);
   assert.ok(verdictOn(cluster, '4.9.7', '5.5.1').isAdvisedAgainst);
   assert.ok(!verdictOn(new Deployment(pair('4.9.7')), '4.9.7', '5.5.1').isAdvisedAgainst);
 });
@@ -81,4 +89,9 @@ test('a verdict names a security hole of the target, even if it is not new or no
   assert.match(verdict('4.9.2', '4.9.4'), /CVE-2023-33246/);
   assert.match(verdict('4.9.7', '5.1.0'), /^Do not upgrade.*CVE-2023-33246/);
   assert.doesNotMatch(verdict('4.9.2', '4.9.7'), /CVE/);
+});
+
+test('the setting that keeps timer messages on a full disk is advised in every mode', () => {
+  for (const files of [pair('5.3.1'), dledgerGroup(), [fixedBroker(0)]])
+    assert.match(releaseAdvice(new Deployment(files), '5.3.1'), /Set timerEnableRetryUntilSuccess = true/);
 });

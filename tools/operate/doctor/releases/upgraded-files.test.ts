@@ -25,8 +25,11 @@ test('before a migration, the advice is for controller mode', () => {
 test('later releases are evaluated for the mode that the cluster will have after the migration', () => {
   const now = read(['production-4.9', ...sampleControllers]);
   const later = laterReleases(asControllerModeDeployment(now), '4.9.7');
-  const settingsFor = (releases: typeof later) => releases.find(({ version }) => version === '5.5.1')!.settings;
-  assert.equal(settingsFor(laterReleases(now, '4.9.7')).timerEnableRetryUntilSuccess, undefined);
-  assert.equal(settingsFor(later).timerEnableRetryUntilSuccess, true);
+  const hasIssueOfMode = (releases: typeof later) =>
+    releases
+      .find(({ version }) => version === '5.5.1')!
+      .hits.some(({ issue }) => issue.id === 'lone-master-acknowledges');
+  assert.equal(hasIssueOfMode(laterReleases(now, '4.9.7')), false);
+  assert.equal(hasIssueOfMode(later), true);
   assert.ok(later.every(({ version }) => version.startsWith('5.')));
 });

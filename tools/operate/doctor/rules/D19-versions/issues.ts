@@ -12,7 +12,7 @@ import { evidenceOf, evidenceText, isConfirmed } from '../../../../model/known-i
 import { adviceOn } from '../../releases/advice.ts';
 import { adviceWithCommand, cautionsAbout } from '../../releases/advice-text.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import type { Deployment } from '../../../../model/deployment/deployment.ts';
+import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isPredictable, issueHitsOf, issueCount } from '../../releases/known-issues.ts';
 import { diagnosticAt, type RuleCase, type Harm, type Severity, type Diagnostic } from '../../rule.ts';
 
@@ -90,7 +90,7 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
   const isTriggered = (issue: KnownIssue) =>
     issue.trigger !== undefined && hits.some((hit) => hit.issue === issue && !hit.isConditional);
   const named = hits.flatMap(({ issue, files }) => {
-    const own = files.filter(({ facts }) => facts.versionGiven);
+    const own = files.filter((file) => file.facts.versionGiven && !isLeftToAdvice(issue, file));
     return own.length === 0 || !told.includes(issue) ? [] : [{ issue, files: own }];
   });
   // The rare accidents of every broker say nothing about these files, so they only complete a summary of other issues.
@@ -115,6 +115,16 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
   });
   const folded = reported.filter(({ issue }) => !standsAlone(issue)).flatMap(({ files }) => files);
   return folded.length === 0 ? diagnostics : [summary(deployment, folded), ...diagnostics];
+}
+
+/**
+ * Whether only the release advice names an issue's workaround. A setting that every default broker lacks is a finding only in
+ * controller mode, before an upgrade, or if the file configures the feature.
+ */
+function isLeftToAdvice(issue: KnownIssue, file: ConfFile): boolean {
+  if (issue.always || issue.avoid?.settings === undefined || !affectsDefaults(issue)) return false;
+  const isConfigured = Object.keys(issue.hits.settings).some((key) => file.given(key) !== undefined);
+  return !isConfigured && !inControllerMode(file) && file.facts.from === undefined;
 }
 
 /** Locates a standalone issue at its setting's line. All others share one location per file. */
