@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { readProfile } from '../../lab/settings/profile.ts';
 import { type HarmLevel, type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import { sourcePatches } from '../../model/known-issues/patches.ts';
+import { publishedReleases } from '../published/standing.ts';
 import { gateFaults, gateTag, plannedFaultsOf } from '../report/gate-faults.ts';
 import { described } from './describe.ts';
 import { selectScenarios } from './select-scenarios.ts';
@@ -38,6 +39,13 @@ test('the gate has the proof of each known loss, and of each source patch', () =
   const patched = sourcePatches().flatMap(({ fixes }) => fixes);
   const issues = knownIssues().filter(({ id, harm }) => harm === 'lost' || patched.includes(id));
   assert.deepEqual(withoutProofInGate(issues), []);
+});
+
+test('each published baseline has a result for every scenario of the gate', () => {
+  const lacking = publishedReleases().flatMap(({ release, standings }) =>
+    gate.flatMap(({ id }) => (standings.get(id!)?.results.length ? [] : `${release}: ${id}`)),
+  );
+  assert.deepEqual(lacking, []);
 });
 
 test('the gate runs classic replication, both kinds of controller and the NameServer of the tested release', () => {
