@@ -1,15 +1,12 @@
 import path from 'node:path';
 import { installationOf, launchOf } from '../platforms/launch.ts';
 import { isHomeAssumed } from '../../../model/deployment/assumptions.ts';
-import { unseenSourcesOf } from '../../../model/deployment/platforms/jvm-options.ts';
 import type { DeployedServer } from './server.ts';
 
 export function knownHomeOf(server: DeployedServer): string | null {
   const { workload } = server.container ?? {};
   if (workload !== undefined)
-    return isHomeAssumed(workload) || unseenSourcesOf(workload.environment, 'home').length > 0
-      ? null
-      : ((workload.docker ?? workload.pods)?.home ?? null);
+    return isHomeAssumed(workload) ? null : ((workload.docker ?? workload.pods)?.home ?? null);
   const launch = launchOf(server);
   return launch && installationOf(launch).userHome;
 }
