@@ -31,6 +31,7 @@ test('a loss is located by its step, not counting hooks, and one in the audit ma
   assert.equal(lossText(parts), 'timer messages in the final audit, 2 timer messages in step 1');
   const [inAudit, inStep] = [parts[0]!, parts[1]!];
   assert.ok(isLossAmong(inAudit, [inStep]) && isLossAmong(inStep, [inAudit]));
+  assert.equal(isLossAmong({ ...inStep, count: 5000 }, parts), false);
   assert.deepEqual(
     [16, 17].map((count) => isLossAmong({ ...inStep, count }, [inStep])),
     [true, false],

@@ -90,15 +90,17 @@ export function endingOf({ observations }: Pick<ScenarioResult, 'observations'>)
 
 /** Whether an earlier loss was of the same kind, in the same phase, and not much smaller. */
 export function isLossAmong({ kind, count = 0, step, ending }: LossPart, earlier: readonly LossPart[]): boolean {
-  return earlier.some(
+  const similar = earlier.filter(
     (one) =>
       one.kind === kind &&
       one.ending === ending &&
       // A loss has no step if the final audit detected it. It matches any step, because an unrelated failure may have
       // kept that step from detecting it.
-      (one.step === undefined || step === undefined || one.step === step) &&
-      count <= growthFactor * (one.count ?? Infinity) + growthMargin,
+      (one.step === undefined || step === undefined || one.step === step),
   );
+  // An earlier loss without a count does not lift the limit that a counted one sets.
+  const limits = similar.flatMap((one) => (one.count === undefined ? [] : growthFactor * one.count + growthMargin));
+  return limits.length === 0 ? similar.length > 0 : count <= Math.max(...limits);
 }
 
 const kindWords: Readonly<Record<LossPart['kind'], readonly [one: string, several?: string]>> = {
