@@ -59,7 +59,7 @@ audit:
   avoids: [timers-during-restart]
 note: >-
   With fixed roles and in DLedger mode, the steps of timers-due-on-full-disk lost 25 messages on 5.5.1, and none with the setting (one run each).
-  By the source, 5.5.1 ignores timerEnableRetryUntilSuccess if timerRocksDBEnable is set, and releases before 5.3.2 drop due
+  With timerRocksDBEnable, see rocksdb-timers-dropped. By the source, releases before 5.3.2 drop due
   messages in fewer cases: see timer-messages-dropped-while-store-busy.
   The setting has side effects, measured with a full disk on an earlier patched 5.5.1. All due timer messages wait until the store accepts writes.
   Meanwhile each of the timer's three threads logs its message twice a second. A master that is replaced steps down at once, but keeps

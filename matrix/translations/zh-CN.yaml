@@ -373,6 +373,8 @@
   "属性大小接近 32 KiB 上限的定时消息会得到确认，却永远不会被投递。"
 "Keep the properties of timer messages well below 32 KiB.":
   "让定时消息的属性远小于 32 KiB。"
+"RocksDB timers that become due on a full disk are lost, even with timerEnableRetryUntilSuccess.":
+  "磁盘写满时到期的 RocksDB 定时消息会丢失，即使设置了 timerEnableRetryUntilSuccess 也是如此。"
 "A timer message can be lost if it becomes due while the master's page cache is busy, or while a new log file cannot be created.":
   "如果定时消息到期时 Master 的页缓存繁忙，或无法创建新的 CommitLog 文件，该消息可能丢失。"
 "A timer message is lost if it becomes due while the master's store refuses writes for a second, as on a full disk or just after a restart.":
