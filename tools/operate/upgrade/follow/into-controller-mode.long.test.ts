@@ -46,14 +46,14 @@ class Follower {
     await this.#operator.execute(this.#operator.steps[number - 1]!.hand);
   }
 
-  /** Waits for a warning from `follow`, and starts the server that it names. */
+  /** Waits for a warning from `follow`, starts the server that it names, and waits until `follow` offers a step again. */
   async applyRemedy(warning: RegExp): Promise<void> {
     await this.following.says(warning);
     const printed = this.following.lines.findLast((line) => warning.test(line))!;
     const { steps } = this.#operator;
     const start = steps.find(({ verb, servers }) => verb === 'start' && servers.includes(printed.split(' ')[0]!))!;
     await this.#operator.execute(start.hand);
-    await this.#operator.waitFor(start.number, ['serves']);
+    await this.following.says(new RegExp(`${warning.source}[^]*^Step \\d+ of `, 'm'));
   }
 }
 
