@@ -159,9 +159,15 @@ for (const [release, refused] of [
 
   test(`${release}: without a majority nothing is acknowledged`, async (t) => {
     const { brokers } = await group(t, 3, release);
-    const [masterId, master] = await brokers.master();
-    for (const id of brokers.ids) if (id !== masterId) await brokers.stop(id);
-    const answer = await master.send('T', '', { body: 'unsafe' });
+    const sendAlone = async () => {
+      for (const id of brokers.ids) if (!brokers.members.has(id)) await brokers.start(id);
+      const [leaderId, leader] = await brokers.master();
+      await Promise.all(brokers.ids.filter((id) => id !== leaderId).map((id) => brokers.stop(id)));
+      return [leader, await leader.send('T', '', { body: 'unsafe' })] as const;
+    };
+    let [master, answer] = await sendAlone();
+    // The send must reach a leader, but that steps down if its followers take more than 600 ms to stop.
+    for (let left = 4; left > 0 && answer.code === refused; left--) [master, answer] = await sendAlone();
     assert.equal(answer.code, 1);
     assert.match(answer.remark!, /broker busy|UNKNOWN_ERROR/);
     await until(
