@@ -1,9 +1,5 @@
-import {
-  assumedKeysUsedBy,
-  type Assumption,
-  assumptionAbout,
-  assumptionsOf,
-} from '../../model/deployment/assumptions.ts';
+import { assumedKeysUsedBy, assumptionAbout } from '../../model/deployment/assumed-keys.ts';
+import { type Assumption, assumptionsOf } from '../../model/deployment/assumptions.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import { type RuleCase, type Rule, severities, type Diagnostic } from './rule.ts';
 

@@ -1,4 +1,4 @@
-import { assumedKeysUsedBy, ownAddressKeys } from '../../model/deployment/assumptions.ts';
+import { assumedKeysUsedBy, ownAddressKeys } from '../../model/deployment/assumed-keys.ts';
 import { ConfFile } from '../../model/deployment/conf-file.ts';
 import { Deployment } from '../../model/deployment/deployment.ts';
 import { diagnose, type Finding } from './diagnose.ts';

@@ -1,4 +1,5 @@
-import { inventedValue, ownAddressKeys, withInventedValues } from '../../model/deployment/assumptions.ts';
+import { ownAddressKeys, withInventedValues } from '../../model/deployment/assumed-keys.ts';
+import { inventedValue } from '../../model/deployment/assumptions.ts';
 import { type ConfFile, keysOfRole } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { LeftOut } from '../../model/deployment/platforms/workload.ts';

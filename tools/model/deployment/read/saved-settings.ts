@@ -8,7 +8,7 @@ import { type Instance, isNamedAfter, matchContainers } from './container-matche
 import { defaultVersion, type NamedFile } from './named-file.ts';
 import { releaseOfImage } from '../platforms/image.ts';
 import { isIpAddress } from '../host.ts';
-import { ownAddressKeys } from '../assumptions.ts';
+import { ownAddressKeys } from '../assumed-keys.ts';
 
 interface Found {
   readonly files: readonly NamedFile[];

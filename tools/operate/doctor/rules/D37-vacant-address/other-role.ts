@@ -1,5 +1,5 @@
 import { isIPv4 } from 'node:net';
-import { ownAddressKeys } from '../../../../model/deployment/assumptions.ts';
+import { ownAddressKeys } from '../../../../model/deployment/assumed-keys.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
