@@ -1,6 +1,6 @@
 import { NotYet } from '../../base/errors.ts';
 import { ExpiringLogs } from '../assertions/replication/log-expiry.ts';
-import type { Judgement } from '../judge/account.ts';
+import type { Judgement, LossEvent } from '../judge/account.ts';
 import type { Violation } from '../judge/history/ledger.ts';
 import type { GroupEvidence } from '../judge/history/reading.ts';
 import { compareLogBytes, logDifference, type ServedQueue } from '../judge/invariants/replica-differences.ts';
@@ -26,8 +26,8 @@ const lastingMs = 4_000;
 export class SimulatedCheck {
   readonly readings: Reading[] = [];
   readonly tails = new LogTails();
-  /** The keys of the acknowledged messages that were lost as the settings allow. */
-  readonly allowed = new Set<string>();
+  /** The event that cost each message whose loss the settings allow, by the message's key. */
+  readonly allowed = new Map<string, LossEvent>();
   readonly #judge = new Judge();
   readonly #decided = new Set<string>();
   readonly #expiry = new ExpiringLogs();
@@ -142,7 +142,7 @@ export class SimulatedCheck {
     const { fates, violations } = this.#judge.next(reading);
     for (const [key, fate] of fates) {
       if (fate.class !== 'unchecked') this.#decided.add(key);
-      if (fate.class === 'allowed') this.allowed.add(key);
+      if (fate.class === 'allowed') this.allowed.set(key, fate.by);
     }
     return [...violations];
   }

@@ -6,6 +6,7 @@ import { lossOf, mayHaveLost } from '../report/loss.ts';
 import { originOf, type RunOrigin } from '../report/origin.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { severityRank } from '../report/text/reason.ts';
+import { type AllowedCounts, allowedCounts } from './allowed-losses.ts';
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
 import { inCurrentWording } from './former-causes.ts';
@@ -46,6 +47,8 @@ export interface JournalEntry extends Partial<TimedProgress> {
   readonly diverged?: boolean;
   /** The number of messages that were lost as the settings allow. */
   readonly allowed?: number;
+  /** The same messages, by the event that cost them. Old entries lack this field. */
+  readonly allowedAfter?: AllowedCounts;
   readonly origin?: RunOrigin;
   /** For a simulation: the digests of its build with its options, and of its history. Its schedule has a seed instead of actions. */
   readonly simulated?: {
@@ -74,13 +77,14 @@ export interface Rerun
 /** What the checks of a schedule found. */
 export function checkResults(
   scenario: ScenarioResult,
-): Required<Pick<JournalEntry, 'loss' | 'missing' | 'failed' | 'diverged' | 'allowed'>> {
+): Required<Pick<JournalEntry, 'loss' | 'missing' | 'failed' | 'diverged' | 'allowed' | 'allowedAfter'>> {
   return {
     loss: scheduleLoss(scenario),
     missing: hasUnexplainedMissing(scenario),
     failed: failedChecksOf(scenario),
     diverged: haveReplicasDiverged(scenario),
     allowed: scenario.messages?.allowed ?? 0,
+    allowedAfter: allowedCounts(scenario.messages?.allowances ?? []),
   };
 }
 

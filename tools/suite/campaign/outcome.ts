@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { userFolder } from '../../base/paths/user-folder.ts';
 import { counted } from '../../base/text/units.ts';
+import { allowedLossLines } from './allowed-losses.ts';
 import type { FaultCase } from './enumerations.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry, Rerun } from './journal.ts';
 import { progressLines } from './progress.ts';
@@ -31,6 +32,7 @@ export function renderCampaignSummary(
     ...(undecided === 0
       ? []
       : [`${undecided} inconclusive, because the machine was too busy or a check could not be completed.`]),
+    ...allowedLossLines(entries),
     ...progressLines(entries, cases, reruns),
     ...(found.length === 0 ? [] : ['', ...found]),
     ...counts(

@@ -80,7 +80,7 @@ class Search {
     const startedMs = Date.now();
     const judged = await runner.run(schedule);
     const { run, ...verdict } = judged;
-    const { violations = [], played = [], sends = [], digest, unchecked, allowed } = run ?? {};
+    const { violations = [], played = [], sends = [], digest, unchecked, allowed, allowedAfter } = run ?? {};
     const injected = injectedIn(played);
     const isInherited = verdict.verdict === 'fail' && (await this.#isInherited(judged));
     const finding = verdict.verdict === 'fail' && !isInherited ? this.#findingFor(judged) : undefined;
@@ -104,6 +104,7 @@ class Search {
       failed: violations.map(({ check }) => check),
       diverged: violations.some(isDivergence),
       allowed,
+      allowedAfter,
       loss: violations.some(isLoss) ? 'yes' : verdict.verdict === 'pass' ? 'no' : 'unknown',
       startedMs,
       endedMs: Date.now(),

@@ -9,6 +9,7 @@ import { Simulation } from '../../../lab/simulation/simulation.ts';
 import type { Simulator } from '../../../lab/simulation/simulator.ts';
 import { partsFor } from '../../../lab/traffic/workload/kinds.ts';
 import { type Action, faultKind, isFault } from '../action.ts';
+import { type AllowedCounts, allowedCounts } from '../allowed-losses.ts';
 import { Player } from './player.ts';
 import { layouts, retries, type SimulatedSchedule } from './vocabulary.ts';
 
@@ -33,6 +34,7 @@ export interface SimulatedRun {
   readonly unchecked: number;
   /** The number that were lost as the settings allow. */
   readonly allowed: number;
+  readonly allowedAfter: AllowedCounts;
   readonly endMs: number;
   readonly digest: string;
   /** Has the servers' files, and after a failure their logs, until the simulator's next run. */
@@ -64,6 +66,7 @@ export async function simulate(
     sends: group.workload.sends,
     unchecked: group.check.unchecked,
     allowed: group.check.allowed.size,
+    allowedAfter: allowedCounts(group.check.allowed.values()),
     endMs,
     digest,
     folder,

@@ -46,3 +46,15 @@ test('another violation that shows while a finding shrinks is reported', () => {
   const text = renderSimulatedSummary(results([passed], [other, other]), { replay: String, confirm: String });
   assert.match(text, /while shrinking.*\n- logs differ \(2 reruns\)/);
 });
+
+test('allowed losses are counted, with the setting that allows them', () => {
+  const entries = [
+    { ...passed, allowed: 90, allowedAfter: { crash: 90 } },
+    { ...passed, allowed: 9, allowedAfter: { crash: 5, 'power-loss': 3, failover: 1 } },
+    { ...passed, allowed: 2 },
+  ];
+  const text = renderSimulatedSummary(results(entries), { replay: String, confirm: String });
+  assert.match(text, /Lost as the settings allow.* 101 acknowledged messages/);
+  assert.match(text, /- 95 in a crash, with transientStorePoolEnable=true \(2 clusters, such as seed 7\)/);
+  assert.match(text, /- 1 .*allAckInSyncStateSet=false.*\n- 3 .*ASYNC_FLUSH.*\n- 2 whose cause/);
+});

@@ -4,6 +4,7 @@ import { tableLines } from '../../../base/text/table.ts';
 import { counted } from '../../../base/text/units.ts';
 import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
 import { countClusters, type Outcome, type SimulatedFigures } from '../../../model/known-issues/simulations.ts';
+import { allowedLossLines } from '../allowed-losses.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry } from '../journal.ts';
 import { campaignExitCode } from '../outcome.ts';
 import { progressLines } from '../progress.ts';
@@ -28,6 +29,7 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
     `${counted(findings.length, 'new violation')} seen in simulation.`,
     `${counted(entries.length, 'cluster')} with ${counted(figures.checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
     `Clusters that lost protected messages: ${having('lost')}; that lost others, as the settings allow: ${having('allowed')}; whose replicas diverged: ${having('diverged')}; that did not recover: ${having('unrecovered')}.`,
+    ...allowedLossLines(entries),
     `Most consecutive checks without a failure: ${figures.longestRun}.`,
     ...(unchecked === 0
       ? []
