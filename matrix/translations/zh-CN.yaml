@@ -45,8 +45,8 @@
   "解决每一条关于你的文件或方案的警告。"
 "Fix the errors that your files already have.":
   "修正文件中已有的错误。"
-"Rehearse again, until every step and trial has a result. A --profile with short timeouts can leave a trial without one.":
-  "重新演练，直到每个步骤和试验都有结果。超时较短的 --profile 可能使试验没有结果。"
+"Rehearse again, without --no-failover and --no-way-back, until every step and trial has a result. A --profile with short timeouts can leave a trial without one.":
+  "不带 --no-failover 和 --no-way-back 重新演练，直到每个步骤和试验都有结果。超时较短的 --profile 可能使试验没有结果。"
 "Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.":
   "选举试验后写入没有恢复。请确认剩余副本满足 minInSyncReplicas 和 inSyncReplicas，查看服务端日志，然后重新演练。"
 "Settle the open decisions.":
@@ -2221,8 +2221,8 @@
   "没有丢失已确认的消息"
 "{0} lost":
   "丢失了 {0}"
-"Rollback: all {0} steps were undone in {1}, and {2}.":
-  "回滚：全部 {0} 步在 {1} 内撤销完毕，{2}。"
+"Rollback: the original releases and settings were restored in {0}, and {1}.":
+  "回滚：已恢复原来的版本和配置，用时 {0}，{1}。"
 "{0} stored without enough replicas":
   "{0} 条已存储但副本不足"
 "{0} refused during planned downtime":
@@ -2533,8 +2533,8 @@
   "数据丢失"
 "Downtime ends: {0} accepts writes again after this step.":
   "停机结束：本步骤之后 {0} 恢复写入。"
-"Rehearsed":
-  "演练结果"
+"In the lab, which did not run these commands":
+  "演练环境（未执行上述命令）"
 "Step {0}. {1}":
   "第 {0} 步：{1}"
 "Steps {0} to {1}. {2}":
@@ -2651,8 +2651,16 @@
   "转换存储目录："
 "Restore the old store of":
   "恢复旧的存储目录："
-"done in":
-  "已完成，用时"
+"its own action took":
+  "对应的操作用时"
+"{0} is on {1} instead of {2}":
+  "{0} 的版本是 {1}，而不是 {2}"
+"{0} still has changed settings ({1})":
+  "{0} 仍有未恢复的配置（{1}）"
+"The cluster is not as it was before the upgrade: {0}. Give each step that changes a server a rollback, or noReturn.":
+  "集群没有恢复到升级前的状态：{0}。请为每个改动服务器的步骤写上 rollback 或 noReturn。"
+"{0}, after a master was disconnected":
+  "{0}（Master 断连之后）"
 "failed after":
   "失败，用时"
 "not done, stopped after":

@@ -3,6 +3,7 @@ import { failureDetails, ConditionFailure, Inconclusive } from '../../base/error
 import type { FailureDetails } from '../../base/failure.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
+import { t } from '../../base/text/language.ts';
 import type { Deadline } from '../../base/waiting/until.ts';
 import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
@@ -13,7 +14,8 @@ import type { ConditionContext } from './conditions/condition-context.ts';
 import type { PlanHarm, UpgradePlan } from './plan-file.ts';
 import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
 import { type Masters, mastersOf, scriptOf, type ScriptStep } from './script.ts';
-import type { Site, SiteMember } from './site.ts';
+import { InitialState } from './initial-state.ts';
+import { isRunning, type Site, type SiteMember } from './site.ts';
 import { offsetsCopyPeriodMs } from './conditions/slave-conditions.ts';
 import { convertStores } from './stores/store-conversion.ts';
 import { untilHolds } from './conditions/until-holds.ts';
@@ -93,6 +95,7 @@ export class PlanRunner {
   /** Configuration of each member before the upgrade. */
   readonly originally: ReadonlyMap<SiteMember, Settings>;
   readonly #options: PlanRunnerOptions;
+  readonly #initial: InitialState;
   readonly #results: PlanStepResult[] = [];
   readonly #harms: PlanHarm[] = [];
   /** The steps that were started and not rolled back. */
@@ -103,6 +106,7 @@ export class PlanRunner {
   private constructor(options: PlanRunnerOptions, masters: Masters) {
     this.#options = options;
     this.masters = masters;
+    this.#initial = new InitialState(options.site.members);
     this.originally = new Map(options.site.members.map((member) => [member, member.prepared.config]));
     this.script = scriptOf(options.plan, options.site, masters);
   }
@@ -135,13 +139,18 @@ export class PlanRunner {
     return this.#done.find(({ noReturn }) => noReturn !== null)?.noReturn ?? null;
   }
 
-  /** Rolls back every started step, in reverse order. Throws `ConditionFailure` if that fails. */
+  /** Rolls back every started step, in reverse order. Throws `ConditionFailure` if that fails, or does not restore the servers. */
   async rollBack(): Promise<void> {
     if (this.noReturn !== null) throw new ConditionFailure(`Rollback is not possible: ${this.noReturn}`);
     for (let step = this.#done.at(-1); step !== undefined; step = this.#done.at(-1)) {
       await this.#rollBackStep(step);
       this.#done.pop();
     }
+    const left = this.#initial.differences();
+    if (left.length > 0)
+      throw new ConditionFailure(
+        t`The cluster is not as it was before the upgrade: ${left.join('; ')}. Give each step that changes a server a rollback, or noReturn.`,
+      );
   }
 
   async #runStep(step: ScriptStep): Promise<PlanStepResult> {
@@ -249,6 +258,7 @@ export class PlanRunner {
       mayEnd: after.includes('does not serve'),
     };
     for (const member of step.members) {
+      if (action.verb === 'start' && !isRunning(member)) this.#initial.recordStart(member);
       const text = await runAction(action, member, context);
       if (text !== '') report(text);
     }
@@ -328,7 +338,7 @@ export class PlanRunner {
       refusedOnPurpose: refusedOnPurpose(load.attempts, this.#times, this.masters),
       steps,
       harms: [...this.#harms],
-      // A completed plan has verified that every group serves. After an incomplete run, a group may still be down.
+      // The last step of a completed plan may have retired its group. After an incomplete run, a group may still be down.
       downtimes: downtimes(
         load.attempts,
         this.#startedMs,

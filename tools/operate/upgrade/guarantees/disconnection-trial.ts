@@ -12,6 +12,7 @@ import { healEverything } from '../../../lab/actions/faults/heal-everything.ts';
 import { LedgerCheck } from '../../../lab/assertions/messages/ledger-check.ts';
 import { OutageMeter } from '../../../lab/assertions/messages/outage-meter.ts';
 import { awaitGroupOnline } from '../../../lab/assertions/roles/group.ts';
+import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import { startLinkServer } from '../../../lab/network/link-server.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import type { Topology } from '../../../lab/settings/topology-nodes.ts';
@@ -30,6 +31,8 @@ export type Disconnection = {
   readonly groups: readonly string[];
   /** Whether their settings before the upgrade allowed no message loss. */
   readonly wasSynchronous: boolean;
+  /** The checks that failed. A loss that the final settings allow is not among them. */
+  readonly violations?: readonly Pick<Violation, 'check' | 'text'>[];
 } & (
   | {
       readonly acknowledged: number;
@@ -149,11 +152,12 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
   onProgress?.('reconnecting the old master, and counting the messages');
   await healEverything(trial);
   await trial.traffic.stopProducing();
-  const { lost, overload } = await trial.with(LedgerCheck).checkAll(bySettings);
+  const { lost, violations, overload } = await trial.with(LedgerCheck).checkAll(bySettings);
   if (overload !== undefined) throw overload;
   return {
     acknowledged: trial.traffic.ledger.tally.count('SEND_OK'),
     lost: lost.length,
+    violations: violations.map(({ check, text }) => ({ check, text })),
     stoppedMs: meter.resumedAfterMs,
   };
 }

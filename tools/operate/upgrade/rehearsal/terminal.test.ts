@@ -38,7 +38,10 @@ test('progress events are not printed, but completed and failed steps are', () =
   const load = { sent: 9, acknowledged: 7, refused: 2, unknown: 0, delivered: 6 };
   const textOf = (event: object) => eventText({ atMs: 0, number: 1, load, ...event } as PlanEvent, 3);
   assert.equal(textOf({ kind: 'progress', text: 'b0 stopped' }), null);
-  assert.equal(textOf({ kind: 'step held', ms: 1_240 }), '      done in 1.2 s; messages acknowledged: 7, delivered: 6');
+  assert.equal(
+    textOf({ kind: 'step held', ms: 1_240 }),
+    "      not run as printed; the lab's own action took 1.2 s; messages acknowledged: 7, delivered: 6",
+  );
   assert.equal(textOf({ kind: 'step failed', ms: 5, reason: 'b0 ended.' }), '      Failed: b0 ended.');
 });
 

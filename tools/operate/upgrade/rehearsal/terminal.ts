@@ -39,7 +39,7 @@ export function eventText(event: PlanEvent, total: number): string | null {
   if ('text' in event) return null;
   if (event.kind === 'harm shown') return `      Continuing, to show the loss: ${event.reason}`;
   if ('reason' in event) return `      ${event.kind === 'stopped before harm' ? 'Stopped' : 'Failed'}: ${event.reason}`;
-  return `      done in ${secondsText(event.ms)}; messages acknowledged: ${acknowledged}, delivered: ${delivered}`;
+  return `      not run as printed; the lab's own action took ${secondsText(event.ms)}; messages acknowledged: ${acknowledged}, delivered: ${delivered}`;
 }
 
 /**

@@ -10,7 +10,14 @@ import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 
 function step(number: number, verb = 'stop', member = 'b0'): ScriptStep {
   const members = [{ name: member }];
-  return { number, stage: 'A stage', action: { verb, of: null }, members, groups: [] } as unknown as ScriptStep;
+  return {
+    number,
+    stage: 'A stage',
+    action: { verb, of: null },
+    members,
+    groups: [],
+    noReturn: null,
+  } as unknown as ScriptStep;
 }
 
 const script = [step(1), step(2, 'start')];
@@ -29,6 +36,7 @@ const good: RehearsalResult = {
   failover: null,
   wayBack: null,
 };
+const whole = { ...good, failover: { groups: [], skipped: [] }, wayBack: { ms: 1, failure: null, messageCheck } };
 const ownLog = { group: 'g', of: 'b0', bytes: 100, kept: 100 };
 
 /** @param answer the expected beginning of the first line */
@@ -66,7 +74,7 @@ test('the rollback is reported with its duration and losses, or its failure', ()
     { wayBack: back },
     0,
     'No',
-    /^Rollback: all 2 steps were undone in 12\.3 s, and no acknowledged message was lost\.$/m,
+    /^Rollback: the original releases and settings were restored in 12\.3 s, and no acknowledged message was lost\.$/m,
   );
   const failure = 'b0 does not serve.';
   expect({ wayBack: { ...back, failure, messageCheck: null } }, 0, 'No', /^The rollback failed: b0 does not serve\.$/m);
@@ -232,11 +240,29 @@ test('a rehearsal passes only if every trial has a result, and writes resumed af
   const cutOff = { groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 12_000 };
   const elected = { group: 'g', stoppedMs: 0 };
   const trial = { groups: [frozen], skipped: [], elections: [elected], disconnected: [cutOff] };
-  const outcomeOf = (own: Partial<FailoverTrial>) => rehearsalOutcomeOf({ ...good, failover: { ...trial, ...own } });
+  const outcomeOf = (own: Partial<FailoverTrial>) => rehearsalOutcomeOf({ ...whole, failover: { ...trial, ...own } });
   assert.equal(outcomeOf({}), 'passed');
   assert.equal(outcomeOf({ elections: [elected, { group: 'h', stoppedMs: null }] }), 'stalled');
   assert.equal(outcomeOf({ disconnected: [{ ...cutOff, stoppedMs: null }] }), 'stalled');
   assert.equal(outcomeOf({ disconnected: [{ ...cutOff, lost: 4, stoppedMs: null }] }), 'stalled');
   assert.equal(outcomeOf({ groups: [{ ...frozen, acknowledged: 9, lost: null }] }), 'unfinished');
   assert.equal(outcomeOf({ groups: [{ ...frozen, sent: 0 }] }), 'unfinished');
+});
+
+test('a rehearsal without the trials, or without a rollback that is possible, is unfinished', () => {
+  assert.equal(rehearsalOutcomeOf({ ...whole, failover: null }), 'unfinished');
+  assert.equal(rehearsalOutcomeOf({ ...whole, wayBack: null }), 'unfinished');
+  assert.equal(rehearsalOutcomeOf({ ...whole, wayBack: null, script: [{ ...step(1), noReturn: 'Gone.' }] }), 'passed');
+});
+
+test('writes that do not resume fail the rehearsal, unless the user stopped it', () => {
+  const run = { ...executed, downtimes: [{ group: 'g', ms: 600_000, sinceMs: 0, ended: false }] };
+  assert.equal(rehearsalOutcomeOf({ ...whole, run }), 'failed');
+  assert.equal(rehearsalOutcomeOf({ ...whole, run: { ...run, outcome: 'stopped' } }), 'unfinished');
+});
+
+test('a violation in a trial fails the rehearsal, even if nothing was lost', () => {
+  const violations = [{ check: 'replica-log', text: 'The logs differ.' }] as const;
+  const disconnected = [{ groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 1, violations }];
+  expect({ failover: { ...whole.failover, disconnected } }, 1, '1 check failed', /disconnected: The logs differ/);
 });

@@ -15,7 +15,7 @@ import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-
 export interface RehearsalVerdict {
   /** The first line is the overall result; figures and reasons follow. */
   readonly lines: readonly string[];
-  /** 0 if every step succeeded and nothing was lost; otherwise 1, even if the loss was deliberate. */
+  /** 0 if every step succeeded, writes resumed and nothing was lost; otherwise 1, even if the loss was deliberate. */
   readonly exitCode: 0 | 1;
 }
 
@@ -27,9 +27,13 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const emptied = emptiedIn(run);
   const cut = ownLogs.filter(({ kept, bytes, of }) => kept < bytes && !emptied.has(of));
   const afterRollback = wayBack?.messageCheck ?? null;
+  const disconnected = failover?.disconnected ?? [];
   const broken = [
     ...(messageCheck?.violations ?? []),
     ...(afterRollback?.violations ?? []).map(({ check, text }) => ({ check: t`${check}, after the rollback`, text })),
+    ...disconnected
+      .flatMap(({ violations = [] }) => violations)
+      .map(({ check, text }) => ({ check: t`${check}, after a master was disconnected`, text })),
   ];
   const startsEmpty = new Set(ownLogs.flatMap(({ of, group }) => (emptied.has(of) ? [group] : [])));
   const missing = pending.filter(({ overdue, lost, group }) => overdue + lost > 0 && !startsEmpty.has(group));
@@ -48,7 +52,6 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
       : [t`Pending messages from your stores were not delivered: ${missing.map(({ group }) => group).join(', ')}.`]),
     ...(broken.length === 0 ? [] : [t`${translatedCount(broken.length, 'check', 'checks')} failed: see below.`]),
   ];
-  const disconnected = failover?.disconnected ?? [];
   const nothingLost = disconnected.every(({ lost }) => lost === 0)
     ? t`No acknowledged message was lost.`
     : t`The steps lost no acknowledged message.`;
@@ -67,7 +70,7 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     ...(run.outcome === 'completed' ? [t`All ${script.length} steps succeeded.`] : []),
     ...byHand(result),
     ...(failover === null ? [] : [...recoveryLines(failover), ...failoverLines(failover)]),
-    ...(wayBack === null ? [] : [wayBackText(wayBack, script.length)]),
+    ...(wayBack === null ? [] : [wayBackText(wayBack)]),
     ...(wayBack?.stoppedMs === undefined
       ? []
       : [t`During the rollback, writes to a group stopped for up to ${secondsText(wayBack.stoppedMs)}.`]),
@@ -83,21 +86,23 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     ...broken.map(({ check, text }) => t`Failed check ${check}: ${text}`),
   ];
   const isGood = run.outcome === 'completed' && run.harms.length + losses.length + weakened.length === 0;
-  return { lines, exitCode: isGood ? 0 : 1 };
+  return { lines, exitCode: isGood && run.downtimes.every(({ ended }) => ended) ? 0 : 1 };
 }
 
 export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
-  const { run, failover, wayBack } = result;
+  const { script, run, failover, wayBack } = result;
   const isStopped = run.outcome === 'stopped';
-  // Stopping is no failure, but a loss up to that point is one.
-  const judged = isStopped ? { ...result, run: { ...run, outcome: 'completed' as const } } : result;
+  // Stopping is no failure, even while writes are stopped, but a loss up to that point is one.
+  const judged = isStopped ? { ...result, run: { ...run, outcome: 'completed' as const, downtimes: [] } } : result;
   if (rehearsalVerdictOf(judged).exitCode !== 0 || (wayBack !== null && wayBack.failure !== null)) return 'failed';
   const { groups: frozen = [], elections = [], disconnected = [] } = failover ?? {};
   // The trial with frozen slaves elects no master, so it expects no writes.
   const replaced = [...elections, ...disconnected.filter((one) => one.lost !== null)];
   if (replaced.some(({ stoppedMs }) => stoppedMs === null)) return 'stalled';
   const trials = [...frozen, ...disconnected];
-  if (isStopped || trials.some(({ lost }) => lost === null) || frozen.some(({ sent }) => sent === 0))
+  const isPartial =
+    isStopped || failover === null || (wayBack === null && script.every(({ noReturn }) => noReturn === null));
+  if (isPartial || trials.some(({ lost }) => lost === null) || frozen.some(({ sent }) => sent === 0))
     return 'unfinished';
   return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
 }
@@ -148,7 +153,7 @@ function byHand({ script, run: { downtimes, refusedOnPurpose }, masters }: Rehea
   return [t`When you run the steps by hand, expect writes to a group to stop for ${durationRangeText(longest)}.`];
 }
 
-function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: number): string {
+function wayBackText({ ms, failure, messageCheck }: RollbackResult): string {
   if (failure !== null) return t`The rollback failed: ${failure}`;
   const lost = lostCount(messageCheck);
   const unreadable = messageCheck?.violations.find(isLoss);
@@ -157,7 +162,7 @@ function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: numbe
     lost === 0
       ? t`no acknowledged message was lost`
       : t`${translatedCount(lost, 'acknowledged message was', 'acknowledged messages were')} lost`;
-  return t`Rollback: all ${steps} steps were undone in ${secondsText(ms)}, and ${kept}.`;
+  return t`Rollback: the original releases and settings were restored in ${secondsText(ms)}, and ${kept}.`;
 }
 
 function figuresOf({ figures, repeated, delayed, retries = 0, production }: MessageCheck, onPurpose: number): string[] {

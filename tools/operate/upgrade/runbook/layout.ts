@@ -102,7 +102,9 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
       ...taskBlocks(`step-${number}`, own.hand),
       ...expectation(own.after, number < firstIrreversible),
       ...banner(resuming, number, (groups) => t`Downtime ends: ${groups} accepts writes again after this step.`),
-      ...(rehearsed === null ? [] : [paragraph(rehearsed, { label: t`Rehearsed`, tone: 'aside' })]),
+      ...(rehearsed === null
+        ? []
+        : [paragraph(rehearsed, { label: t`In the lab, which did not run these commands`, tone: 'aside' })]),
     ];
     const numbered =
       number === lastNumber ? t`Step ${number}. ${title}` : t`Steps ${number} to ${lastNumber}. ${title}`;

@@ -77,7 +77,7 @@ test('a step has its precondition, downtime, host, commands, expectation, remedy
     "```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4 | grep 'update broker config success'\n```",
     '**Expect:** The route of broker-a has "perm":4.',
     '**If not within 3 minutes:**',
-    '**Rehearsed:** done in 1.2 s',
+    '**In the lab, which did not run these commands:** its own action took 1.2 s',
   ]);
   assertOrder(page, ['**Do not go ahead: the rehearsal failed.**', 'One step failed.', 'failed after 1.2 s: it grows']);
 });

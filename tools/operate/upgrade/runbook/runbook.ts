@@ -153,7 +153,8 @@ const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
   unconvert: t`Restore the old store of`,
 });
 
-const outcomes = () => ({ held: t`done in`, failed: t`failed after`, refused: t`not done, stopped after` }) as const;
+const outcomes = () =>
+  ({ held: t`its own action took`, failed: t`failed after`, refused: t`not done, stopped after` }) as const;
 
 const isElected = ({ role, settings = {} }: SiteMember) => role === 'broker' && roleModeOf(settings) !== 'fixed';
 
