@@ -96,3 +96,21 @@ test('the HTML page is self-contained, and escapes target names', () => {
   assert.ok(!/(src|href)="(https?:)?\/\//.test(html));
   assert.ok(html.includes('href="2-x/report.html#s-features-compatibility-table-feature-10"'));
 });
+
+test('a named release that the budget left without a result gives exit code 2', () => {
+  const matrix = sample();
+  const [reference, apache] = matrix.lineUps;
+  const leftOut = apache!.cells.map((cell) => Object.assign({}, cell, { verdict: null, source: 'left out' as const }));
+  const none = { ...matrix, lineUps: [reference!, { ...apache!, cells: leftOut }] };
+  const some = { ...apache!, cells: [...reference!.cells.slice(0, -1), leftOut.at(-1)!] };
+  const other = { ...apache!, target: 'apache:5.5.1,apache:4.9.7', cells: leftOut };
+  const exitCodeOf = (...lineUps: Matrix['lineUps']) =>
+    matrixExitCode({ ...matrix, lineUps: [reference!, ...lineUps] });
+  assert.deepEqual([matrixExitCode(none), exitCodeOf(some), exitCodeOf(some, other)], [2, 0, 2]);
+  assert.match(matrixSummary(none), /^No result for apache:4\.9\.7, apache:5\.3\.3/);
+  assert.equal(
+    exitCodeOf({ ...apache!, cells: [reference!.cells[0]!, ...leftOut.slice(1)] }),
+    2,
+    'only old servers ran',
+  );
+});

@@ -1,6 +1,7 @@
 import { reportTitle } from '../report/text/report-name.ts';
 import type { Verdict } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
+import { referenceLineUp } from './line-up.ts';
 import { type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
 
 export function allCells({ lineUps }: Matrix): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell }[] {
@@ -9,7 +10,7 @@ export function allCells({ lineUps }: Matrix): { readonly lineUp: MatrixLineUp; 
 
 /**
  * The worst verdict of all cells. Cells that were not planned are ignored, but planned cells that did not run make it
- * inconclusive.
+ * inconclusive, as does a release that the time limit left out.
  */
 export function overallOf(matrix: Matrix): Verdict {
   const cells = allCells(matrix).map(({ cell }) => cell);
@@ -17,7 +18,33 @@ export function overallOf(matrix: Matrix): Verdict {
   if (has('fail')) return 'fail';
   const isTested = cells.some(({ verdict }) => verdict !== null && verdict !== 'unsupported');
   const missed = cells.some(({ source }) => source === 'interrupted' || source === 'not startable');
-  return has('inconclusive') || missed || !isTested ? 'inconclusive' : 'pass';
+  return has('inconclusive') || missed || !isTested || skippedTargets(matrix).length > 0 ? 'inconclusive' : 'pass';
+}
+
+/** The named targets without any result, whose cells were all left out for lack of time. */
+function skippedTargets(matrix: Matrix): string[] {
+  const targetsOf = (test: (cell: MatrixCell) => boolean) =>
+    new Set(
+      allCells(matrix)
+        .filter(({ cell }) => test(cell))
+        .flatMap(({ lineUp, cell }) => targetsIn(lineUp, cell)),
+    );
+  const covered = targetsOf(
+    ({ source, verdict }) => source === 'other shard' || (verdict !== null && verdict !== 'unsupported'),
+  );
+  return [...targetsOf(({ source }) => source === 'left out').difference(covered)].filter(
+    (target) => target !== referenceLineUp.target,
+  );
+}
+
+/** The targets that a cell starts. A line-up names the new target before the old one, and the table's keys name the old servers. */
+function targetsIn({ target, roles }: MatrixLineUp, { broker, nameservers }: MatrixCell): string[] {
+  const oneOf = (pair: string, isOld: boolean) => pair.split(',').at(isOld ? -1 : 0)!;
+  return [
+    oneOf(roles.broker ?? target, broker === 'old'),
+    oneOf(target, nameservers.startsWith('old')),
+    oneOf(target, nameservers === 'old'),
+  ];
 }
 
 export function matrixExitCode(matrix: Matrix): number {
@@ -43,6 +70,8 @@ export function matrixSummary(matrix: Matrix): string {
   const of = counted(tested, 'combination');
   if (tested === 0) return 'No combination was tested.';
   if (fail > 0) return `${fail} of ${of} ${fail === 1 ? 'does' : 'do'} not work as documented.${more}`;
+  const skipped = skippedTargets(matrix);
+  if (skipped.length > 0) return `No result for ${skipped.join(', ')}: the time ran out after ${of}. Raise --budget.`;
   if (open > 0) return `No difference from the documentation, but ${open} of ${of} could not be completed.${more}`;
   const apart = known === 0 ? '' : `, apart from ${counted(known, 'known issue')}`;
   return `${tested === 1 ? 'The combination works' : `All ${of} work`} as documented${apart}.${more}`;
