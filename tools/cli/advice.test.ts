@@ -144,3 +144,8 @@ test('two clusters in one folder each get the advice that they get alone', async
   );
   assert.match(await run(folder.path), new RegExp(`elected.*\nUse ${alone[0]}[^]*single.*\nUse ${alone[1]}`));
 });
+
+test('a slave of another cluster is an error', async () => {
+  const { exitCode } = await runInProcess('doctor.ts', [caseNamed('15-slave-other-cluster'), '--version', '5.3.3']);
+  assert.equal(exitCode, 1);
+});

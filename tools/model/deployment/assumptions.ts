@@ -4,6 +4,7 @@ import { type ConfFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
 import { manyCopies, type Mount, type Workload } from './platforms/workload.ts';
+import { isFixedMaster, isFixedSlave } from './fixed-roles.ts';
 import { replicaStandIns, standInsFor } from './stand-ins.ts';
 import { type JvmOption, unseenSourcesOf, userHomeIn } from './platforms/jvm-options.ts';
 import { likelyHomeOf } from './home-folder.ts';
@@ -84,10 +85,16 @@ function noOtherServers(deployment: Deployment): Assumption | null {
 
 /** Assumes that a group is complete although it has fewer files than its `totalReplicas`, or one file that nothing is known to start. */
 function noOtherReplicas(deployment: Deployment): Assumption | null {
-  const partial = deployment.groups.filter(({ replicas }) =>
-    replicas.every(
-      (one) => !one.facts.workload && replicas.length < Math.max(one.facts.start ? 1 : 2, one.number('totalReplicas')),
-    ),
+  // NameServers know a group by its name alone, so a slave whose master has another cluster name lacks no file.
+  const byName = Map.groupBy(deployment.brokers, (one) => one.text('brokerName'));
+  const hasMaster = (one: ConfFile) => isFixedSlave(one) && byName.get(one.text('brokerName'))!.some(isFixedMaster);
+  const partial = deployment.groups.filter(
+    ({ replicas }) =>
+      !replicas.every(hasMaster) &&
+      replicas.every(
+        (one) =>
+          !one.facts.workload && replicas.length < Math.max(one.facts.start ? 1 : 2, one.number('totalReplicas')),
+      ),
   );
   if (partial.length === 0) return null;
   return {
