@@ -1,5 +1,5 @@
 // A build has the known issues of its release, except those that its jars or its file of expected failures rule out.
-import type { KnownFailing } from '../../model/known-issues/known-failing.ts';
+import { isNewerThan, type KnownFailing } from '../../model/known-issues/known-failing.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest } from '../../model/known-issues/patches.ts';
 import { simulatedIssues } from '../../model/known-issues/simulated-issues.ts';
@@ -27,6 +27,9 @@ export function seriesOf(target: Target, { fixes = [] }: Build): string | undefi
 export function ruledOutIssues(targets: readonly Target[], build: Build): string[] {
   const { knownFailing } = build;
   const all = [...knownIssues(), ...simulatedIssues().filter(({ unconfirmed }) => unconfirmed)];
-  const unlisted = knownFailing === undefined ? [] : all.filter(({ id }) => !(id in knownFailing.lines));
+  const unlisted =
+    knownFailing === undefined
+      ? []
+      : all.filter(({ id }) => !(id in knownFailing.lines) && !isNewerThan(knownFailing, id));
   return [...patchedIssues(targets, build), ...unlisted.map(({ id }) => id)];
 }

@@ -7,6 +7,9 @@ import { prepareRules } from '../../lab/cluster/prepare-rules.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { type KnownFailing, readKnownFailing } from '../../model/known-issues/known-failing.ts';
+import { editionOf } from '../../model/known-issues/editions.ts';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { simulatedIssues } from '../../model/known-issues/simulated-issues.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { buildIssuesOf, knownFailingText, outdatedLines } from './expected-failures.ts';
 
@@ -61,4 +64,28 @@ test('a line is outdated if its issue no longer shows, or is not in the release'
   const file = await read(`${lone}\n${promoted}\nmessages-share-queue-offset`);
   const lines = outdatedLines(reportOf({ absentIssues: [promoted] }, file));
   assert.match(lines.join('\n'), /^list\.txt:2: .* no longer shows.*\nlist\.txt:3: .* does not apply.*$/);
+});
+
+test('a list rules out only the issues that were known when it was written', async () => {
+  const newer = 'shorter-log-leads';
+  const kept = async (text: string) => {
+    const { buildIssues } = reportOf({}, await read(text));
+    return [promoted, newer].filter((id) => buildIssues!.includes(id));
+  };
+  assert.deepEqual(await kept(lone), [newer]);
+  assert.deepEqual(await kept('rocksdb-timers-dropped'), []);
+  assert.deepEqual(await kept(knownFailingText(reportOf({})).replaceAll(/^[^#].*/gm, '')), []);
+  assert.match(
+    outdatedLines(reportOf({ knownIssues: [newer] }, await read(lone))).join(),
+    /is older than .* shorter-log/,
+  );
+});
+
+test('the first edition of the catalogue does not grow', () => {
+  const ids = new Set([...knownIssues(), ...simulatedIssues()].map(({ id }) => id));
+  assert.equal(
+    [...ids].filter((id) => editionOf(id) === 1).length,
+    183,
+    'add the new issue to matrix/issue-catalogue.yaml',
+  );
 });

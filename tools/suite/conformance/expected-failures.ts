@@ -4,6 +4,8 @@ import type { CodeChanges } from '../../lab/cluster/prepare-rules.ts';
 import { ruledOutIssues } from '../../lab/targets/build-issues.ts';
 import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
+import { currentEdition } from '../../model/known-issues/editions.ts';
+import { editionLine, isNewerThan } from '../../model/known-issues/known-failing.ts';
 import {
   issuesDespite,
   type KnownIssue,
@@ -49,6 +51,7 @@ export function knownFailingText(report: Results): string {
   const section = (title: string, ids: readonly string[]) => (ids.length === 0 ? [] : ['', title, ...ids.toSorted()]);
   return [
     '# The known issues that this build still has, for --known-failing. Remove a line when you fix its issue.',
+    editionLine(currentEdition()),
     ...section('# Seen in the run', [...shown]),
     ...section('# Not seen, but possible in its scenarios', possible),
     ...section('# Possible in a simulation', simulated),
@@ -56,18 +59,26 @@ export function knownFailingText(report: Results): string {
   ].join('\n');
 }
 
-/** One sentence for each line that the user should remove. */
+/** One sentence for each line that the user should remove or add. */
 export function outdatedLines(report: Results): string[] {
   if (report.knownFailing === undefined) return [];
   const { file, lines } = report.knownFailing;
   const gone = goneIn(report);
-  return Object.entries(lines).flatMap(([id, line]) => {
+  const newer = [...shownIn(report)].filter((id) => !(id in lines) && isNewerThan(report.knownFailing!, id));
+  const removable = Object.entries(lines).flatMap(([id, line]) => {
     if (gone.has(id))
       return `${file}:${line}: ${id} no longer shows. Remove this line, so that its return fails the run.`;
     return report.buildIssues?.includes(id)
       ? []
       : `${file}:${line}: ${id} does not apply to this build. Remove this line.`;
   });
+  return [
+    ...removable,
+    ...newer.map(
+      (id) =>
+        `${file} is older than the known issue ${id}, which this run showed. Renew it from the run's ${knownFailingFile}.`,
+    ),
+  ];
 }
 
 function shownIn({ scenarios }: Results): Set<string> {

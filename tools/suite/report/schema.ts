@@ -283,7 +283,7 @@ export const report = z
       .optional()
       .describe('The release of the tested distribution. Absent for a fork or snapshot.'),
     knownFailing: z
-      .strictObject({ file: z.string(), lines: z.record(z.string(), z.int()) })
+      .strictObject({ file: z.string(), lines: z.record(z.string(), z.int()), edition: z.int().optional() })
       .optional()
       .describe('The file of --known-failing, and the line of each issue in it.'),
     buildIssues: z

@@ -1,0 +1,37 @@
+# The edition of the catalogue that added each known or simulated issue. The others belong to edition 1.
+# Give a new issue a higher edition than any released one, so that older files of --known-failing do not rule it out.
+commits-missed-while-slave-hangs: 2
+confirm-offset-within-message: 2
+consumer-from-slave-is-corrected: 2
+controller-applies-entries-twice: 2
+crashed-replica-ignores-longer-log: 2
+dledger-leader-resumes-with-shorter-log: 2
+dledger-queues-differ-after-crash: 2
+dledger-queues-keep-truncated-entries: 2
+dledger-queues-not-rebuilt-after-crash: 2
+dledger-timer-messages-skipped: 2
+epoch-file-not-flushed: 2
+expired-first-message-garbles-pull: 2
+failed-proposal-stops-writes: 2
+former-master-keeps-its-progress: 2
+log-deleted-before-queues-are-flushed: 2
+new-controller-decides-on-old-state: 2
+old-connection-replaces-master: 2
+pop-offset-outlives-checkpoint: 2
+progress-outlives-power-loss: 2
+promoted-slave-loses-unflushed-log: 2
+promoted-slave-skips-late-timers: 2
+promotion-waits-for-half-a-message: 2
+queue-rebuild-covers-ten-files: 2
+queues-wrong-after-power-loss: 2
+reelected-master-sends-past-its-epoch: 2
+rocksdb-timers-dropped: 2
+role-change-before-registration: 2
+shorter-log-leads: 2
+split-handshake-loses-slave-id: 2
+timer-checkpoint-ahead-of-timer-log: 2
+timer-slot-outlives-its-entries: 2
+transaction-discarded-while-commits-fail: 2
+transaction-mark-outlives-commit: 2
+transaction-progress-overtakes-log: 2
+unflushed-data-counts-as-flushed: 2

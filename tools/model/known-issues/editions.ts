@@ -1,0 +1,18 @@
+import path from 'node:path';
+import { z } from 'zod';
+import { readYaml } from '../../base/input/yaml-file.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+
+let editions: Readonly<Record<string, number>> | undefined;
+
+function laterEditions(): Readonly<Record<string, number>> {
+  return (editions ??= readYaml(
+    path.join(projectRoot, 'matrix/issue-catalogue.yaml'),
+    z.record(z.string(), z.int().min(2)),
+  ));
+}
+
+/** The edition of the catalogue that added a known or simulated issue. */
+export const editionOf = (id: string): number => laterEditions()[id] ?? 1;
+
+export const currentEdition = (): number => Math.max(...Object.values(laterEditions()));
