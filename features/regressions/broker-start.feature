@@ -72,6 +72,32 @@ Feature: What a broker recovers and sets up when it starts
       And the master is sent 3 direct messages
       Then the master delivers the direct messages
 
+    @id:unconfirmed-withheld-in-same-epoch
+    Scenario: a master that resumes its epoch after a crash withholds its unconfirmed messages
+      # No time-out causes an election or changes the SyncStateSet.
+      Given controllers with scanInactiveMasterInterval=600000
+      And brokers with the settings
+        | allAckInSyncStateSet            | true  |
+        | controllerHeartBeatTimeoutMills | 60000 |
+        | haMaxTimeSlaveNotCatchup        | 60000 |
+        | haHousekeepingInterval          | 60000 |
+      And a group under one controller
+      And the master is sent 3 direct messages
+      And a slave is paused
+      And the master alone stores 6 direct messages
+      And every controller is killed
+      When the master is killed
+      And the killed controllers restart
+      And the old master starts and is held before it proposes a new SyncStateSet
+      And the first replica is the master
+      And provided that the group is still in its first epoch
+      And provided that the second replica has not left the SyncStateSet
+      Then the first replica delivers none of the latest direct messages for 2 s
+      When the first replica comes back
+      And only the master is in the SyncStateSet
+      And the master is sent 3 direct messages
+      Then the master delivers the direct messages
+
   @CTL-REG-26
   Rule: Recovery drops a message whose properties were not written
 

@@ -248,6 +248,20 @@ Feature: Master epochs and logs after a failover
       And all replicas have the same epochs and the same log
       And no message is lost that the settings protect
 
+    @id:slave-outlives-master-and-controller
+    Scenario: replicas have the same log after the master and the controller lose power while the slave keeps running
+      Given brokers that wait for every in-sync replica
+      And 2 replicas under an embedded controller, with traffic
+      When the master and the leading controller lose power together
+      # The slave has messages that the master has lost. It resumes only after the master has written others at the same offsets.
+      And the second replica is paused
+      And the controller comes back
+      And that master comes back
+      And the master writes 256 KiB
+      Then the cluster recovers once all faults are cleared
+      And all replicas have the same epochs and the same log
+      And no message is lost that the settings protect
+
   @CTL-PAR-10 @CTL-BRK-20
   Rule: With allAckInSyncStateSet and SYNC_FLUSH every acknowledged message survives a power loss
 

@@ -28,8 +28,8 @@ proof:
   scenario: dledger-in-place-forced
 shows:
   - scenarios: [dledger-in-place-forced]
-    # The final step: "every upgraded replica refuses to start", or "every step of the plan succeeds" in older recordings.
-    steps: [every]
+    # Older recordings end with the second step.
+    steps: [every upgraded replica refuses to start, every step of the plan succeeds]
     failure:
       - { kind: timeout }
       - { kind: assertion }

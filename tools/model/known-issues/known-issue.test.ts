@@ -29,6 +29,11 @@ test('each CTL-REG requirement corresponds to exactly one issue', () => {
   );
 });
 
+/** The steps that only older recordings of a scenario have. */
+const replacedSteps: Readonly<Record<string, string>> = {
+  'dledger-in-place-forced': 'every step of the plan succeeds',
+};
+
 test('signatures refer to existing scenarios and steps, and no log pattern matches the empty string', () => {
   for (const { id, shows = [], proof } of knownIssues()) {
     if (proof !== undefined) assert.notDeepEqual(scenariosWithId(proof.scenario), [], `${id}: ${proof.scenario}`);
@@ -38,7 +43,7 @@ test('signatures refer to existing scenarios and steps, and no log pattern match
         const texts = scenariosWithId(reference).flatMap((one) => one.steps.map(({ text }) => text));
         for (const words of steps)
           assert.ok(
-            texts.flatMap(allTextsOf).some((text) => text.includes(words)),
+            words === replacedSteps[reference] || texts.flatMap(allTextsOf).some((text) => text.includes(words)),
             `${id}: no step of ${reference} has "${words}"`,
           );
       }
