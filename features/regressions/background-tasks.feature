@@ -30,6 +30,22 @@ Feature: Background tasks of a broker that are delayed or fail
       When the slave comes back
       Then the slave has these topics
 
+    @id:topics-after-crash-during-copy
+    Scenario: a pair keeps its topics when both brokers crash during a copy and the slave returns first
+      Given a group under one controller
+      And topics and consumer groups are created
+      And every replica has these topics and consumer groups
+      And from now on the second replica is held before it stores copied topics
+      And topics are created and get a message each
+      And that failpoint is reached
+      When the controller is killed
+      And the first replica is killed
+      And the second replica is killed
+      And the controller comes back
+      And the second replica comes back as master
+      And the first replica comes back
+      Then the master has these topics and consumer groups
+
   @CTL-REG-29
   Rule: A broker keeps dispatching after an error
 

@@ -55,6 +55,9 @@
 16-drop-cut-message:
   limits: It misses a cut message that old bytes follow, and drops a complete last message whose raw properties end in a zero byte.
 17-replicate-sent-back:
+  caution: >-
+    While a required replica is down, as with synchronous fixed roles or `minInSyncReplicas=2`, **consumers stop** about 2,000 messages after
+    the first one that they send back for a retry.
   limits: >-
     A stall duplicates retries, also with fixed roles. It can still lose one with fixed roles, or if the message was sent with
     `waitStoreMsgOK=false` or retried on an unpatched broker.

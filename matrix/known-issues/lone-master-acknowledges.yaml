@@ -15,9 +15,9 @@ source:
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (waits for no slave when the local set has one member)
 avoid:
   text: >-
-    No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave,
+    No setting is known to prevent the loss, so keep a way to resend recent messages. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave,
     but a group of two brokers then refuses writes after a failover until its second replica is back.
-    With three replicas, writes can stop for over a minute after a failover. Releases before 5.4.0 do not have this issue, and docs/patches.md has a patch for 5.5.1.
+    With three replicas, writes can stop for over a minute after a failover. docs/patches.md has an experimental patch for 5.5.1.
   settings: { minInSyncReplicas: 2 }
 cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the

@@ -1,5 +1,5 @@
-title: Slaves delete all topics and consumer groups and create them again every few seconds, which costs disk writes and memory.
-harm: late
+title: Slaves delete and recreate all topics every few seconds, so a pair can lose topics for good if both brokers crash.
+harm: lost
 breaks: [CTL-REG-28]
 role: broker
 hits:
@@ -9,7 +9,8 @@ seen: [5.3.3]
 fixed: 5.5.0
 source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTopicConfig and syncSubscriptionGroupConfig (from 5.3.2 on they delete every entry; 5.5.0 deletes only what the master lacks)
-avoid: null
+avoid:
+  text: Check that you have a backup of store/config. After both brokers have crashed, start the last master first.
 cause: >-
   The call that deletes an entry is outside the condition that selects entries the master no longer has, and each deletion rewrites the
   whole file. The slave then increments its own version of the table. That version differs from the master's again, so the next copy
@@ -30,9 +31,14 @@ shows:
     steps: [the slave keeps these topics and consumer groups]
     failure:
       - { kind: assertion, id: [tables-kept] }
+  - scenarios: [topics-after-crash-during-copy]
+    steps: [the master has these topics and consumer groups]
+    failure:
+      - { kind: assertion, id: [tables-complete] }
 note: >-
   The affected range was determined from the source. During the copy, a slave reports that topics do not exist. A slave that is killed at
-  that moment has topics missing from its file until it has copied them again. Up to 5.3.1 a slave empties its table of groups too, but
+  that moment has topics missing from its file until it has copied them again. If it becomes master first, the other replica copies its
+  incomplete table: with default settings, a pair of 5.3.3 lost 654 of 2,000 plain topics that way. Up to 5.3.1 a slave empties its table of groups too, but
   only in memory and only after a change on the master. When it deletes a group, a slave also deletes the read prohibitions that it had
   received as master; that was observed.
 audit:

@@ -3,7 +3,7 @@ harm: stopped
 trigger: a master is replaced
 usage:
   id: typed-topics
-  condition: a topic has a message type, as a Proxy requires for ordered, timer and transactional messages
+  condition: a topic has a message type, which Apache's Dashboard always sets and a Proxy can require
   effect: one failover can then remove all topics
 role: broker
 hits:
@@ -16,8 +16,8 @@ source:
   - org.apache.rocketmq.common.attribute.AttributeUtil#alterCurrentAttributes
 avoid:
   text: >-
-    Create topics and consumer groups without attributes such as message.type. By default, a Proxy then refuses ordered, timer and
-    transactional messages.
+    Compare topics.json on master and slave before any failover, and back up store/config. Avoid attributes such as message.type,
+    which Apache's Dashboard always sets. By default, a Proxy then refuses ordered, timer and transactional messages.
 cause: >-
   On each copy, a slave first deletes all its topics, also from the file, and then adds the master's. Validation expects a plus sign
   before each attribute, which stored attributes do not have. It throws at the first topic with an attribute, and the remaining topics

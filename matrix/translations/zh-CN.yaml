@@ -91,14 +91,8 @@
   "{0}除非 Master 等待 Slave，否则主备切换可能丢消息：加上 --configure allAckInSyncStateSet=true，操作手册就会设置它。"
 "Switchlab has no data on the known issues of {0}.":
   "Switchlab 没有 {0} 的已知问题数据。"
-"{0} does not fix this: {1}{2} {3}":
-  "{0} 没有修复此问题：{1}{2}{3}"
-"Use {0} for controller mode.":
-  "Controller 模式请使用 {0}。"
 "This advice does not cover brokers, which can need another release. Add their files.":
   "此建议不涵盖 Broker，它们可能需要其他版本。请补充 Broker 的配置文件。"
-"It can still lose messages.":
-  "它仍可能丢消息。"
 "Switchlab has no published results for it.":
   "Switchlab 没有发布该版本的测试结果。"
 "Move the accounts to users and rules: aclEnable no longer protects.":
@@ -133,16 +127,8 @@
   "rehearse 需要不含 enableControllerMode 的文件。"
 "rehearse has no plan that moves the accounts in this upgrade.":
   "rehearse 没有在此次升级中迁移账号的方案。"
-"A downgrade of stores that {0} created is untested and has no plan.":
-  "{0} 所建存储目录的降级未经测试，也没有对应的方案。"
 "{0} {1}":
   "{0}{1}"
-"Stay with {0}.":
-  "请继续使用 {0}。"
-"Use {0}.":
-  "请使用 {0}。"
-"{0} is acceptable, but {1} ranks better for this configuration.":
-  "{0} 可以接受，但 {1} 更适合此配置。"
 " {0}, which you run now, has this issue too.":
   "你现在运行的 {0} 也有此问题。"
 "Do not upgrade to {0} with these files: {1}{2} {3}":
@@ -171,22 +157,12 @@
   "曾在 {0} 上观察到"
 "{0} ({1}).":
   "{0}（{1}）。"
-"The best measured choice is {0}: it {1}.":
-  "实测最好的选择是 {0}：它{1}。"
-"The least harmful stock choice is {0}: it {1}.":
-  "官方版本中危害最小的选择是 {0}：它{1}。"
-"{0}; {1} of {2} observed causes remain":
-  "{0}；该版本已观察到的 {2} 个丢数据原因中，还有 {1} 个没有补丁"
-"{0} with patches {1} (docs/patches.md; not an Apache release)":
-  "打了 Switchlab 补丁 {1} 的 {0}（见 docs/patches.md；不是 Apache 官方版本）"
 "Failovers of {0} were not measured with these settings.":
   "没有用这些配置实测过 {0} 的主备切换。"
 "With {0}, {1} {2}.":
   "采用 {0} 时，{1} {2}。"
 "{0} See {1}.":
   "{0}见 {1}。"
-"{0} {1}.":
-  "{0}{1}。"
 "{0}; unexplained failures: {1}":
   "{0}（原因不明的失败：{1} 次）"
 "allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and {0}":
@@ -195,8 +171,8 @@
   "allAckInSyncStateSet = true 和{0}"
 "lost no message in {0} measured failovers":
   "在 {0} 次实测的主备切换中没有丢消息"
-"lost messages in {0} of {1} measured failovers":
-  "在 {1} 次实测的主备切换中有 {0} 次丢了消息"
+"lost data in {0} of {1} measured failovers":
+  "在 {1} 次实测的主备切换中有 {0} 次丢失了数据"
 "{0}, and replicas diverged in {1}":
   "{0}，有 {1} 次切换后同步副本之间不一致"
 "{0} ({1} unknown)":
@@ -209,10 +185,6 @@
   "{0} 至 {1}"
 "Avoid {0} if {1}: {2}.":
   "如果{1}，请避免使用 {0}：{2}。"
-"{0} has the fix.":
-  "{0} 已修复。"
-"{0} has the fix, but is unmeasured.":
-  "{0} 已修复，但未经实测。"
 "A slave that acts as master drops the timer messages that become due while no other master is reachable.":
   "代理 Master 的 Slave 在访问不到其他 Master 时，会丢弃此时到期的定时消息。"
 "From 5.3.2 on, set timerEnableRetryUntilSuccess=true on every broker.":
@@ -277,8 +249,8 @@
   "失去最后一个 Slave 的 Master 仍继续确认消息；如果该 Slave 成为 Master，这些消息会丢失。"
 "a master is cut off from the network":
   "Master 断网"
-"No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave, but a group of two brokers then refuses writes after a failover until its second replica is back. With three replicas, writes can stop for over a minute after a failover. Releases before 5.4.0 do not have this issue, and docs/patches.md has a patch for 5.5.1.":
-  "目前没有已知的配置能避免这种丢失。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；但只有两个 Broker 的副本组在主备切换后会拒绝写入，直到第二个副本恢复。即使有三个副本，主备切换后写入仍可能中断一分钟以上。5.4.0 之前的版本没有此问题；5.5.1 的补丁见 docs/patches.md。"
+"No setting is known to prevent the loss, so keep a way to resend recent messages. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave, but a group of two brokers then refuses writes after a failover until its second replica is back. With three replicas, writes can stop for over a minute after a failover. docs/patches.md has an experimental patch for 5.5.1.":
+  "目前没有已知的配置能避免这种丢失，请保留重发近期消息的手段。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；但只有两个 Broker 的副本组在主备切换后会拒绝写入，直到第二个副本恢复。即使有三个副本，主备切换后写入仍可能中断一分钟以上。5.5.1 的实验性补丁见 docs/patches.md。"
 "When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.":
   "Master 和 Controller Leader 同时故障时，新消息可能占用旧消息的队列位点，旧消息永远不会被投递。"
 "With SYNC_FLUSH, consumers can get messages that a crash then removes; they then skip the new messages at those offsets.":
@@ -635,8 +607,8 @@
   "删除 Topic 之前，先停止它的生产者。"
 "As soon as one topic has a message type, slaves lose topics and consumer groups, and a failover makes the loss permanent.":
   "只要有一个 Topic 设置了消息类型，Slave 就会丢失 Topic 和消费者组，主备切换后这种丢失将是永久的。"
-"Create topics and consumer groups without attributes such as message.type. By default, a Proxy then refuses ordered, timer and transactional messages.":
-  "创建 Topic 和消费者组时不要带 message.type 等属性。默认情况下，Proxy 会因此拒绝顺序消息、定时消息和事务消息。"
+"Compare topics.json on master and slave before any failover, and back up store/config. Avoid attributes such as message.type, which Apache's Dashboard always sets. By default, a Proxy then refuses ordered, timer and transactional messages.":
+  "备份 store/config，并在主备切换前比较 Master 和 Slave 的 topics.json。不要使用 message.type 等属性（Apache 的 Dashboard 总会设置它）。默认情况下，Proxy 随后会拒绝顺序、定时和事务消息。"
 "A long-running broker does not start after the upgrade, because a counter in its files exceeds 2,147,483,647.":
   "长期运行的 Broker 升级后无法启动，因为其文件中的一个计数器超过了 2,147,483,647。"
 "Skip 5.4.0: start the broker on its former release, or on 5.5.0 or later.":
@@ -705,8 +677,8 @@
   "Slave 每次同步变更的 Topic 时都会短暂地没有任何 Topic，其间拒绝读取。"
 "When two slaves are lost at the same moment, one of them is still considered in sync, and sends wait for it longer.":
   "两个 Slave 同时失联时，其中一个仍被视为已同步，发送会等待更久。"
-"Slaves delete all topics and consumer groups and create them again every few seconds, which costs disk writes and memory.":
-  "Slave 每隔几秒就删除并重建所有 Topic 和消费者组，消耗磁盘写入和内存。"
+"Slaves delete and recreate all topics every few seconds, so a pair can lose topics for good if both brokers crash.":
+  "Slave 每隔几秒就删除并重建所有 Topic，因此两个 Broker 都崩溃时可能永久丢失 Topic。"
 "A send that waits for two slaves can take a second longer than replication does.":
   "等待两个 Slave 的发送可能比复制本身多耗时一秒。"
 "The controllers' metric active_broker_num is too low by one for every group.":
@@ -963,8 +935,8 @@
   "对于已经落后的 Slave"
 "For a slave that was offline for longer":
   "对于离线时间更长的 Slave"
-"a topic has a message type, as a Proxy requires for ordered, timer and transactional messages":
-  "有 Topic 设置了消息类型（Proxy 对顺序、定时和事务消息有此要求）"
+"a topic has a message type, which Apache's Dashboard always sets and a Proxy can require":
+  "有 Topic 设置了消息类型（Apache 的 Dashboard 总会设置，Proxy 也可能要求）"
 "one failover can then remove all topics":
   "此时一次主备切换就可能删除所有 Topic"
 "Repeat the last command until it shows the java process, which must have {0}/ in its class path.":
@@ -1313,8 +1285,6 @@
   "回滚会让 {0}（{1}）重新成为 Master，因此在停止 {2} 的任何 Broker 之前，它必须已经是 Master。发生过故障切换时，每个副本都必须是 InSyncReplica：请启动已停止的副本。如果某个副本无法同步，请保持 Controller 模式，直到重建该副本：见 docs/reference/procedures.md 中的 resync-replica。"
 "WARNING: No completed step is recorded. If you have run steps without follow, this rollback is incomplete: add --live, or use the rollback in the runbook.":
   "警告：没有任何已完成步骤的记录。如果你曾不通过 follow 执行步骤，这份回滚是不完整的：请加上 --live，或使用操作手册中的回滚。"
-" with {0}":
-  "（设置 {0}）"
 "Step {0} replaces a master on {1}. {2}":
   "第 {0} 步会在 {1} 上触发主备切换。{2}"
 "{0} Do not begin if {1}.":
@@ -1683,8 +1653,6 @@
   "{0}请加上 --configure minInSyncReplicas={1} 重新演练，或接受此风险。"
 "{0} minInSyncReplicas={1} on every replica limits that to the sends already waiting for a slave, but {2}. Set it with --configure minInSyncReplicas={3}, or accept the risk.":
   "{0}在每个副本上设置 minInSyncReplicas={1}，可把影响限制在已在等待 Slave 的发送，但{2}。请用 --configure minInSyncReplicas={3} 设置，或接受此风险。"
-"The recommended configuration accepts that risk.":
-  "推荐配置接受了这一风险。"
 "the group then refuses writes while any replica is down":
   "此后任一副本宕机时副本组都会拒绝写入"
 ", and the plan keeps your value in {0}":
@@ -2661,6 +2629,22 @@
   "集群没有恢复到升级前的状态：{0}。请为每个改动服务器的步骤写上 rollback 或 noReturn。"
 "{0}, after a master was disconnected":
   "{0}（Master 断连之后）"
+"Check that you have a backup of store/config. After both brokers have crashed, start the last master first.":
+  "备份 store/config。两个 Broker 都崩溃后，先启动最后的 Master。"
+"No release is known to be safe.":
+  "目前没有已知安全的版本。"
+"No plan takes these files to {0} yet.":
+  "目前没有方案能把这些文件迁到 {0}。"
+"You can rehearse controller mode on {0}.":
+  "可以演练在 {0} 上启用 Controller 模式。"
+"No move from {0} is advised.":
+  "不建议从 {0} 更换版本。"
+"You can rehearse a move to {0}.":
+  "可以演练升级到 {0}。"
+"Your files show no release, so no move is advised. Name the running release with --from.":
+  "你的文件没有表明版本，因此不给出升级建议。请用 --from 指定当前版本。"
+"{0} has other issues than {1}: the releases command lists them.":
+  "{0} 的问题与 {1} 不同，可用 releases 命令查看。"
 "failed after":
   "失败，用时"
 "not done, stopped after":
@@ -3171,8 +3155,8 @@
   "{0} 没有 Master：{1} 正在与之前不同的存储目录上运行。它现在的 Broker id 是 {2}，而 SyncStateSet 中是它原来的 id {3}"
 "Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. Otherwise never start the former store again.":
   "请检查两个存储目录中哪一个的 commitlog 目录有你的消息。停止该 Broker，不要删除任何东西，也不要执行 cleanBrokerMetadata。如果是先前的存储目录，请用它启动 Broker；否则绝不要再用先前的存储目录启动。"
-"Even with three replicas, that setting stopped writes for over a minute in measured failovers: see docs/reference/failovers.md.":
-  "即使有三个副本，该设置在实测的主备切换中也曾使写入中断一分钟以上，见 docs/reference/failovers.md。"
+"With three replicas, that setting stopped writes for 31 to 71 s after a master was cut off: see docs/analysis.md.":
+  "三副本时，该设置在 Master 被隔离后曾使写入中断 31 至 71 秒，见 docs/analysis.zh-CN.md。"
 "a group of two brokers then refuses writes after a failover until its second replica is back":
   "两副本的副本组在主备切换后会拒绝写入，直到第二个副本恢复"
 "message":

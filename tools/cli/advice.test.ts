@@ -6,8 +6,6 @@ import { test } from 'node:test';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { readDeployment } from '../model/deployment/read/read-deployment.ts';
-import { measuredChoices } from '../model/known-issues/failovers.ts';
-import { isRecommended, recommendedSettings } from '../operate/doctor/analysis/recommended.ts';
 import { dryRun } from '../operate/upgrade/testing/dry-run.fixture.ts';
 import { runInProcess } from './in-process.fixture.ts';
 
@@ -79,23 +77,35 @@ for (const [hosts, effect, isOpen] of [
     );
   });
 
-test('the manual, the samples and the best measured choice have the recommended configuration', () => {
+test('the manual and the samples have the recommended configuration', () => {
   const page = readFileSync(path.join(projectRoot, 'docs/concepts.md'), 'utf8');
   const section = page.split('\n## ').find((one) => one.startsWith('Recommended configuration'))!;
-  const settings = Array.from(section.matchAll(/^\| `(\w+)=(\w+)`/gm), ([, key, value]) => [key, value]);
-  assert.deepEqual(Object.fromEntries(settings), recommendedSettings);
-  assert.match(section, /\*\*two replicas\*\*/);
-  assert.match(section, /ASYNC_FLUSH.*shorter-log-leads/);
-  assert.equal(measuredChoices()[0]!.layout, 'pair');
+  const settings = Array.from(section.matchAll(/^\| `(\w+)=(\w+)`/gm), ([, key, value]) => [key!, value!] as const);
+  assert.deepEqual(Object.fromEntries(settings), {
+    allAckInSyncStateSet: 'true',
+    timerEnableRetryUntilSuccess: 'true',
+    minInSyncReplicas: '1',
+    flushDiskType: 'SYNC_FLUSH',
+  });
   for (const paths of [['production'], ['two-sites'], ['broker-0.conf', 'broker-1.conf']]) {
     const { groups } = readDeployment({ base: path.join(projectRoot, 'configs/samples'), paths }).deployment;
-    assert.ok(groups.length > 0 && groups.every(({ replicas }) => isRecommended(replicas)), paths[0]);
+    assert.ok(
+      groups.length > 0 &&
+        groups.every(({ replicas }) =>
+          replicas.every((one) => settings.every(([key, value]) => one.text(key).trim() === value)),
+        ),
+      paths[0],
+    );
   }
 });
 
 test('the doctor accepts the recommended configuration, and releases changes it for no release', async () => {
-  const { release } = measuredChoices()[0]!;
-  assert.doesNotMatch(await findingsOf(production, '--version', release), /^(warning|error)/m);
+  const release = '5.5.1';
+  assert.doesNotMatch(await findingsOf(production), /^(warning|error)/m);
+  assert.deepEqual(
+    (await findingsOf(production, '--version', release)).match(/^(warning|error) (?!.*loses its last slave).*/gm),
+    null,
+  );
   const { stdout } = await runInProcess('releases.ts', [production, '--from', release, '--json']);
   const { take, releases } = JSON.parse(stdout) as { take: string; releases: { settings: object }[] };
   assert.equal(take, release);
@@ -109,7 +119,7 @@ test('a runbook that raises minInSyncReplicas states the stall, and can be told 
     const { written } = await dryRun([caseNamed('loss-without-a-scenario'), ...controllers], options);
     return String(written.get('runbook.md'));
   };
-  assert.match(await pageWith(), /minInSyncReplicas will be above 1.* stopped writes for over a minute/);
+  assert.match(await pageWith(), /minInSyncReplicas will be above 1.* stopped writes for 31 to 71 s/);
   assert.doesNotMatch(await pageWith('minInSyncReplicas=1'), /minInSyncReplicas will be above 1/);
 });
 
@@ -142,10 +152,28 @@ test('two clusters in one folder each get the advice that they get alone', async
     (await json(folder.path)).clusters.map(({ take }) => take),
     alone,
   );
-  assert.match(await run(folder.path), new RegExp(`elected.*\nUse ${alone[0]}[^]*single.*\nUse ${alone[1]}`));
+  assert.match(await run(folder.path), new RegExp(`elected.*\n.* ${alone[0]}[^]*single.*\n.* ${alone[1]}`));
 });
 
 test('a slave of another cluster is an error', async () => {
   const { exitCode } = await runInProcess('doctor.ts', [caseNamed('15-slave-other-cluster'), '--version', '5.3.3']);
   assert.equal(exitCode, 1);
+});
+
+test('the doctor warns of the recommended configuration without SYNC_FLUSH', async () => {
+  await using folder = await temporaryFolder();
+  for (const name of ['broker-a-0.conf', 'broker-a-1.conf'])
+    writeFileSync(
+      path.join(folder.path, name),
+      readFileSync(path.join(projectRoot, production, name), 'utf8').replace(/^flushDiskType.*/m, ''),
+    );
+  assert.match(await findingsOf(folder.path), /^warning .*ASYNC_FLUSH/m);
+});
+
+test('files that show no release get the hazards of each, and no move', async () => {
+  const { stdout } = await runInProcess('releases.ts', [production]);
+  assert.match(stdout, /^Your files show no release.*--from[^]*\nHazard +5\.3\.4: Slaves delete/);
+  const { printed } = await dryRun([caseNamed('issues-of-other-layouts')], { to: '5.5.1' });
+  assert.match(printed, /Your files show no release/);
+  assert.doesNotMatch(stdout + printed, /You can rehearse|No move from|Compared with/);
 });

@@ -24,10 +24,10 @@ async function stepsOf(paths: readonly string[], from: string, to: string) {
 for (const name of ['fixed-roles', 'dledger']) {
   const paths = [mode(name), ...controllers];
 
-  for (const from of ['5.1.4', '5.3.3'])
+  for (const from of ['5.1.4', '5.3.3', '5.5.0', '5.5.1'])
     test(`${name} on ${from}: a plan leads to the advised release, and keeps replication synchronous`, async () => {
       const { take, advice } = await adviceOn(paths, from);
-      assert.doesNotMatch(advice, /rehearse/);
+      assert.doesNotMatch(advice, /rehearse (needs|has no)|No plan/);
       const steps = await stepsOf(paths, from, take);
       assert.equal(
         steps.some(({ verb }) => verb === 'upgrade'),
@@ -67,10 +67,10 @@ for (const [what, paths, from, ofReleases, ofRehearse] of [
     /rehearse needs standalone/,
     /move the controllers' settings to separate files/,
   ],
-  ['a downgrade', [mode('fixed-roles'), ...controllers], '5.5.1', /downgrade .* has no plan/, /is not newer than/],
 ] as const)
   test(`both commands say that no plan is for ${what}`, async () => {
     const { take, advice } = await adviceOn(paths, from);
+    assert.match(advice, /^No plan takes/);
     assert.match(advice, ofReleases);
     await assert.rejects(dryRun(paths, { from, to: take, goal }), ofRehearse);
   });

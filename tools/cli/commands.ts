@@ -37,7 +37,7 @@ const operating: readonly SwitchlabCommand[] = [
       [samplePath('production'), 'a sample: the files of all machines in one folder'],
       ['collected/ --hosts-by-folder', 'a folder for each machine: collected/mq-1/broker.conf'],
       ['--namesrv n.conf --controller c.conf --broker a-0.conf', 'single files'],
-      ['conf/ --version 5.3.3 broker=5.1.0', 'a different release for each role'],
+      ['conf/ --version 5.5.1 broker=5.1.0', 'a different release for each role'],
       ['conf/ --store a-0.conf=/data/rocketmq/store', 'also check the identity and epochs in a store'],
       ['--live 127.0.0.1:9876', 'a running cluster, read-only'],
       ['conf/ --format sarif > doctor.sarif', 'for code scanning', 'for programs'],
@@ -46,9 +46,9 @@ const operating: readonly SwitchlabCommand[] = [
   {
     name: 'releases',
     script: './releases.ts',
-    about: 'recommends a release for your files, and lists the known issues of each',
+    about: 'gives the hazards of each release for your files, and their remedies',
     examples: [
-      [`${samplePath('production')} --from 5.3.3`, 'a sample'],
+      [`${samplePath('production')} --from 5.5.1`, 'a sample'],
       ['conf/ --from 4.9.7 --json', 'JSON output', 'for programs'],
     ],
   },
@@ -59,8 +59,8 @@ const operating: readonly SwitchlabCommand[] = [
     examples: [
       [`${samplePath('production-4.9')} --dry-run`, 'a sample: every step of its upgrade, without starting anything'],
       ['conf/ --goal nameservers --dry-run', 'the same for your files and another goal'],
-      ['conf/ --from 4.9.7 --to 5.3.3', 'your cluster, on real Apache releases'],
-      ['conf/ --controller new/*.conf --from 4.9.7 --to 5.3.3', 'migrate to controller mode, on real Apache releases'],
+      ['conf/ --from 4.9.7 --to 5.5.1', 'your cluster, on real Apache releases'],
+      ['conf/ --controller new/*.conf --from 4.9.7 --to 5.5.1', 'migrate to controller mode, on real Apache releases'],
       ['conf/ --store broker-a-0.conf=/backup/a-0/store', 'with a copy of a store'],
     ],
   },
@@ -89,7 +89,7 @@ const operating: readonly SwitchlabCommand[] = [
     about: 'analyzes logs or pasted lines: what is wrong, and why the master changed',
     examples: [
       ['logs/', 'logs of brokers, controllers and NameServers, a folder for each machine'],
-      ['logs/ --version 5.3.3', 'with the release, more of its known issues are recognized'],
+      ['logs/ --version 5.5.1', 'with the release, more of its known issues are recognized'],
       ['logs/ --json', 'JSON output', 'for programs'],
     ],
   },
@@ -114,7 +114,7 @@ const testing: readonly SwitchlabCommand[] = [
     examples: [
       ['', "all features, on Switchlab's own server"],
       ['features/compatibility', 'the compatibility table of old and new releases'],
-      ['features/compatibility --target 5.3.3,4.9.7', 'the same, on releases of Apache RocketMQ'],
+      ['features/compatibility --target 5.5.1,4.9.7', 'the same, on releases of Apache RocketMQ'],
       ['--target my-target.yaml --tags @CTL-CMP-07', 'one requirement, on a server of your own'],
       ['rolling-restart --seed 7', 'one scenario, by the id that a failure prints'],
     ],
@@ -125,7 +125,7 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'fills the compatibility table for every pair of an old and a new release',
     examples: [
       ['--old apache:4.9.7 --new apache:5.3.3,apache:5.5.1', 'two pairs, and clusters that mix their servers'],
-      ['--old apache:4.9.7 --new apache:5.3.3 --no-mixed', 'a single pair'],
+      ['--old apache:4.9.7 --new apache:5.5.1 --no-mixed', 'a single pair'],
       ['--old 4.9.7 --new 5.3.3,5.5.1 --budget 10m', 'the best coverage that fits in ten minutes'],
     ],
   },
@@ -135,7 +135,7 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'looks for data loss by injecting random faults',
     examples: [
       ['--for 10m', "on Switchlab's own server"],
-      ['--target apache:5.3.3 --for 2h --seed 7', 'on a release of Apache RocketMQ'],
+      ['--target apache:5.5.1 --for 2h --seed 7', 'on a release of Apache RocketMQ'],
       ['--conf conf/ --for 1h', 'with your settings: measures data loss and downtime'],
       ['--conf conf/ --against other-conf/ --for 1h', 'compares two configurations'],
     ],
@@ -156,7 +156,7 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'crash test: kills a broker under load and looks for lost messages',
     examples: [
       ['--moments 50', "50 kills of Switchlab's own broker"],
-      ['--target apache:5.3.3 --moments 10 --seed 3', 'a release of Apache RocketMQ, with a different seed'],
+      ['--target apache:5.5.1 --moments 10 --seed 3', 'a release of Apache RocketMQ, with a different seed'],
     ],
   },
   {
@@ -198,7 +198,7 @@ const running: readonly SwitchlabCommand[] = [
     examples: [
       ['up', 'a NameServer with an embedded controller, and two brokers'],
       ['up --name orders --json', 'a second cluster, on free ports, for a test in any language', 'for programs'],
-      ['up production --target apache:5.3.3', 'three controllers and three brokers of Apache RocketMQ'],
+      ['up production --target apache:5.5.1', 'three controllers and three brokers of Apache RocketMQ'],
       ['up nameservers/three-controllers brokers/controller-mode', 'a cluster made of parts'],
       ['status', 'processes, current masters, in-sync replicas'],
       ['kill master', 'kill the master to trigger a failover'],
@@ -255,7 +255,7 @@ const developing: readonly SwitchlabCommand[] = [
     about: 'measures throughput, start-up time and failover time',
     examples: [
       ['send', 'messages per second, latency, CPU'],
-      ['failover --target apache:5.3.3', 'a release of Apache RocketMQ'],
+      ['failover --target apache:5.5.1', 'a release of Apache RocketMQ'],
     ],
   },
   {

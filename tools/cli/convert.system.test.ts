@@ -22,7 +22,7 @@ test('members on separate machines exchange summary lines and convert to identic
     const result = await convert(folder, '--conf', conf, '--lines', 'group.txt', store);
     assert.equal(result.exitCode, 0, result.stderr);
     assert.match(result.stdout, /Verified: 284 records, each in its queue at its offset\.\nNew store: .*-converted$/m);
-    assert.match(result.stdout, /measured failovers.* See docs\/reference\/failovers\.md\.$/);
+    assert.match(result.stdout, /No release is known to be safe\. The releases command/);
   }
   const [first, second] = stores.slice(0, 2).map((store) => contents(`${store}-converted`));
   const ofMessages = (files: Map<string, Buffer>) => [...files].filter(([name]) => !name.startsWith('config/'));

@@ -108,7 +108,7 @@ function assertControllerMode(version: string): void {
   if (match === null) throw new SetupError(`--version ${version} is not a release number such as 5.3.3.`);
   if (Number(match[1]) >= 5) return;
   const advice = switchlabCommand('releases', `conf/ --from ${version} --goal controller-mode`);
-  throw new SetupError(`--version ${version}: controller mode was added in 5.0.0. ${advice} recommends a release.`);
+  throw new SetupError(`--version ${version}: controller mode was added in 5.0.0. ${advice} compares the releases.`);
 }
 
 await program.parseAsync();

@@ -31,7 +31,9 @@ async function printed(command: string, ...args: readonly string[]): Promise<str
 
 const comparison = async (...args: string[]) => JSON.parse(await printed('releases', ...args, '--json')) as Comparison;
 const report = async (...args: string[]) => JSON.parse(await printed('doctor', ...args, '--json')) as Report;
-const answersIn = (text: string) => [...new Set(text.match(/(Use|Stay with) \d\.\d\.\d/g))];
+const answersIn = (text: string) => [
+  ...new Set(text.match(/(?<=(You can rehearse [a-z ]+|No move from|No plan takes these files to) )\d\.\d\.\d/g)),
+];
 
 const upgrades: readonly (readonly [paths: string[], from: string, to: string])[] = [
   [[sample('production')], '5.3.3', '5.3.4'],
@@ -65,12 +67,11 @@ for (const [paths, from, to] of upgrades)
     ];
     for (const format of ['text', 'sarif', 'github'])
       outputs.push(await printed('doctor', ...checked, '--format', format));
-    for (const [i, text] of outputs.entries())
-      assert.deepEqual(answersIn(text), [`${take === from ? 'Stay with' : 'Use'} ${take}`], `output ${i}`);
+    for (const [i, text] of outputs.entries()) assert.deepEqual(answersIn(text), [take], `output ${i}`);
     const [ofDoctor] = (await report(...checked)).releaseAdvice;
     assert.deepEqual([ofDoctor!.take, ofDoctor!.text], [take, advice]);
 
-    const reasons = outputs.join(' ').match(/(advises against|Do not upgrade to|Why not) \d[^(]*/g) ?? [];
+    const reasons = outputs.join(' ').match(/(advises against|Do not upgrade to) \d[^(]*/g) ?? [];
     const kept = releases.find(({ version }) => version === take)!.issues.map(({ id }) => id);
     for (const { id, title } of knownIssues().filter((one) => kept.includes(one.id)))
       assert.ok(!reasons.some((reason) => reason.includes(title.slice(1, -1))), `${take} has ${id} too`);
@@ -78,7 +79,10 @@ for (const [paths, from, to] of upgrades)
 
 test('an issue of every release is no reason against one, and no release is offered for it', async () => {
   const text = await printed('doctor', caseNamed('advice-against-the-fix'), '--version', '5.3.3');
-  assert.doesNotMatch(text, /advises against|only another release/);
+  assert.doesNotMatch(
+    text,
+    /advises against (?!5\.5\.0 for these files: slaves never copy consumer offsets[^(]*\([^)]*\)\. You)|only another release/,
+  );
   assert.match(text, /enableLmq\. There is no workaround, and no release has a fix\./);
 });
 
@@ -86,7 +90,7 @@ test('accounts keep no cluster on an old release, because the upgrade migrates t
   for (const from of ['4.5.2', '4.9.7', '5.3.3'])
     assert.match(
       await printed('releases', caseNamed('stay-on-an-old-release'), '--from', from),
-      /^Use 5\.5\.1\. .* Change Move the accounts to users and rules/,
+      /^You can rehearse a move to 5\.5\.1\. .* Change Move the accounts to users and rules/,
     );
 });
 
@@ -95,7 +99,7 @@ test('every format of the doctor has the order and the remedies of the text', as
   const { findings } = await report(...args);
   const roots = findings.filter(({ follows }) => follows === undefined);
   assert.equal(findings[0]!.severity, 'warning');
-  assert.match(roots.find(({ text }) => text.includes('message type'))!.remedy, /^Create topics/);
+  assert.match(roots.find(({ text }) => text.includes('message type'))!.remedy, /^Compare topics/);
   for (const format of ['text', 'json', 'sarif', 'github']) {
     const output = await printed('doctor', ...args, '--format', format);
     assert.doesNotMatch(output, /which causes this/);
@@ -111,13 +115,13 @@ test('without files, releases answers for pairs in controller mode, and says so'
   const { take } = await comparison(sample('production'));
   for (const from of [[], ['--from', '4.9.7'], ['--from', '5.5.1']]) {
     assert.equal((await comparison(...from)).take, take);
-    assert.match(await printed('releases', ...from), /Assumed Pairs /);
+    assert.match(await printed('releases', ...from), /Assumed:? Pairs /);
   }
   assert.match(
     await printed('releases', '--from', '4.9.7', '--goal', 'new-release'),
-    /^Use 5\.5\.1\. .*inSyncReplicas = 2/,
+    /^You can rehearse a move to 5\.5\.1\. .*inSyncReplicas = 2/,
   );
-  assert.match(await printed('releases', '--all'), /Known issues of /);
+  assert.match(await printed('releases', '--all', '--from', '5.5.1'), /Known issues of /);
 });
 
 test('releases takes the current release from an image, as the doctor does', async () => {
@@ -136,7 +140,7 @@ test('files that are already edited for controller mode get its release, althoug
 });
 
 test('advice without the file of a broker says that it does not cover brokers', async () => {
-  assert.match(await printed('releases', ...controllers), /does not cover brokers/);
+  assert.match(await printed('releases', ...controllers, '--from', '5.3.3'), /does not cover brokers/);
   assert.match((await report(...controllers, '--version', '5.3.3')).releaseAdvice[0]!.text, /does not cover brokers/);
 });
 

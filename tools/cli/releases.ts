@@ -1,12 +1,13 @@
 import { major, valid } from 'semver';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
 import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../operate/doctor/releases/advice.ts';
-import { adviceText, changesOf } from '../operate/doctor/releases/advice-text.ts';
+import { adviceText, changesOf, unknownReleaseText } from '../operate/doctor/releases/advice-text.ts';
+import { hazardsOf } from '../operate/doctor/releases/hazards.ts';
 import { measurementOf } from '../operate/doctor/releases/ranking.ts';
 import { renderRanking } from '../operate/doctor/output/render-ranking.ts';
 import { filesText, incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
-import { renderReleases } from '../operate/doctor/output/render-releases.ts';
+import { renderHazards, renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
 import { SetupError } from '../base/errors.ts';
 import type { Deployment } from '../model/deployment/deployment.ts';
@@ -41,8 +42,9 @@ function releases(
   const answerFor = (cluster: Deployment) => {
     const running = named ?? runningRelease(cluster);
     const from = running ?? defaultVersion;
-    const advice = adviceFor(cluster, from, goal ?? (standIn && 'controller-mode'));
-    if (advice === null) throw new SetupError(`Switchlab knows no release from ${from} on.`);
+    const found = adviceFor(cluster, from, goal ?? (standIn && 'controller-mode'));
+    if (found === null) throw new SetupError(`Switchlab knows no release from ${from} on.`);
+    const advice = { ...found, isFromUnknown: running === null };
     const assumed = [standIn?.text ?? [], running === null ? `You run ${from} (--from).` : []].flat();
     return { cluster, advice, assumed, files: cluster.files.map(({ path }) => path) };
   };
@@ -61,9 +63,16 @@ function releases(
   const screens = answers.map(({ cluster, advice, assumed, files }) =>
     [
       ...(agree ? [] : [`The cluster of ${filesText(files)}:`]),
-      renderReleases(cluster, advice, columns, assumed),
+      ...(advice.isFromUnknown
+        ? [
+            standIn === undefined
+              ? unknownReleaseText()
+              : `Name your files and --from for advice. Assumed: ${standIn.text}`,
+          ]
+        : [renderReleases(advice, columns, assumed)]),
       ...folderHostsLines(cluster.files),
-      ...(all ? ['', renderRanking(advice, columns)] : []),
+      ...(all || advice.isFromUnknown ? ['', renderHazards(advice.releases, columns)] : []),
+      ...(all && !advice.isFromUnknown ? ['', renderRanking(advice, columns)] : []),
     ].join('\n'),
   );
   return [
@@ -100,15 +109,23 @@ function jsonOf(advice: Advice) {
     };
   });
   const { version: take, settings, migrations } = advice.best;
-  return { take, settings, migrations, dataKeys: advice.dataKeys, advice: adviceText(advice), releases: listed };
+  return {
+    take,
+    settings,
+    migrations,
+    dataKeys: advice.dataKeys,
+    advice: advice.isFromUnknown ? unknownReleaseText() : adviceText(advice),
+    hazards: hazardsOf(advice.releases),
+    releases: listed,
+  };
 }
 
 await createProgram('releases')
   .description(
-    'Recommends a RocketMQ release for your configuration files, based on measured failovers and known issues.',
+    'Gives the main hazard of each RocketMQ release for your configuration files, its remedy, and a move that you can rehearse.',
   )
   .argument('[paths...]', 'configuration files or folders, as for doctor (default: a sample with pairs)')
-  .option('--from <version>', `the current release (default: that of the files' image or folder, or ${defaultVersion})`)
+  .option('--from <version>', "the current release (default: that of the files' image or folder)")
   .option(
     '--goal <name>',
     `${goals.join(' or ')} (default: controller-mode if the files have controllers that no broker uses yet)`,

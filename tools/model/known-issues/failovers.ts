@@ -5,7 +5,7 @@ import { satisfies } from 'semver';
 import { z } from 'zod';
 import { memoized } from '../../base/memoized.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { buildFields, isSameBuild, isStock, patchedBuild } from './builds.ts';
+import { buildFields, isStock } from './builds.ts';
 import { knownIssues } from './known-issue.ts';
 import { recordFile } from './record-file.ts';
 
@@ -92,6 +92,13 @@ export const {
   schema: failoverSchema,
 } = recordFile(failover, path.join(projectRoot, 'matrix/failovers.ndjson'));
 
+/** Earlier power losses discarded queue entries that Linux would have written back, and spared the epoch file. */
+const powerLossModelSinceMs = Date.parse('2027-01-01T04:38:48Z');
+
+/** Whether the lab still injects the fault as it did for this record. Tables and advice count only such records. */
+export const hasCurrentFault = ({ failure, started }: Failover): boolean =>
+  failure !== 'master loses power' || Date.parse(started) >= powerLossModelSinceMs;
+
 export const hasLost = ({ lost }: Failover): boolean => lost !== 0 && lost !== 'unknown';
 
 export const hasLostTopics = ({ longLived }: Failover): boolean =>
@@ -166,19 +173,17 @@ export interface MeasuredChoice extends FailoverCounts {
 
 /**
  * The stock releases, the least harmful first. A choice that has had a lighter test comes after the others, because that may hide a loss.
- * Events with typed topics are left out where they trigger a known issue: the advice has a separate warning for that.
+ * The advice assumes typed topics, so a release that drops them gets no credit for events without any.
  */
 export function measuredChoices(all = recordedFailovers()): readonly MeasuredChoice[] {
   return stockChoices(all);
 }
 
 const stockChoices = memoized((all: readonly Failover[]) =>
-  choicesOf(all.filter((one) => isStock(one) && !(one.longLived?.hasTypedTopics && dropsTypedTopics(one.release)))),
+  choicesOf(
+    all.filter((one) => isStock(one) && (one.longLived?.hasTypedTopics === true || !dropsTypedTopics(one.release))),
+  ),
 );
-
-export function patchedChoices(all = recordedFailovers()): MeasuredChoice[] {
-  return choicesOf(all.filter((one) => isSameBuild(one, patchedBuild())));
-}
 
 export function dropsTypedTopics(release: string): boolean {
   return knownIssues().some(({ usage, affected }) => usage?.id === 'typed-topics' && satisfies(release, affected));
@@ -203,7 +208,7 @@ function choiceOf(line: readonly Failover[]): MeasuredChoice {
   return {
     release,
     layout,
-    ...countFailovers(line),
+    ...countFailovers(line.filter(hasCurrentFault)),
     isComplete: Object.keys(measuredFailures).every(wasChecked),
     isLongLived: hasEveryEvent(line),
   };

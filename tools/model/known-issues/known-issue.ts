@@ -16,7 +16,7 @@ import { logPeriod, lossMechanism, signature, violationSignature } from './signa
 
 /** The kinds of harm that an issue can cause, most severe first. */
 export const harmLevels = {
-  lost: 'messages or consumer progress are lost',
+  lost: 'messages, topics or consumer progress are lost',
   exposed: 'clients get access that the configuration forbids',
   damaged: 'messages are damaged, or cannot be read',
   stopped: 'a server or client stops working until an operator intervenes',

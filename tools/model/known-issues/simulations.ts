@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { buildFields, buildName } from './builds.ts';
+import { buildFields } from './builds.ts';
 import { recordFile } from './record-file.ts';
 
 /** How long a single fault lasts unless it is brief. It is longer than a failover with default timeouts. */
@@ -78,40 +78,9 @@ export const {
 
 type Failure = SimulatedFigures['failures'][number];
 
-/** What the settings allow differs between modes, so a comparison counts every loss of an acknowledged message. */
-export const hasAnyLoss = (one: Failure): boolean => one.outcomes.includes('lost') || one.outcomes.includes('allowed');
-
-/** The runs of each mode on each build, which a comparison counts together. Clusters with typed topics stay apart. */
-export function comparedRuns(all: readonly RecordedSimulation[]): RecordedSimulation[][] {
-  const keyOf = (one: RecordedSimulation) => [buildName(one), one.mode, one.hasTypedTopics === true].join();
-  const ofModes = all.filter(({ mode }) => mode !== undefined);
-  return [...Map.groupBy(ofModes, keyOf).values()];
-}
-
-type ClusterCounts = Pick<SimulatedFigures, 'clusters' | 'failures'>;
-
-export function addClusters(runs: readonly ClusterCounts[]): ClusterCounts {
-  return {
-    clusters: runs.reduce((sum, { clusters }) => sum + clusters, 0),
-    failures: runs.flatMap(({ failures }) => failures),
-  };
-}
-
-/** Records keep no single stops, so the longest median of the runs stands for all. It is an upper bound of their common median. */
-export function medianStopMs(runs: readonly SimulatedFigures[], round: string): number | null | undefined {
-  const medians = runs.flatMap((run) => run.stops[round] ?? []).map(({ medianMs }) => medianMs);
-  if (medians.length === 0) return undefined;
-  return medians.every((ms) => ms !== null) ? Math.max(...medians) : null;
-}
-
-export function countClusters({ failures }: ClusterCounts, test: (one: Failure) => unknown): number {
+export function countClusters(
+  { failures }: Pick<SimulatedFigures, 'failures'>,
+  test: (one: Failure) => unknown,
+): number {
   return failures.filter(test).flatMap(({ seeds }) => seeds).length;
-}
-
-export function lossPercent(figures: ClusterCounts): number {
-  return Math.round((100 * countClusters(figures, hasAnyLoss)) / figures.clusters);
-}
-
-export function stopSeconds(ms: number | null | undefined): string {
-  return ms === undefined ? '-' : ms === null ? '∞' : String(Math.round(ms / 1000));
 }

@@ -20,7 +20,7 @@ for (const file of readdirSync(sample)) {
 
 test("a variant takes the group's shape and its failover-related settings from the files", () => {
   const [own, other] = variantsOf([sample, lossy]).map(({ given }) => given);
-  const settings = { allAckInSyncStateSet: 'true', timerEnableRetryUntilSuccess: 'true' };
+  const settings = { allAckInSyncStateSet: 'true', timerEnableRetryUntilSuccess: 'true', flushDiskType: 'SYNC_FLUSH' };
   assert.deepEqual(own, { group: 'a group under three controllers', settings, controllers: {} });
   assert.deepEqual(other?.settings, {
     haMaxTimeSlaveNotCatchup: '9000',

@@ -1,4 +1,4 @@
-// The tables of the analysis and the READMEs, in both languages.
+// The tables of the analysis, in both languages.
 import { markdownTable } from '../../base/text/table.ts';
 import { isStock, isSuperseded } from '../../model/known-issues/builds.ts';
 import {
@@ -7,19 +7,9 @@ import {
   type EventName,
   eventNames,
   type Failover,
+  hasCurrentFault,
   measuredEvents,
 } from '../../model/known-issues/failovers.ts';
-import {
-  addClusters,
-  comparedRuns,
-  countClusters,
-  hasAnyLoss,
-  medianStopMs,
-  type Mode,
-  modes,
-  type RecordedSimulation,
-  stopSeconds,
-} from '../../model/known-issues/simulations.ts';
 import { fixedRelease } from '../../model/known-issues/patches.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
@@ -39,20 +29,6 @@ const words = {
     stops: 'Longest stop, in seconds',
     events: measuredEvents,
     dledger: [`DLedger mode on ${dledgerRelease}`, 'Runs', 'With loss', 'Of those, unexplained', 'Inconclusive'],
-    modes: { 'fixed roles': 'Fixed roles', DLedger: 'DLedger', 'controller mode': 'Controller' } satisfies Record<
-      Mode,
-      string
-    >,
-    comparison: [
-      'Simulated',
-      'Clusters',
-      'With loss',
-      'Of those, without a power loss',
-      'Other failures',
-      'Master killed (s)',
-      'Master cut off (s)',
-      'Slave killed (s)',
-    ],
   },
   zh: {
     failovers: ['两个副本', '主备切换次数', '丢失消息或 Topic', '副本不一致', '结果未知'],
@@ -71,17 +47,6 @@ const words = {
       'rolling restart': '滚动重启',
     } satisfies Record<EventName, string>,
     dledger: [`${dledgerRelease} 的 DLedger 模式`, '运行次数', '丢消息的次数', '其中原因不明', '无结论'],
-    modes: { 'fixed roles': '固定角色', DLedger: 'DLedger', 'controller mode': 'Controller' },
-    comparison: [
-      '模拟',
-      '集群数',
-      '丢消息',
-      '其中未经断电',
-      '其他故障',
-      'Master 被杀（秒）',
-      'Master 断网（秒）',
-      'Slave 被杀（秒）',
-    ],
   },
 };
 
@@ -92,7 +57,7 @@ const table = (headings: readonly string[], rows: readonly (readonly (number | s
     headings,
     rows.map((row) => row.map(String)),
   ).join('\n');
-const isOfPair = ({ layout, longLived }: Failover) => layout === 'pair' && longLived !== undefined;
+const isOfPair = (one: Failover) => one.layout === 'pair' && one.longLived !== undefined && hasCurrentFault(one);
 const losesTopics = ({ release, longLived }: Failover) => longLived!.hasTypedTopics && dropsTypedTopics(release);
 
 /** One row for the long-lived pairs of each build. Until today's patch series is measured, the last measured one follows it. */
@@ -119,31 +84,6 @@ export function stopsTable(all: readonly Failover[], language: PageLanguage): st
   return table(
     [stops, ...builds.keys()],
     eventNames.map((name) => [events[name]].concat(cellsOf(name))),
-  );
-}
-
-/** What single faults did to each mode in simulation, and the median stops of writes. */
-export function modesTable(all: readonly RecordedSimulation[], language: PageLanguage): string {
-  const { comparison, modes: names, patched, typed } = words[language];
-  const present = presentBuilds(
-    all.toSorted((a, b) => Number(a.hasTypedTopics === true) - Number(b.hasTypedTopics === true)),
-  ).flat();
-  const rowOf = (runs: readonly RecordedSimulation[]) => {
-    const [one, sum] = [runs[0]!, addClusters(runs)];
-    return [
-      `${names[one.mode!]}, ${one.release}${isStock(one) ? '' : patched}${one.hasTypedTopics ? typed : ''}`,
-      sum.clusters,
-      countClusters(sum, hasAnyLoss),
-      countClusters(sum, (failure) => hasAnyLoss(failure) && !failure.hadPowerLoss),
-      countClusters(sum, (failure) => !hasAnyLoss(failure)),
-      ...['master killed', 'master disconnected', 'slave killed'].map((round) =>
-        stopSeconds(medianStopMs(runs, round)),
-      ),
-    ];
-  };
-  return table(
-    comparison,
-    modes.flatMap((mode) => comparedRuns(present.filter((one) => one.mode === mode))).map(rowOf),
   );
 }
 

@@ -6,6 +6,7 @@ import {
   decisive,
   type Failover,
   failoversPagePath,
+  hasCurrentFault,
   layouts,
   recordedFailovers,
   wantedEvents,
@@ -18,9 +19,9 @@ export const failoversPageFile = path.join(projectRoot, failoversPagePath);
 
 export function failoversPage(all = recordedFailovers()): string {
   const present = presentBuilds(all).flatMap(byLayout);
-  const shown = [...present, ...earlierBuilds(all).flatMap(byLayout)].flat();
+  const shown = [...present, ...earlierBuilds(all).flatMap(byLayout)].flat().filter(hasCurrentFault);
   const sections = Array.from(
-    Map.groupBy(present.flatMap(decisive), lineName),
+    Map.groupBy(present.flatMap(decisive).filter(hasCurrentFault), lineName),
     ([name, line]) => `### ${name}\n\n${lineTable(line).join('\n')}`,
   );
   return `# Measured failovers
@@ -64,8 +65,10 @@ passed, which takes at least 20 s. A site stays cut off for up to a minute, or l
 messages and replicas. After a failed check, a new cluster takes over, and the earlier events keep their results.
 
 - Most recorded events did not compare the queues of the producers that measure the stop, so one can reveal a loss that an earlier one caused.
-- Log files are small, which makes ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')} far likelier. So did the power losses recorded
-  in 2026: they discarded queue entries that Linux would have written back after 30 s, and spared the epoch file.
+- Log files are small, which makes ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')} far likelier.
+- The tables omit the power losses recorded in 2026, which discarded queue entries that Linux would have written back after 30 s, and spared the epoch file.
+- A power loss closes the master's connections, so it stops writes no longer than a kill. A real one is silent, like a disconnection.
+- The lab's network proxies accept connections during a partition, which prolongs the stall of three replicas.
 - The workload has open transactions, so a former master of a stock release ${causeLink('transaction-check-blocks-demotion', 'takes a minute to become a slave')}.
 - On "new clusters", each event had a lightly loaded cluster of its own, without typed topics or the timer setting. Those count for the advice, and are
   listed by event, until long-lived clusters have timed every event. A line that has only such runs ranks last.

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { patchedBuild } from '../../model/known-issues/builds.ts';
-import { measuredAnswer, measuredText } from '../../model/known-issues/failover-advice.ts';
+import { measuredOutcome } from '../../model/known-issues/failover-advice.ts';
 import {
   eventNames,
   type Failover,
@@ -25,7 +25,7 @@ const failures = Object.keys(measuredFailures);
 const measured = (release: string, ...fields: readonly Partial<Failover>[]): Failover[] =>
   failures.map((failure, i) =>
     Object.assign(
-      { release, layout: 'pair' as const, failure, lost: 0, stopped: 1200, started: '2026-01-01T00:00:00Z', seed: 1 },
+      { release, layout: 'pair' as const, failure, lost: 0, stopped: 1200, started: '2028-01-01T00:00:00Z', seed: 1 },
       fields[i],
     ),
   );
@@ -50,14 +50,11 @@ test('a release with fixes is no choice, and one with an unchecked failure ranks
   );
 });
 
-test('the advice says so if the best release lost messages, or if the settings were not measured', () => {
+test('the advice says so if a release lost messages, or if the settings were not measured', () => {
   const all = [...measured('1', { lost: 9 }, { lost: 1 }), ...measured('2', { lost: 1, stopped: 'unending' })];
-  assert.match(measuredAnswer(all), /^The least harmful stock choice is 2 with .* in 1 of 5 .*did not resume in 1\.$/);
-  assert.match(
-    measuredText('1', 'pair', all),
-    /^With allAck.* two replicas, 1 lost messages in 2 of 5 .* least harmful stock choice is 2 /,
-  );
-  assert.match(measuredText('2', 'three', all), /^Failovers of 2 were not measured/);
+  assert.match(measuredOutcome('2', 'pair', all), / in 1 of 5 .*did not resume in 1\.$/);
+  assert.match(measuredOutcome('1', 'pair', all), /^With allAck.* two replicas, 1 lost data in 2 of 5 /);
+  assert.match(measuredOutcome('2', 'three', all), /^Failovers of 2 were not measured/);
 });
 
 /** The cells of a line's first event, by their headings. */
@@ -91,52 +88,51 @@ test('runs on new clusters count for the advice until long-lived ones have had e
 
 test('a line that only new clusters have tested does not outrank one that lost a message on long-lived ones', () => {
   const all = [...measured('1'), ...events('2', 1), ...events('2', 1, { lost: 1 }).slice(0, 1)];
-  assert.match(measuredAnswer(all), /least harmful stock choice is 2 with .*timerEnableRetry.* in 1 of 8 /);
+  assert.equal(measuredChoices(all)[0]!.release, '2');
+  assert.match(measuredOutcome('2', 'pair', all), /timerEnableRetry.* in 1 of 8 /);
 });
 
 test('the advice counts an unexplained failure, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', unexplained: true })[0]!];
-  assert.match(measuredAnswer(all), /had no proven loss in 8 .*unexplained failures: 1/);
+  assert.match(measuredOutcome('1', 'pair', all), /had no proven loss in 8 .*unexplained failures: 1/);
 });
 
 test('the advice counts a stop of writes, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', stopped: 'unending', issues: ['x'] })[0]!];
-  assert.match(measuredAnswer(all), /in 8 .*\(1 unknown\), and writes did not resume in 1\./);
+  assert.match(measuredOutcome('1', 'pair', all), /in 8 .*\(1 unknown\), and writes did not resume in 1\./);
 });
 
 test('replicas that differ rank like a loss, and the advice and the table name them', () => {
   const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
   const own = [...events('1', 1), ...diverged];
-  assert.match(measuredAnswer(own), /^The least harmful .* in 9 .* replicas diverged in 2\.$/);
+  assert.match(measuredOutcome('1', 'pair', own), / in 9 .* replicas diverged in 2\.$/);
   assert.partialDeepStrictEqual(firstRow(own), { Failovers: '3', 'With loss': '0', Diverged: '2' });
   assert.equal(measuredChoices([...own, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
 });
 
 test('events with an unknown stop do not displace a run in which writes did not resume', () => {
   const all = [...measured('1', { stopped: 'unending' }), ...events('1', 1, { stopped: 'unknown' })];
-  assert.match(measuredAnswer(all), /did not resume in 1/);
+  assert.match(measuredOutcome('1', 'pair', all), /did not resume in 1/);
 });
 
-test('typed topics do not rank a release that is known to drop them, and have a row of their own', () => {
+test('only typed topics rank a release that is known to drop them, and they have a row of their own', () => {
   const typed = events('5.3.3', 1, { lost: 5, longLived: { ...longLived, hasTypedTopics: true } });
   const all = [...typed, ...events('5.3.3', 1), ...measured('5.5.1', { lost: 1 })];
-  assert.equal(measuredChoices(all)[0]!.release, '5.3.3');
+  assert.partialDeepStrictEqual(measuredChoices(all)[0], { release: '5.3.3', total: 7, losing: 7 });
   assert.match(findingsTable(all), /`message\.type` \| 7 \| 7 .*\n\| 5\.3\.3 \| 7 \| 0 /);
 });
 
-test('the advice names the best stock choice beside the current patches, and ignores other patches', () => {
-  const stock = measured('5.5.0', { lost: 1 });
-  assert.match(
-    measuredAnswer([...stock, ...events('5.5.1', 1, patched)]),
-    /least harmful stock choice is 5\.5\.0 .* patches \w{8} .* lost no message in 7 /,
-  );
-  const superseded = [...stock, ...events('5.5.1', 1, { ...patched, series: 'other' })];
-  assert.equal(measuredAnswer(superseded), measuredAnswer(stock));
+test('tables and advice omit the power losses of a superseded disk model', () => {
+  const all = events('1', 1, { started: '2026-12-31T00:00:00Z' });
+  assert.match(findingsTable(all), /^\| 1 \| 6 /m);
+  assert.match(stopsTable(all, 'en'), /Power loss \| - /);
+  assert.doesNotMatch(failoversPage(all), /\| master loses power/);
+  assert.equal(measuredChoices(all)[0]!.total, 6);
 });
 
 test('the failovers of an earlier series never pass for those of the present one', () => {
   const earlier = [
-    ...events('5.5.1', 2, { ...patched, series: 'last', started: '2026-02-01T00:00:00Z' }),
+    ...events('5.5.1', 2, { ...patched, series: 'last', started: '2028-02-01T00:00:00Z' }),
     ...events('5.5.1', 1, { ...patched, series: 'first' }),
   ];
   assert.deepEqual(findingsTable(earlier).split('\n').slice(2), [

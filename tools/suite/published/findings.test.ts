@@ -4,17 +4,18 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { measuredChoices } from '../../model/known-issues/failovers.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { causePages } from './cause-pages.ts';
 
 const read = (file: string) => readFileSync(path.join(projectRoot, file), 'utf8');
 const [english, chinese] = [read('README.md'), read('README.zh-CN.md')];
 
-test('the READMEs and the analysis name the best measured release with its risk, and cite the table', () => {
+test('the READMEs and the analysis name no winner, give the hazards, and cite the table', () => {
   for (const text of [english, chinese, read('docs/analysis.md'), read('docs/analysis.zh-CN.md')]) {
-    assert.equal(/\*\*(?:Run|建议使用) ([\d.]+)/.exec(text)?.[1], measuredChoices()[0]!.release);
-    assert.ok(text.includes('topics-with-attributes-vanish-from-slaves'));
+    assert.doesNotMatch(text, /\*\*(?:Run|建议使用) \d|generated: modes/);
+    for (const part of ['topics-with-attributes-vanish', 'slaves-recreate-all-topics', 'lone-master', 'SYNC_FLUSH'])
+      assert.ok(text.includes(part), part);
+    assert.match(text, /experimental|实验性/);
     assert.ok(text.includes('reference/failovers.md)'));
   }
 });

@@ -12,14 +12,7 @@ import { proceduresFile, proceduresPage } from '../../model/procedures/page.ts';
 import { causePages } from './cause-pages.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
-import {
-  dledgerResults,
-  dledgerTable,
-  findingsTable,
-  modesTable,
-  type PageLanguage,
-  stopsTable,
-} from './analysis-tables.ts';
+import { dledgerResults, dledgerTable, findingsTable, type PageLanguage, stopsTable } from './analysis-tables.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from './standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
@@ -45,8 +38,8 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [statementsPageFile, statementsPage(columns)],
     [runsPageFile, runsPage(columns)],
     [featuresPageFile, featuresPage()],
-    ...writtenPages(['README.md', 'docs/analysis.md', 'docs/patches.md'], 'en', hashes),
-    ...writtenPages(['README.zh-CN.md', 'docs/analysis.zh-CN.md'], 'zh', hashes),
+    ...writtenPages(['docs/analysis.md', 'docs/patches.md'], 'en', hashes),
+    ...writtenPages(['docs/analysis.zh-CN.md'], 'zh', hashes),
   ]);
 }
 
@@ -54,7 +47,6 @@ function writtenPages(pages: readonly string[], language: PageLanguage, hashes: 
   const tables = {
     failovers: findingsTable(recordedFailovers(), language),
     stops: stopsTable(recordedFailovers(), language),
-    modes: modesTable(recordedSimulations(), language),
     cautions: cautionsTable(),
     dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
   };

@@ -40,17 +40,12 @@ function ofFailovers(): Phrase[] {
   const { losing, total } = countFailovers(newer);
   const lost = sum(newer.map((one) => one.lost)).toLocaleString('en');
   const older = countFailovers(partitions.filter((one) => one.release === '5.3.3' && !one.longLived!.hasTypedTopics));
-  const three = countFailovers(silent.filter(({ layout, stopped }) => layout === 'three' && stopped !== 'unknown'));
   return [
     { en: `${losing} of ${total} partitions`, zh: `${total} 次分区中有 ${losing} 次` },
     { en: `${lost} messages in all`, zh: `共 ${lost} 条` },
     ...(older.losing > 0
       ? []
       : [{ en: `no proven loss in ${older.total} partitions`, zh: `${older.total} 次分区中均未` }]),
-    {
-      en: `${three.stalling} of ${three.total} timed`,
-      zh: `${three.total} 次有计时的暂停和分区中有 ${three.stalling} 次`,
-    },
   ];
 }
 

@@ -7,14 +7,12 @@ import type { Advice } from '../releases/advice.ts';
 import { classOf, compareHarm, criteria, type Criterion, measurementOf, scoresOf } from '../releases/ranking.ts';
 import type { ReleaseHits } from '../releases/release-hits.ts';
 
-/** What `releases --all` adds: the scores of every release, and the issues of the current and the recommended one. */
+/** What `releases --all` adds: the scores of every release, and the issues of the current and the advised one. */
 export function renderRanking({ releases, best, from }: Advice, columns: number): string {
   const ranked = releases.toSorted(compareHarm);
   const notes = [
     legend(ranked, from),
-    ...(ranked.some((one) => one.isOlder === true && compareHarm(one, best) < 0)
-      ? ['An older release is recommended only for its score in "always" or "1 fault".']
-      : []),
+    'The order counts known issues, and is no measure of safety. A move to an older or untested release is never advised.',
     ...issueLists(best),
   ];
   return [...table(ranked, from), ...notes.map((line) => wrap(line, columns, line.startsWith('- ') ? '  ' : ''))].join(
@@ -71,10 +69,10 @@ function cellOf(release: ReleaseHits, criterion: Criterion): string {
 function issueLists(best: ReleaseHits): string[] {
   const issues = best.hits.map(({ issue }) => issue);
   const before = best.current.hits.map(({ issue }) => issue);
-  const isUnseen = (issue: KnownIssue) => classOf(issue, best) === 'unseen';
+  const isUnseen = (issue: KnownIssue) => classOf(issue) === 'unseen';
   const withWorkaround = (issue: KnownIssue) => {
     const isNew = !before.includes(issue);
-    const column = isUnseen(issue) ? null : `[${classOf(issue, best)}]`;
+    const column = isUnseen(issue) ? null : `[${classOf(issue)}]`;
     return [isNew ? '(new)' : null, column, titleWithEvidence(issue), workaroundText(issue)].filter(Boolean).join(' ');
   };
   const list = (title: string, items: readonly string[]) =>

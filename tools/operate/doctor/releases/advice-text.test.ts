@@ -16,37 +16,46 @@ import { adviceFor } from './advice.ts';
 import { comparedReleases } from './better-release.ts';
 import { changesOf, upgradeVerdict } from './advice-text.ts';
 import { leastHarmful } from './ranking.ts';
+import { showsUsage } from './shown-usages.ts';
 
 const pair = (facts: Facts) => [0, 1].map((i) => broker(i, { allAckInSyncStateSet: true }, facts));
 const withProxy = (facts: Facts, keys: Keys = {}) =>
   new Deployment([...pair(facts), file('rmq-proxy.json', 'proxy', keys, facts)]);
 const chosen = (cluster: Deployment, from: string) => leastHarmful(comparedReleases(cluster, from))!.version;
 const startingPoints = listedReleases().filter((version) => gte(version, '4.9.7'));
-const condition = /Avoid 5\.3\.3 if a topic has a message type.* 5\.3\.4 has the fix, but is unmeasured/;
 
-test('with a Proxy, the answer says what rules out 5.3.3, and that the release with the fix is unmeasured', () => {
-  const text = screenOf(withProxy({ version: '5.3.1' }), '5.3.1');
-  assert.match(text, /^Use 5\.3\.4.*no published results[^]*\nmove to 5\.3\.4 +\d+ +- /);
-  assert.match(text, /Unknown +Unexplained[^]*\nmove to 5\.5\.1( +\d+){6}\n5\.5\.1 patched[^]* \d+ observed causes/);
-  assert.match(text, /Why not +5\.3\.3: .*message type/);
+test('the answer gives the hazard and remedy of the running release and of the move', () => {
+  const text = screenOf(new Deployment(pair({})), '5.3.3');
+  assert.match(
+    text,
+    /^Hazard +5\.3\.3: .*message type.*\nRemedy +Compare.*\nHazard +5\.5\.1: .*last slave.*\nRemedy .*resend/m,
+  );
 });
 
-test('with a Proxy, no starting point leads to a release that loses typed topics', () => {
-  for (const version of startingPoints)
-    assert.doesNotMatch(screenOf(withProxy({ version }), version), /(Use|Stay with|choice is) 5\.3\.[23]/);
-  assert.equal(verdictOn(withProxy({}), '5.1.4', '5.3.3').isAdvisedAgainst, true);
+test('with or without a Proxy, no starting point leads to a downgrade, or to a release that loses topics', () => {
+  for (const cluster of [withProxy({}), new Deployment(pair({}))]) {
+    for (const version of startingPoints) {
+      const next = chosen(cluster, version);
+      assert.ok(gte(next, version), version);
+      assert.doesNotMatch(next, next === version ? /5\.3\.[23]/ : /5\.3\.[234]|5\.4\.0/, version);
+    }
+    assert.equal(verdictOn(cluster, '5.1.4', '5.3.3').isAdvisedAgainst, true);
+  }
 });
 
-test('an embedded Proxy or a typed topic in a store changes the advice, and a Proxy that checks no types does not', () => {
+test('an embedded Proxy or a store shows typed topics, and a Proxy that checks no types does not', () => {
   const version = '5.3.3';
   const start = { path: 'start.sh', line: 1, role: 'broker', name: 'mqbroker', program: 'mqbroker' } as const;
   const embedding = pair({ version }).map(
     ({ facts }) =>
       new ConfFile({ ...facts, start: { ...start, reads: 'file', conf: null, others: [], withProxy: true } }),
   );
-  assert.equal(chosen(new Deployment(embedding), version), '5.3.4');
-  assert.equal(chosen(new Deployment(pair({ version, store: store({ hasTopicAttributes: true }) })), version), '5.3.4');
-  assert.match(screenOf(withProxy({ version }, { enableTopicMessageTypeCheck: false }), version), condition);
+  const clusters = [
+    new Deployment(embedding),
+    new Deployment(pair({ version, store: store({ hasTopicAttributes: true }) })),
+    withProxy({ version }, { enableTopicMessageTypeCheck: false }),
+  ];
+  assert.deepEqual(clusters.map(showsUsage['typed-topics']), [true, true, false]);
 });
 
 test('a store has typed topics only if its table lists an attribute', async () => {
@@ -64,11 +73,11 @@ test('a store has typed topics only if its table lists an attribute', async () =
 test("every recommended move is first compared with the user's release, and 5.3.3 comes with its condition", () => {
   for (const version of startingPoints) {
     const headline = releaseAdvice(new Deployment(pair({ version })), version);
-    if (headline.startsWith('Use'))
+    if (headline.startsWith('You can'))
       assert.ok(headline.split('. ')[1]!.startsWith(`Compared with ${version}, `), headline);
-    if (/^\D*5\.3\.3/.test(headline)) assert.match(headline, condition, version);
   }
-  for (const release of [undefined, '5.3.3', '5.5.1']) assert.match(adviceAfterDledger(release), condition);
+  assert.match(adviceAfterDledger('5.3.3'), /^Avoid 5\.3\.3 if a topic has a message type/);
+  for (const release of [undefined, '5.5.1']) assert.doesNotMatch(adviceAfterDledger(release), /5\.3\.3/);
 });
 
 test('a move that removes no confirmed issue and adds data loss is not recommended', () => {
@@ -76,10 +85,10 @@ test('a move that removes no confirmed issue and adds data loss is not recommend
   const withoutTimers = (facts: Facts) =>
     new Deployment([0, 1].map((i) => broker(i, { timerWheelEnable: false }, facts)));
   const cluster = withoutTimers({ version: '5.3.1' });
-  assert.match(screenOf(cluster, '5.3.1'), /^Stay with 5\.3\.1[^]*Why not +5\.3\.3: Compared with 5\.3\.1/);
-  assert.match(releaseAdvice(cluster, '5.3.1'), /^Stay with 5\.3\.1/);
+  assert.match(screenOf(cluster, '5.3.1'), /^No move from 5\.3\.1/);
+  assert.match(releaseAdvice(cluster, '5.3.1'), /^No move from 5\.3\.1/);
   const { text } = verdictOn(cluster, '5.3.1', '5.3.3');
-  assert.match(text, /^Do not upgrade to 5\.3\.3.* Stay with 5\.3\.1/);
+  assert.match(text, /^Do not upgrade to 5\.3\.3.* No move from 5\.3\.1/);
 });
 
 test('the issues of controller mode count as added for a cluster that enters it', () => {
@@ -100,11 +109,11 @@ test('a finding that names a fixed release says so if that release is not the re
     });
     assert.ok(naming.length > 0, version);
     for (const { fixed, remedy } of naming) {
-      assert.match(remedy, new RegExp(`The recommended release is ${best}`));
-      // An issue that the user already has is no reason against a fix.
+      assert.match(remedy, new RegExp(`(move to|No move from|these files to) ${best}`));
+      // An issue that the advised release has too is no reason against a fix.
       assert.equal(
         /advises against .*a master that loses its last slave/.test(remedy),
-        gte(fixed, '5.4.0') && version !== '5.4.0',
+        gte(fixed, '5.4.0') && !gte(best, '5.4.0'),
       );
     }
   }
@@ -114,12 +123,11 @@ test('a pair that requires both replicas does not get the measurements of three'
   const keys = { allAckInSyncStateSet: true, minInSyncReplicas: 2 };
   const cluster = new Deployment([0, 1].map((i) => broker(i, keys, { version: '5.3.3' })));
   assert.equal(adviceFor(cluster, '5.3.3')!.best.layout, null);
-  assert.match(screenOf(cluster, '5.3.3'), /of synchronous pairs, unlike your files/);
 });
 
 test('nobody is told to stay with a release, or that it has an issue, unless it is known to run', () => {
   const verdict = (to: string) =>
     upgradeVerdict({ ...adviceFor(new Deployment(pair({})), to)!, isFromUnknown: true }, to).text;
-  assert.match(verdict('5.3.3'), /^Use 5\.3\.3/);
-  assert.match(verdict('5.5.1'), /^Do not upgrade to 5\.5\.1(?!.*which you run now)/);
+  assert.match(verdict('5.3.3'), /^Do not upgrade to 5\.3\.3(?!.*which you run now)/);
+  assert.match(verdict('5.5.1'), /^You can rehearse a move to 5\.5\.1.* still loses data when a master is cut off/);
 });

@@ -1,5 +1,4 @@
 // The sentences in which every command states an `Advice`.
-import { lt } from 'semver';
 import { t, translated, translatedCount } from '../../../base/text/language.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { isConfirmed, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
@@ -22,9 +21,13 @@ import type { PlanGap } from './plan-gaps.ts';
 
 /** The answer, what to change, and its conditions. */
 export function adviceText(advice: Advice): string {
-  return [answerText(advice), ...dataTexts(advice), ...changeTexts(advice.best), ...cautionTexts(advice)].reduce(
-    followedBy,
-  );
+  return [
+    answerText(advice),
+    ...dataTexts(advice),
+    ...changeTexts(advice.best),
+    ...graveTexts(advice.best),
+    ...cautionTexts(advice),
+  ].reduce(followedBy);
 }
 
 /** `adviceText` with the command that explains it; null if the running release is unknown. */
@@ -36,18 +39,33 @@ export function adviceWithCommand(deployment: Deployment): string | null {
   return `${adviceText(advice)} ${releasesCommand(deployment, advice.from)} compares the releases.${otherMode}`;
 }
 
-export function answerText({ best, from, isFromUnknown, hasOlderServers, controllerMode }: Advice): string {
-  const { version } = best;
-  const sameMode =
-    version === from && !isFromUnknown && !hasOlderServers ? t`Stay with ${version}.` : t`Use ${version}.`;
+/** Names no winner: every measured release has lost data, so a move exchanges one set of issues for another. */
+export function answerText(advice: Advice): string {
+  const { best } = advice;
   return [
-    controllerMode === 'entered' ? t`Use ${version} for controller mode.` : sameMode,
+    nextMoveText(advice),
     moveText(best) ?? [],
-    confirmedLosses(best).length > 0 ? t`It can still lose messages.` : [],
     isTested(best) ? [] : t`Switchlab has no published results for it.`,
+    t`No release is known to be safe.`,
   ]
     .flat()
     .reduce(followedBy);
+}
+
+function nextMoveText({
+  best: { version },
+  from,
+  isFromUnknown,
+  hasOlderServers,
+  controllerMode,
+  planGaps,
+}: Advice): string {
+  // Missing controllers take only an option of `rehearse`.
+  if (planGaps.some((gap) => gap !== 'controllers')) return t`No plan takes these files to ${version} yet.`;
+  if (controllerMode === 'entered') return t`You can rehearse controller mode on ${version}.`;
+  return version === from && !isFromUnknown && !hasOlderServers
+    ? t`No move from ${version} is advised.`
+    : t`You can rehearse a move to ${version}.`;
 }
 
 export function dataTexts({ dataKeys, best: { version }, from }: Advice): string[] {
@@ -65,28 +83,31 @@ export function changeTexts({ settings, migrations }: ReleaseHits): string[] {
   return [...migrations.map((name) => texts[name]), ...(set.length === 0 ? [] : [t`Set ${set.join(t` and `)}.`])];
 }
 
-/** What a reader who is told to use the best release must also know. */
+/** The worst issue that remains in a release, if it needs at most one failure. */
+export function graveTexts(release: ReleaseHits): string[] {
+  return graveIssues(release)
+    .filter(({ always, avoid }) => always !== true || avoid?.settings === undefined)
+    .slice(0, 1)
+    .map((issue) =>
+      issue.trigger === undefined
+        ? titleWithEvidence(issue)
+        : t`${release.version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
+    );
+}
+
+/** What the advice does not cover, and what `rehearse` lacks to follow it. */
 export function cautionTexts(advice: Advice): string[] {
-  const { best: release, hasBrokers, planGaps } = advice;
-  const { version, current } = release;
-  const grave = graveIssues(release).filter(({ always, avoid }) => always !== true || avoid?.settings === undefined);
   return [
-    ...(hasBrokers ? [] : [t`This advice does not cover brokers, which can need another release. Add their files.`]),
-    ...(lt(version, current.version)
-      ? [t`A downgrade of stores that ${current.version} created is untested and has no plan.`]
-      : []),
-    ...grave
-      .slice(0, 1)
-      .map((issue) =>
-        issue.trigger === undefined
-          ? titleWithEvidence(issue)
-          : t`${version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
-      ),
-    ...usageWarningsOf(release),
-    ...planGaps.map(gapText),
+    ...(advice.hasBrokers
+      ? []
+      : [t`This advice does not cover brokers, which can need another release. Add their files.`]),
+    ...advice.planGaps.map(gapText),
     ...loneMasterTexts(advice),
   ];
 }
+
+export const unknownReleaseText = (): string =>
+  t`Your files show no release, so no move is advised. Name the running release with --from.`;
 
 function loneMasterTexts(advice: Advice): string[] {
   const { loneMasters, from, isFromUnknown } = advice;
@@ -116,21 +137,15 @@ function gapText(gap: PlanGap): string {
   return texts[gap];
 }
 
-export function confirmedLosses(release: ReleaseHits['current']): KnownIssue[] {
-  return remainingIssues(release).filter((issue) => issue.harm === 'lost' && classOf(issue, release) !== 'unseen');
-}
-
 /** The confirmed issues that a move from the user's release adds and removes, the most serious first. */
 export function changesOf(release: ReleaseHits): Record<'added' | 'removed', KnownIssue[]> {
   const onlyIn = (one: ReleaseHits['current'], other: ReleaseHits['current']) =>
-    bySeverity(one).filter(
-      (issue) => classOf(issue, one) !== 'unseen' && !other.hits.some((hit) => hit.issue === issue),
-    );
+    bySeverity(one).filter((issue) => classOf(issue) !== 'unseen' && !other.hits.some((hit) => hit.issue === issue));
   return { added: onlyIn(release, release.current), removed: onlyIn(release.current, release) };
 }
 
 /** Compares a release with the user's own; null if it is that one. */
-export function moveText(release: ReleaseHits): string | null {
+function moveText(release: ReleaseHits): string | null {
   const { version, current } = release;
   if (version === current.version) return null;
   const { added, removed } = changesOf(release);
@@ -149,7 +164,7 @@ export function cautionsAbout(version: string, advice: Advice): string[] {
   if (release === advice.best) return usages;
   const reasons =
     release === undefined ? [] : objectionsTo(release, advice).filter((issue) => !isPresent(issue, release));
-  const instead = `The recommended release is ${advice.best.version}.`;
+  const instead = nextMoveText(advice);
   if (reasons.length === 0) return [...usages, instead];
   return [`Switchlab advises against ${version} for these files: ${reasons.map(issueClause).join(' Also, ')}`, instead];
 }
@@ -176,28 +191,27 @@ export function upgradeVerdict(advice: Advice | null, version: string): UpgradeV
   if (wanted === best && unsupported === undefined) return noObjection(answer);
   const harmful = issuesOnlyIn(wanted, best).filter(
     (issue) =>
-      ['data loss', 'security'].includes(classOf(issue, wanted)) ||
+      ['data loss', 'security'].includes(classOf(issue)) ||
       (issue.hits.during === 'upgrade' && isConfirmed(issue) && hasLastingHarm(issue)),
   );
   const grave = objectionsTo(wanted, advice);
-  const worst = grave.find(isNew) ?? unsupported ?? grave[0] ?? harmful.find(isNew);
+  const added = harmful.filter(isNew);
+  const worst =
+    grave.find(isNew) ?? unsupported ?? grave[0] ?? added.find(({ hits }) => hits.during === 'upgrade') ?? added[0];
   // A security hole needs no accident, so it is named even if the user has it already, or another reason comes first.
   const holes = harmful
     .filter((issue) => issue !== worst && issue.harm === 'exposed')
     .map((issue) => t`${version} has a security issue: ${issueClause(issue)}`);
   const ending = [...holes, answer].reduce(followedBy);
   if (worst === undefined) {
-    const acceptable = t`${version} is acceptable, but ${best.version} ranks better for this configuration.`;
+    const other = t`${version} has other issues than ${best.version}: the releases command lists them.`;
     return noObjection(
-      [acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), slaveWarnings(advice, version), ending]
+      [other, moveText(wanted) ?? [], graveTexts(wanted), slaveWarnings(advice, version), ending]
         .flat()
         .reduce(followedBy),
     );
   }
   const already = isNew(worst) ? '' : t` ${from}, which you run now, has this issue too.`;
-  // Where only a downgrade avoids the issue, the upgrade is still better than staying.
-  if (!isNew(worst) && lt(best.version, from))
-    return noObjection(t`${version} does not fix this: ${issueClause(worst)}${already} ${ending}`);
   return {
     text: t`Do not upgrade to ${version} with these files: ${issueClause(worst)}${already} ${ending}`,
     isAdvisedAgainst: true,
@@ -205,7 +219,7 @@ export function upgradeVerdict(advice: Advice | null, version: string): UpgradeV
 }
 
 /** The grave issues of a release that the recommended one lacks. An issue of both is no reason against either. */
-export function objectionsTo(release: ReleaseHits, { best }: Advice): KnownIssue[] {
+function objectionsTo(release: ReleaseHits, { best }: Advice): KnownIssue[] {
   return graveIssues(release).filter((issue) => !remainingIssues(best).includes(issue));
 }
 

@@ -19,20 +19,23 @@ const pair = (version: string, keys: Keys = {}) => [
   fixedBroker(1, keys, { version }),
 ];
 
-test('an older controller does not hide that the advice is a downgrade of the brokers', () => {
+test('an older controller does not lead to a downgrade of the brokers', () => {
   const brokers = [0, 1].map((i) => broker(i, {}, { version: '5.5.1' }));
   const advice = adviceOn(new Deployment([controller(0, {}, { version: '5.1.4' }), ...brokers]))!;
-  assert.match(adviceText(advice), /Compared with 5\.5\.1.* downgrade of stores that 5\.5\.1 created/);
+  assert.match(adviceText(advice), /^You can rehearse a move to 5\.5\.1\. (?!Compared)/);
 });
 
 test('an older NameServer is not told to stay, and its brokers are not compared with its release', () => {
   const advice = adviceOn(new Deployment([namesrv({}, { version: '4.9.4' }), ...pair('5.5.1')]))!;
-  assert.match(adviceText(advice), /^Use 5\.5\.1\. (?!Compared)/);
+  assert.match(adviceText(advice), /^You can rehearse a move to 5\.5\.1\. (?!Compared)/);
 });
 
 test('a setting that no later release supports is removed, and keeps no cluster on an old release', () => {
   const cluster = new Deployment(pair('4.9.7', { compressedRegister: true }));
-  assert.match(releaseAdvice(cluster, '4.9.7'), /^Use 5\.5\.1\. .*Set [^.]*compressedRegister = false/);
+  assert.match(
+    releaseAdvice(cluster, '4.9.7'),
+    /^You can rehearse a move to 5\.5\.1\. .*Set [^.]*compressedRegister = false/,
+  );
   assert.ok(verdictOn(cluster, '4.9.7', '5.5.1').isAdvisedAgainst);
   assert.ok(!verdictOn(new Deployment(pair('4.9.7')), '4.9.7', '5.5.1').isAdvisedAgainst);
 });
@@ -66,7 +69,7 @@ test('the advice for a lone master states that it assumes no slave, and the grav
 test('a release is not acceptable if the upgrade itself does lasting harm that the recommended one avoids', () => {
   const verdict = (from: string, to: string) => verdictOn(new Deployment(pair(from)), from, to).text;
   assert.match(verdict('4.9.8', '5.4.0'), /^Do not upgrade to 5\.4\.0 .*does not start after the upgrade/);
-  assert.match(verdict('5.3.0', '5.3.1'), /^5\.3\.1 is acceptable/);
+  assert.match(verdict('5.3.0', '5.3.1'), /^5\.3\.1 has other issues/);
 });
 
 test('the advice names each key without which the new release would not find the data', () => {
@@ -78,7 +81,7 @@ test('the advice names each key without which the new release would not find the
   const sized = { storePathCommitLog: '/data/log', mapedFileSizeCommitLog: 1_048_576 };
   assert.deepEqual(keysOf(...pair('4.5.1', sized)), ['mappedFileSizeCommitLog']);
   const inDefaultFolder = (version: string) => controller(0, { controllerStorePath: '' }, { version });
-  const brokers = [0, 1].map((i) => broker(i, {}, { version: '5.1.4' }));
+  const brokers = [0, 1].map((i) => broker(i, {}, { version: '5.1.2' }));
   assert.deepEqual(keysOf(inDefaultFolder('5.1.4'), ...brokers), ['controllerStorePath']);
   assert.deepEqual(keysOf(inDefaultFolder('5.2.0'), ...brokers), []);
   assert.deepEqual(keysOf(inDefaultFolder('5.1.4'), ...pair('5.1.4')), []);

@@ -6,12 +6,12 @@ import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
 import { broker, dledgerGroup, file, fixedBroker } from '../testing/cluster.fixture.ts';
-import { leastHarmful, scoresOf } from './ranking.ts';
+import { isTested, leastHarmful, scoresOf } from './ranking.ts';
 import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
 import { adviceFor } from './advice.ts';
 import { adviceWithCommand, changeTexts } from './advice-text.ts';
 import { renderRanking } from '../output/render-ranking.ts';
-import { comparedReleases, laterReleases } from './better-release.ts';
+import { laterReleases } from './better-release.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
 const cost = /refuses writes after a failover until its second replica is back/;
@@ -52,21 +52,15 @@ test('the answer fits on a screen of 80 by 24, and states the risk', () => {
     [new Deployment(dledgerGroup())],
   ] as const)
     for (const from of ['4.9.7', '5.1.0', '5.3.3', '5.5.0']) {
-      const text = renderReleases(cluster, adviceFor(cluster, from, goal)!, 80, ['One line.']);
+      const text = renderReleases(adviceFor(cluster, from, goal)!, 80, ['One line.']);
       const lines = text.split('\n');
       assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80), text);
-      assert.match(text, /still\slose\smessages/);
+      assert.match(text, /known\sto\sbe\ssafe[^]*\nHazard[^]*\nRemedy/);
     }
 });
 
-test('the table compares staying, a new release and controller mode, with only the failovers that were measured', () => {
-  const { release, total, losing, diverging, unchecked } = measuredChoices()[0]!;
-  const rows = screenOf(withAccounts, '4.9.7').replaceAll(/ +/g, ' ');
-  assert.match(rows, /^stay on 4\.9\.7 \d+ - - - -\nmove to 5\.5\.1 \d+ - - - -$/m);
-  assert.match(
-    rows,
-    new RegExp(String.raw`^controller mode on ${release} \d+ ${total} ${losing} ${diverging} ${unchecked}$`, 'm'),
-  );
+test('the answer does not compare the modes', () => {
+  assert.doesNotMatch(screenOf(withAccounts, '4.9.7'), /controller mode|DLedger|%/);
 });
 
 test('following the advice does not change it', () => {
@@ -85,11 +79,10 @@ test('the legend explains only the columns and marks that the table has', () => 
   assert.doesNotMatch(legend, /your release/);
 });
 
-test('the share of harmful failovers includes diverged replicas, and names the measured layout', () => {
+test('the share of harmful failovers is that of the records, and names the measured layout', () => {
   const { losing, diverging, total } = measuredChoices().find(
     (one) => one.release === '5.3.3' && one.layout === 'pair',
   )!;
-  assert.ok(diverging > 0);
   const text = ranking(groupOf(2), '5.3.3');
   assert.equal(/^5\.3\.3\* .* (\d+\/\d+) /m.exec(text)![1], `${losing + diverging}/${total}`);
   // The advice for 5.5.1 adds a replica, but three replicas have not had every event.
@@ -102,8 +95,8 @@ test('issues that were only read in the source are listed only on request', () =
 });
 
 test('each listed issue names the column that counts it', () => {
-  const text = ranking(groupOf(2), '5.3.3');
-  const [headings, best] = text.split('\n', 2) as [string, string];
+  const text = ranking(groupOf(2), '5.5.1');
+  const [headings, best] = text.match(/^(release|5\.5\.1\*) .*/gm) as [string, string];
   const counted = Number.parseInt(best.slice(headings.indexOf('data loss')));
   assert.equal(text.match(/^- \[data loss\] /gm)!.length, counted);
 });
@@ -113,11 +106,11 @@ test('advice for fixed roles says that it does not hold for controller mode', ()
   assert.doesNotMatch(adviceWithCommand(groupOf(2))!, /--goal/);
 });
 
-test('no release is better than the recommended one in a column without being worse in an earlier one', () => {
+test('no tested release is better than the recommended one in a column without being worse in an earlier one', () => {
   for (const cluster of [groupOf(2), withAccounts]) {
     const releases = laterReleases(cluster, '4.9.7');
     const best = scoresOf(leastHarmful(releases)!);
-    for (const other of releases) {
+    for (const other of releases.filter(isTested)) {
       const differences = scoresOf(other).map((count, i) => count - best[i]!);
       assert.ok((differences.find((difference) => difference !== 0) ?? 1) > 0, other.version);
     }
@@ -126,28 +119,18 @@ test('no release is better than the recommended one in a column without being wo
 
 test('a loss through one failure outweighs rarer ones, even with a workaround that reduces it', () => {
   for (const cluster of [groupOf(2), groupOf(3, 0, { minInSyncReplicas: 2 })]) {
-    const text = screenOf(cluster, '5.3.3');
     assert.match(
-      text,
-      /^Stay with 5\.3\.3\. [^]*Set timerEnableRetryUntilSuccess = true[^]*\nWhy not +5\.5\.1: A master that loses its last slave/,
+      screenOf(cluster, '5.3.1'),
+      /^No move from 5\.3\.1 [^]*\nHazard +5\.5\.1: A master that loses its last slave/,
     );
-    assert.match(releaseAdvice(cluster, '5.3.3'), /^Stay with 5\.3\.3\./);
-    assert.match(verdictOn(cluster, '5.3.3', '5.3.3').text, /^Stay with 5\.3\.3\./);
+    assert.ok(verdictOn(cluster, '5.3.1', '5.5.1').isAdvisedAgainst);
   }
 });
 
-test('an older release is recommended only if it avoids a grave issue, and has every setting that the files use', () => {
-  const best = (cluster: Deployment, from: string) => leastHarmful(comparedReleases(cluster, from))!.version;
-  assert.match(
-    releaseAdvice(groupOf(2), '5.5.1'),
-    /^Use 5\.3\.3\. .*Set timerEnableRetryUntilSuccess = true\. A downgrade of stores that 5\.5\.1/,
-  );
-  assert.equal(best(groupOf(2), '5.3.4'), '5.3.4');
-  const withNewKey = groupOf(3, 0, { commitLogRecoverMaxNum: 99, minInSyncReplicas: 2 });
-  assert.equal(best(withNewKey, '5.5.1'), '5.5.1');
-  assert.match(releaseAdvice(withNewKey, '5.5.1'), /5\.5\.1 still loses data when a master is cut off/);
+test('a grave issue that only a downgrade avoids is stated, and no move is advised', () => {
+  assert.match(releaseAdvice(groupOf(2), '5.5.1'), /^No move from 5\.5\.1 .*still loses data when a master is cut off/);
 });
 
 test('the answer names a grave issue of the running release', () => {
-  assert.match(screenOf(new Deployment(dledgerGroup()), '5.2.0'), /^Why not +5\.2\.0: .* truncated consume queues/m);
+  assert.match(screenOf(new Deployment(dledgerGroup()), '5.2.0'), /^Hazard +5\.2\.0: .* truncated consume queues/m);
 });

@@ -6,7 +6,7 @@ import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { releaseAdvice } from './advice.fixture.ts';
 import { laterReleases, releasesCommand } from './better-release.ts';
 import { changesOf } from './advice-text.ts';
-import { compareHarm, leastHarmful } from './ranking.ts';
+import { compareHarm, isTested, leastHarmful } from './ranking.ts';
 import { broker, fixedBroker, type Keys, namesrv } from '../testing/cluster.fixture.ts';
 import { clusterFor } from './affected-cluster.fixture.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
@@ -45,7 +45,7 @@ test('a release older than the listed ones has its issues, and is compared with 
   const exposed = issueHitsOf(old).flatMap(({ issue: { id, harm } }) => (harm === 'exposed' ? [id] : []));
   assert.deepEqual(exposed, ['advisory-cve-2019-17572', 'advisory-cve-2023-33246', 'advisory-cve-2023-37582']);
   assert.equal(laterReleases(old, '4.4.0').at(-1)!.version, '4.4.0');
-  assert.match(releaseAdvice(old, '4.4.0'), /^Use /);
+  assert.match(releaseAdvice(old, '4.4.0'), /^You can rehearse a move /);
   assert.ok(!laterReleases(old, '4.4.9').some(({ version }) => version === '4.4.9'));
 });
 
@@ -59,12 +59,12 @@ test('an upgrade issue is reported only when upgrading from an unaffected releas
 });
 
 for (const sample of ['production', 'production-4.9']) {
-  test(`the advice for ${sample} always names the least harmful release`, () => {
+  test(`the advice for ${sample} always names the least harmful of the tested releases and the running one`, () => {
     const base = `${projectRoot}/configs/samples/${sample}`;
     const { deployment } = readDeployment({ base, paths: ['.'] });
     for (const from of releases) {
-      const later = laterReleases(deployment, from);
-      const named = /^Use ([\d.]+\d)/.exec(releaseAdvice(deployment, from))?.[1] ?? from;
+      const later = laterReleases(deployment, from).filter((one) => isTested(one) || one.version === from);
+      const named = /^\D+([\d.]+\d)/.exec(releaseAdvice(deployment, from))?.[1] ?? from;
       const taken = later.find(({ version }) => version === named);
       // Skip releases without controller mode if the files use it.
       if (taken === undefined) continue;

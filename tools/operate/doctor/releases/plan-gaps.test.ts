@@ -40,6 +40,7 @@ const layouts: Record<string, (keys: Keys) => ConfFile[]> = {
   'a DLedger group with new controllers': (keys) => [...dledgerGroup(keys), ...controllers],
   'an elected pair': (keys) => [...elected(keys), ...controllers],
   'an elected pair with embedded controllers': (keys) => [...elected(keys), ...embedded],
+  'an elected pair without the files of its controllers': elected,
   'one elected broker': (keys) => [broker(0, keys), ...controllers],
   'groups in two modes': (keys) => [
     ...dledgerGroup(keys),
@@ -63,7 +64,7 @@ for (const [name, filesWith] of Object.entries(layouts))
         const stays = version === from && advice.controllerMode !== 'entered' && migrations.length === 0;
         const upgrade = { servers, from: standIn(from), to: standIn(version) };
         const isPossible = stays || plans.some((plan) => planFitOf(plan, upgrade).reason === null);
-        return /no plan|rehearse needs/.test(adviceText(advice)) === isPossible ? [`${from} to ${version}`] : [];
+        return /[Nn]o plan|rehearse needs/.test(adviceText(advice)) === isPossible ? [`${from} to ${version}`] : [];
       });
       assert.deepEqual(wrong, []);
     });

@@ -34,7 +34,7 @@ export function planGapsOf(
   // Later controllers cannot read the data of these releases.
   const replacesControllers = isElected && lt(current.version, '5.1.1');
   const gaps: Record<Exclude<PlanGap, 'unedited files'>, boolean> = {
-    controllers: enters && controllers.length === 0,
+    controllers: (enters || isElected) && controllers.length === 0,
     'standalone controllers':
       ((enters && modes.has('fixed')) || replacesControllers) && controllers.some(hasEmbeddedController),
     slaves:

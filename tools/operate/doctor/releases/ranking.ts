@@ -1,4 +1,4 @@
-// The order in which releases are recommended. `releases --all` shows exactly these scores, so the best ranked
+// The order in which releases are compared. `releases --all` shows exactly these scores, so the best ranked
 // release has the better score in the first column that differs.
 import { memoized } from '../../../base/memoized.ts';
 import { isConfirmed, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
@@ -48,19 +48,18 @@ interface Ranked {
 
 /**
  * Classifies an issue of a release for ranking. An issue that was only found in the source code is `unseen`, and merely breaks ties,
- * unless it always occurs.
+ * unless it always occurs. A usage that no file can rule out, such as typed topics, is assumed.
  */
-export function classOf(issue: KnownIssue, { hits }: Ranked): IssueClass {
+export function classOf(issue: KnownIssue): IssueClass {
   if (issue.always === true) return 'always';
   if (!isConfirmed(issue)) return 'unseen';
-  const isTriggered = issue.trigger !== undefined && hits.some((hit) => hit.issue === issue && !hit.isConditional);
-  return isTriggered ? '1 fault' : classOfHarm[issue.harm];
+  return issue.trigger === undefined ? classOfHarm[issue.harm] : '1 fault';
 }
 
 /** The issues of a release, the most serious first. */
 export function bySeverity(release: Ranked): KnownIssue[] {
   const issues = release.hits.map(({ issue }) => issue);
-  const byClass = Map.groupBy(issues, (issue) => classOf(issue, release));
+  const byClass = Map.groupBy(issues, classOf);
   return issueClasses.flatMap((name) => byClass.get(name) ?? []);
 }
 
@@ -76,7 +75,7 @@ export const remainingIssues = memoized((release: Ranked): readonly KnownIssue[]
 
 /** The remaining issues that need no failure, or only one. */
 export function graveIssues(release: Ranked): KnownIssue[] {
-  return remainingIssues(release).filter((issue) => graveClasses.some((name) => name === classOf(issue, release)));
+  return remainingIssues(release).filter((issue) => graveClasses.some((name) => name === classOf(issue)));
 }
 
 export function isTested({ version }: Ranked): boolean {
@@ -85,7 +84,7 @@ export function isTested({ version }: Ranked): boolean {
 
 /** One number for each of `criteria`. Lower is better. */
 export const scoresOf = memoized((release: Ranked): readonly number[] => {
-  const found = remainingIssues(release).map((issue) => classOf(issue, release));
+  const found = remainingIssues(release).map(classOf);
   const scores: Record<string, number> = { untested: Number(!isTested(release)), lossy: losingShare(release) };
   return criteria.map((name) => scores[name] ?? found.filter((one) => one === name).length);
 });
@@ -112,37 +111,29 @@ export function compareHarm(a: Ranked, b: Ranked): number {
 }
 
 /**
- * Returns the release to recommend. That is the best ranked one, unless it only adds to the issues of the user's own: being tested
+ * Returns the release to move to, or the user's own. That is the best ranked one, unless it only adds to the issues of the user's own: being tested
  * does not make up for that.
  */
 export function leastHarmful<R extends Ranked>(releases: readonly R[]): R | undefined {
   const best = bestRanked(releases);
   const present = releases.find(({ version, current }) => version === current?.version);
   if (best === undefined || present === undefined) return best;
-  const removesNone = issuesOnlyIn(present, best).every((issue) => classOf(issue, present) === 'unseen');
-  const addsLoss = issuesOnlyIn(best, present).some((issue) => classOf(issue, best) === 'data loss');
+  const removesNone = issuesOnlyIn(present, best).every((issue) => classOf(issue) === 'unseen');
+  const addsLoss = issuesOnlyIn(best, present).some((issue) => classOf(issue) === 'data loss');
   return removesNone && addsLoss ? present : best;
 }
 
 /**
- * Ties go to the first release, which is the newest in a list from `laterReleases`. A release older than the user's is chosen only to
- * avoid an issue in `graveClasses`, because it lacks fixes that Switchlab does not track.
+ * Ties go to the first release, which is the newest in a list from `laterReleases`. No plan makes a downgrade, and a release without
+ * published results may only seem better, so neither is advised.
  */
 function bestRanked<R extends Ranked>(releases: readonly R[]): R | undefined {
-  const ranked = releases.toSorted(compareHarm);
-  const [best, later] = [ranked[0], ranked.find(({ isOlder }) => isOlder !== true)];
-  if (best === undefined || later === undefined) return best;
-  return graveClasses.some((name) => name === decidingCriterion(best, later)) ? best : later;
+  const later = releases.filter(({ isOlder }) => isOlder !== true).toSorted(compareHarm);
+  return later.find((one) => isTested(one) || one.version === one.current?.version) ?? later[0];
 }
 
 /** The issues that remain in one release but not in another, the most serious first. */
 export function issuesOnlyIn(one: Ranked, other: Ranked): KnownIssue[] {
   const ofOther = new Set(remainingIssues(other));
   return remainingIssues(one).filter((issue) => !ofOther.has(issue));
-}
-
-/** The first criterion in which two releases differ. Undefined if they are equal. */
-export function decidingCriterion(better: Ranked, worse: Ranked): Criterion | undefined {
-  const ofBetter = scoresOf(better);
-  return criteria[scoresOf(worse).findIndex((score, i) => score !== ofBetter[i])];
 }

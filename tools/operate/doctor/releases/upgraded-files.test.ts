@@ -19,7 +19,7 @@ test('controllers that no broker uses yet indicate a migration to controller mod
 
 test('before a migration, the advice is for controller mode', () => {
   const advice = releaseAdvice(read(['production-4.9', ...sampleControllers]), '4.9.7');
-  assert.match(advice, /^Use 5\.3\.3 for controller mode\./);
+  assert.match(advice, /^You can rehearse controller mode on 5\.5\.1\./);
 });
 
 test('later releases are evaluated for the mode that the cluster will have after the migration', () => {

@@ -1,7 +1,6 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { minimumInSync } from '../../../lab/upgrade/synchronous-replication.ts';
-import { recommendedReplicas } from '../../doctor/analysis/recommended.ts';
 import { threeReplicaCaveat, twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
@@ -62,13 +61,7 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
     replicas > Number(before)
       ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`
       : t`${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? translated(twoReplicaCaveat) : t`the group then refuses writes while any replica is down`}. Set it with --configure minInSyncReplicas=${before}, or accept the risk.`;
-  return [
-    choice,
-    ...(replicas === recommendedReplicas && issue === undefined
-      ? [t`The recommended configuration accepts that risk.`]
-      : []),
-    translated(threeReplicaCaveat),
-  ].join(' ');
+  return `${choice} ${translated(threeReplicaCaveat)}`;
 }
 
 /** @param changes the changes of a single group */

@@ -22,13 +22,13 @@ test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ah
 });
 
 test('a verdict begins with its conclusion, and follow gets the advice against a release in every language', async () => {
-  const page = String((await dryRunOf(nightSite(), { to: '5.3.3' })).written.get('runbook.md'));
+  const page = String((await dryRunOf(nightSite(), { to: '5.5.1' })).written.get('runbook.md'));
   const verdict = page.split(/^## /m)[1]!;
   assert.match(verdict, /^Verdict\n\*\*Go ahead only after these changes:/);
   assert.equal(verdict.match(/^\*\*.*\*\*$/gm)!.length, 1);
-  const { written, printed } = await dryRunOf(nightSite(), { to: '5.5.1', language: 'zh-CN' });
+  const { written, printed } = await dryRunOf(nightSite(), { to: '5.3.3', language: 'zh-CN' });
   assert.match(printed, /"conclusion": "do not"/);
-  assert.match(String(written.get('steps.json')), /不要.*升级到 5\.5\.1/);
+  assert.match(String(written.get('steps.json')), /不要.*升级到 5\.3\.3/);
 });
 
 test('the offered entries settle the decisions and risks, each only its own, and stay in the runbook', async () => {
@@ -38,7 +38,7 @@ test('the offered entries settle the decisions and risks, each only its own, and
   const host = ['ns1', 'ns2'].map((name) => `${folder.path}/${name}/namesrv.conf=${name}`);
   const rehearsedWith = (entries: readonly string[]) => {
     writeFileSync(accept, entries.join('\n'));
-    return dryRun([folder.path], { to: '5.3.3', accept, host });
+    return dryRun([folder.path], { to: '5.5.1', accept, host });
   };
   const offerIn = ({ printed }: { readonly printed: string }) => printed.match(/^- \{ finding: .*/gm) ?? [];
   const offered = offerIn(await rehearsedWith([]));

@@ -20,15 +20,15 @@ test('if no release is named, one is recommended for the upgraded cluster, with 
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
   assert.match(
     advice!,
-    /^Use 5\.3\.3 for controller mode\. Compared with 4\.9\.7, .*timerEnableRetryUntilSuccess = true.* measured failovers.* docs\/reference\/failovers\.md/,
+    /^You can rehearse controller mode on 5\.5\.1\. Compared with 4\.9\.7, .*timerEnableRetryUntilSuccess = true.* measured failovers.* docs\/reference\/failovers\.md/,
   );
-  assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.3\.3$/);
+  assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.5\.1$/);
 });
 
 test('a named release is assessed for its known issues', async () => {
-  assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^5\.3\.3 is acceptable, but 5\.5\.1 ranks better/);
+  assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^Do not upgrade to 5\.3\.3 .*message type/);
   const migration = await adviceFor('cluster-to-controller-mode', '5.5.0', sampleControllers);
-  assert.match(migration.advice!, /^Do not upgrade to 5\.5\.0 .*consumer offsets.* Use 5\.3\.3/);
+  assert.match(migration.advice!, /^Do not upgrade to 5\.5\.0 .*consumer offsets.* on 5\.5\.1/);
 });
 
 test('a group in controller mode that does not wait for its slaves is told the option that makes it wait', async () => {

@@ -1,11 +1,12 @@
 import { t } from '../../../base/text/language.ts';
 import { measuredOutcome } from '../../../model/known-issues/failover-advice.ts';
 import { failoversPagePath } from '../../../model/known-issues/failovers.ts';
-import { adviceText, upgradeVerdict } from '../../doctor/releases/advice-text.ts';
+import { adviceText, graveTexts, unknownReleaseText, upgradeVerdict } from '../../doctor/releases/advice-text.ts';
 import { type Advice, adviceFor } from '../../doctor/releases/advice.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { planFitOf, type Upgrade } from '../plan/fit.ts';
 import { comparedDeploymentsOf, deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
+import { isReleaseAssumed } from '../site/running-release.ts';
 import { type OwnServerNotice, ownServerNoticeOf } from './own-server.ts';
 
 export interface ReleaseAdvice {
@@ -34,17 +35,30 @@ export function releaseAdviceFor(
   const { before, after } = comparedDeploymentsOf(files);
   const found = adviceFor(before, from.rocketmq ?? to.rocketmq, after);
   const advice = found && { ...found, isFromUnknown: from.rocketmq === null };
+  const noticeFor = ({ best: { version } }: Advice) => {
+    const best = { ...to, rocketmq: version };
+    return planFitOf(plan, { ...upgrade, to: best }).reason === null ? ownServerNoticeOf(from, best, argv) : ownServer;
+  };
+  if (isReleaseAssumed(from)) {
+    // A grave issue of the target does not depend on the guess.
+    const hazards = advice?.releases.filter(({ version }) => version === to.rocketmq).flatMap(graveTexts) ?? [];
+    return {
+      advice: withAckHint([unknownReleaseText(), ...hazards].join(' '), files),
+      isAdvisedAgainst: !to.isReference && upgradeVerdict(advice, to.rocketmq).isAdvisedAgainst,
+      ownServer: to.isReference && advice !== null ? noticeFor(advice) : ownServer,
+    };
+  }
   if (advice === null || !to.isReference) {
     const { text, isAdvisedAgainst } = upgradeVerdict(advice, to.rocketmq);
     return { advice: withAckHint(withMeasurement(text, advice), files), isAdvisedAgainst, ownServer };
   }
-  const best = { ...to, rocketmq: advice.best.version };
-  const isReachable = planFitOf(plan, { ...upgrade, to: best }).reason === null;
   const instead =
-    best.rocketmq === to.rocketmq ? '' : t` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
+    advice.best.version === to.rocketmq
+      ? ''
+      : t` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
   return {
     advice: withAckHint(withMeasurement(adviceText(advice), advice) + instead, files),
-    ownServer: isReachable ? ownServerNoticeOf(from, best, argv) : ownServer,
+    ownServer: noticeFor(advice),
   };
 }
 

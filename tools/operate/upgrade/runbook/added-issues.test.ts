@@ -22,7 +22,7 @@ const fixed = {
 
 test('an upgrade that adds a loss says so first in every output, also with a partial workaround in the files', async () => {
   for (const more of ['', 'minInSyncReplicas=2\n']) {
-    const { printed, written } = await dryRunOf(elected(more), { from: '5.3.3', to: '5.5.1' });
+    const { printed, written } = await dryRunOf(elected(more), { from: '5.3.4', to: '5.5.1' });
     const verdictIn = (file: string) =>
       String(written.get(file))
         .split(/Verdict(?=\n|<\/h2)/)[1]!
@@ -33,22 +33,23 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay with 5\.3\.3.* Set timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/,
+      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* No move from 5\.3\.4.* Set timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/,
     );
   }
 });
 
-test('a move into controller mode is warned of its rare losses, but not advised against the least harmful release', async () => {
+test('a move into controller mode is warned of the losses of either release', async () => {
   const printedFor = async (to: string) =>
     (await dryRunOf(fixed, { from: '4.9.7', to, goal: 'controller-mode' })).printed;
-  const [good, bad] = [await printedFor('5.3.3'), await printedFor('5.5.1')];
-  assert.match(good, /^This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
-  assert.match(good, /^This upgrade adds a way .* disk is full\. .* Set timerEnableRetryUntilSuccess=true/m);
-  assert.doesNotMatch(good, /Do not upgrade|adds a way(?!.*disk is full)/);
-  assert.ok(bad.includes(warning));
+  const [older, newer] = [await printedFor('5.3.3'), await printedFor('5.5.1')];
+  assert.match(older, /^This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
+  assert.match(older, /^This upgrade adds a way .* disk is full\. .* Set timerEnableRetryUntilSuccess=true/m);
+  assert.doesNotMatch(older, /adds a way(?!.*disk is full)/);
+  assert.match(older, /^Do not upgrade to 5\.3\.3 .*message type/m);
+  assert.ok(newer.includes(warning));
   assert.match(
-    bad,
-    /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3.* Set timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/m,
+    newer,
+    /^You can rehearse .* Set timerEnableRetryUntilSuccess = true\. 5\.5\.1 still loses data.*failovers\.md\.$/m,
   );
 });
 
@@ -60,14 +61,14 @@ test('the runbook lists every loss that its verdict counts, and the outages that
   const rare = losses.filter(({ trigger }) => trigger === undefined);
   assert.match(page, new RegExp(`This upgrade adds ${rare.length} ways to lose messages`));
   assert.match(listed, /^- .*full disk.*\n- As soon as one topic has a message type/);
-  assert.match(listed, /Create topics and consumer groups without attributes/);
-  assert.match(page, /or accept the risk\. The recommended configuration accepts that risk/);
+  assert.match(listed, /Avoid attributes such as message\.type/);
+  assert.match(page, /or accept the risk\. With three replicas/);
 });
 
-test('an upgrade that keeps a loss adds none, and names the older release without it', async () => {
+test('an upgrade that keeps a loss adds none, and names it without advising a downgrade', async () => {
   const { printed } = await dryRunOf(elected(''), { from: '5.5.0', to: '5.5.1' });
   assert.doesNotMatch(printed, /Do not upgrade|This upgrade adds/);
-  assert.match(printed, /^5\.5\.1 does not fix this: .* Use 5\.3\.3\. .* A downgrade of stores that 5\.5\.0/m);
+  assert.match(printed, /^You can rehearse a move to 5\.5\.1\. .* still loses data when a master is cut off/m);
 });
 
 test('a Proxy among the files turns the advice against a release that loses typed topics', async () => {

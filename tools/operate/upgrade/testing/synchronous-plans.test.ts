@@ -114,7 +114,7 @@ test('minInSyncReplicas is set only if the release needs it, and is left to the 
   assert.deepEqual(settings, ['allAckInSyncStateSet=true']);
   assert.match(
     warnings,
-    /^Decide before you begin, for a: .* 5\.5\.1 has a known issue.* refuses writes after a failover.* Even with three replicas/,
+    /^Decide before you begin, for a: .* 5\.5\.1 has a known issue.* refuses writes after a failover.* With three replicas/,
   );
 });
 

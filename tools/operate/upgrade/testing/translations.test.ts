@@ -91,6 +91,6 @@ test('Chinese advice on a release names its settings as settings, and has no Eng
   const files = { ...nightSite(), 'rmq-proxy.json': '{"rocketMQClusterName": "DefaultCluster"}' };
   const { written } = await dryRunOf(files, { language: 'zh-CN', from: '4.9.7', to: '5.3.3' });
   const advice = /^- \*\*版本.*/m.exec(String(written.get('runbook.md')))![0];
-  assert.match(advice, /请使用 5\.3\.4。\S.*请设置 /);
+  assert.match(advice, /在 5\.5\.1 上启用 Controller 模式。\S.*请设置 /);
   assert.doesNotMatch(advice, /See /);
 });

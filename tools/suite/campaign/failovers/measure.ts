@@ -10,6 +10,7 @@ import {
   type EventName,
   type Failover,
   isCounted,
+  hasCurrentFault,
   lackingEvents,
   recordedFailovers,
 } from '../../../model/known-issues/failovers.ts';
@@ -49,7 +50,7 @@ export async function measureFailovers(
   const { stop, screen, profile } = options;
   const folder = runFolderOf(options.campaign);
   const build = buildOf(options);
-  const published = profile === 'documented' ? recordedFailovers() : [];
+  const published = profile === 'documented' ? recordedFailovers().filter(hasCurrentFault) : [];
   const postponed = new Set<EventName>();
   for (let fruitless = 0; ; ) {
     const own = measuredClusters(folder).filter(

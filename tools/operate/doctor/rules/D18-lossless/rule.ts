@@ -4,7 +4,6 @@ import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../.
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { parseEndpoint, isLoopback, normalizedHost } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { isRecommended } from '../../analysis/recommended.ts';
 
 const allAck = 'allAckInSyncStateSet';
 
@@ -90,7 +89,6 @@ function waitsInVain(master: ConfFile, count: number, slaves: number, { isLive }
 
 function group({ replicas }: ConfiguredGroup, deployment: Deployment) {
   const full = replicas.filter((broker) => inControllerMode(broker) && !broker.flag('asyncLearner'));
-  if (isRecommended(full)) return [];
   const waiting = full.find((broker) => broker.flag(allAck));
   const others = waiting === undefined ? [] : full.filter((broker) => !broker.flag(allAck));
   if (others.length === 0) return full.flatMap((broker) => acknowledged(broker, deployment));
@@ -176,14 +174,11 @@ export const rule: Rule = {
       proof: { scenario: 'default-settings-loss' },
     },
     memory: {
-      severity: 'note',
-      harm: 'advice',
-      finds:
-        'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, except on loopback or in the recommended configuration',
+      severity: 'warning',
+      finds: 'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, not on loopback',
       consequence:
         'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
-      remedy:
-        'No change is needed: the recommended configuration accepts that risk. docs/concepts.md#recommended-configuration has the costs of the alternatives.',
+      remedy: 'Set flushDiskType = SYNC_FLUSH. Every send then waits for the disk, which lowers throughput.',
       requirement: 'CTL-PAR-10',
       proof: 'CTL-RIP-03 shows that a master without slaves acknowledges messages',
     },

@@ -72,7 +72,7 @@ export const issueCases: Readonly<Record<string, RuleCase>> = {
     harm: 'release',
     finds: 'known issues of a release that can affect the configuration',
     consequence: 'Some failovers and crashes cause more harm than they should.',
-    remedy: 'Use the release that the releases command recommends.',
+    remedy: 'Compare the hazards of the releases with the releases command.',
     reason: 'matrix/known-issues describes each issue and its location in the source code.',
     proof: 'each issue names its own scenario',
     summarizes: true,

@@ -132,7 +132,7 @@ export const rule: Rule = {
       harm: 'release',
       finds: 'an upgrade that Switchlab advises against',
       consequence: 'The target has a serious issue that you can avoid.',
-      remedy: 'Use the release that the releases command recommends.',
+      remedy: 'Compare the hazards of the releases with the releases command.',
       reason: 'The rehearse command gives the same verdict.',
       proof: 'each issue names its own scenario',
     },
