@@ -9,6 +9,7 @@ const pollMs = 10;
 const orders = ['hold', 'delay', 'fail'];
 
 let ordersFolder: string | null = null;
+const deferredSinceMs = new Map<string, number>();
 
 export function enableFailpoints(folder: string | null): void {
   ordersFolder = folder;
@@ -24,6 +25,17 @@ export function failpoint(name: string): void {
 export async function failpointAsync(name: string): Promise<void> {
   if (ordersFolder === null) return;
   for (const ms of waits(path.join(ordersFolder, name))) await delay(ms);
+}
+
+/** Like `failpoint`, for work that its caller repeats: returns true instead of blocking while the work has to wait. */
+export function failpointDefers(name: string): boolean {
+  if (ordersFolder === null) return false;
+  const [delayMs = 0, holdMs] = waits(path.join(ordersFolder, name));
+  const sinceMs = deferredSinceMs.get(name) ?? performance.now();
+  const defers = holdMs !== undefined || performance.now() - sinceMs < delayMs;
+  if (defers) deferredSinceMs.set(name, sinceMs);
+  else deferredSinceMs.delete(name);
+  return defers;
 }
 
 /** Whether the lab has given an order at this point. It spares a synchronous path the `await` of `failpointAsync`. */

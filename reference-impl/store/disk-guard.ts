@@ -35,7 +35,7 @@ export class DiskGuard {
   fail(thrown: unknown): void {
     const wasWriteable = this.#writeable;
     this.#writeable = false;
-    if (!(thrown instanceof Error && 'syscall' in thrown)) throw thrown;
+    if (!isDiskError(thrown)) throw thrown;
     if (!wasWriteable) return;
     this.#log.error(
       { storePathRootDir: this.#rootDir, error: errorText(thrown) },
@@ -54,4 +54,8 @@ export class DiskGuard {
   assertWriteable(): void {
     if (!this.#writeable) throw this.closed();
   }
+}
+
+export function isDiskError(thrown: unknown): boolean {
+  return thrown instanceof Error && 'syscall' in thrown;
 }

@@ -58,7 +58,7 @@ const timings: Partial<BrokerConfig> = {
 const segmentBytes = 8192;
 const sweepMs = 100;
 const registerMs = 1000;
-const fatal = /behind the end of its queue|no record where one should start|the disk failed/;
+const fatal = /behind the end of its queue|no record where one should start|the disk failed|dispatching failed/;
 
 export type SendAnswer = 'ACKNOWLEDGED' | 'REFUSED' | 'UNKNOWN';
 

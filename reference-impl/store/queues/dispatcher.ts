@@ -1,3 +1,6 @@
+import { AssertionFailure } from '../../base/assert.ts';
+import { failpointDefers } from '../../base/failpoints.ts';
+import { isDiskError } from '../disk-guard.ts';
 import { javaHashCode, readInt64 } from '../../base/bytes.ts';
 import type { Log } from '../../base/log.ts';
 import { PropertyName, propertyOf, propertyPattern, tagsCodeOf } from '../../message/properties.ts';
@@ -59,9 +62,23 @@ export class Dispatcher {
     this.#listeners.push(listener);
   }
 
-  /** Dispatches the complete records that end at or before `limit`. */
+  /**
+   * Dispatches the complete records that end at or before `limit`. Throws I/O errors and failed assertions. After any other
+   * exception, such as a failed allocation, the next call repeats the work, which is idempotent.
+   */
   run(limit: number): void {
     if (this.offset >= limit) return;
+    try {
+      if (!failpointDefers('dispatch')) this.#scan(limit);
+    } catch (thrown) {
+      if (thrown instanceof AssertionFailure || isDiskError(thrown)) throw thrown;
+      if (this.#reportedOffset !== this.offset)
+        this.#options.log.error({ offset: this.offset, err: thrown }, 'dispatching failed, and will be repeated');
+      this.#reportedOffset = this.offset;
+    }
+  }
+
+  #scan(limit: number): void {
     const { offset, end } = scanRecords(this.#commitLog, this.offset, limit, this.record);
     this.offset = offset;
     if (end === 'not a record' && this.#reportedOffset !== offset) {
