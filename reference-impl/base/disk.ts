@@ -19,6 +19,7 @@ import {
   writeFileSync,
   writeSync,
 } from 'node:fs';
+import { systemBootId } from './boot-id.ts';
 import { type FolderLock, lockFolder } from './folder-lock.ts';
 
 /** An open file. Positions and lengths are in bytes. All methods throw on I/O errors. */
@@ -63,6 +64,8 @@ export interface Disk {
   remove(path: string): void;
   /** Makes a directory's entries durable. */
   syncDirectory(path: string): void;
+  /** A value that changes whenever unflushed data may have been lost, and stays the same if only a process ends. */
+  bootId(): string;
   /** Throws STORE_LOCKED. */
   lock(folder: string): Promise<FolderLock>;
 }
@@ -159,5 +162,6 @@ export const systemDisk: Disk = {
       closeSync(fd);
     }
   },
+  bootId: systemBootId,
   lock: lockFolder,
 };

@@ -22,11 +22,9 @@ import type { RaftStatus } from '../raft/node.ts';
 import { configText, updateConfig } from './config-requests.ts';
 import type { DecisionFunction, DecisionQueue } from './decision-queue.ts';
 import type { Elections } from './elections.ts';
-import { Registrations } from './registrations.ts';
 import { alterSyncStateSet } from './requests/alter-sync-state-set.ts';
 import { applyBrokerId, getNextBrokerId, registerBroker } from './requests/broker-ids.ts';
 import { cleanBrokers } from './requests/clean-broker-data.ts';
-import { errorDecision } from './requests/decision.ts';
 import { getReplicaInfo, getSyncStateData } from './requests/reads.ts';
 
 export interface HandlerOptions {
@@ -44,31 +42,16 @@ export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>,
   server.handle(brokerHeartbeat.code, ({ extFields }, connection) =>
     heartbeat(elections, decodeHeader(brokerHeartbeat.request, extFields), connection),
   );
-  const registrations = new Registrations();
-  server.handle(controllerAlterSyncStateSet.code, ({ extFields, body }, connection) => {
+  server.handle(controllerAlterSyncStateSet.code, ({ extFields, body }) => {
     const request = decodeHeader(controllerAlterSyncStateSet.request, extFields);
-    const { brokerName, masterBrokerId } = request;
-    return answer((context) => {
-      const wanted = decodeSyncStateSet(body);
-      // Reject a request from before the master restarted. The new process is unaware of it and would wait for too few
-      // replicas.
-      const former = registrations.predatesRegistration(brokerName ?? '', masterBrokerId ?? -1, connection);
-      return former
-        ? errorDecision(ResponseCode.CONTROLLER_INVALID_REQUEST, formerLife)
-        : alterSyncStateSet(context, request, wanted);
-    });
+    return answer((context) => alterSyncStateSet(context, request, decodeSyncStateSet(body)));
   });
   server.handle(controllerElectMaster.code, ({ extFields }) =>
     elections.elect(decodeHeader(controllerElectMaster.request, extFields)),
   );
-  server.handle(controllerRegisterBroker.code, ({ extFields }, connection) => {
+  server.handle(controllerRegisterBroker.code, ({ extFields }) => {
     const request = decodeHeader(controllerRegisterBroker.request, extFields);
-    return answer((context) => {
-      const decision = registerBroker(context, request);
-      if (decision.response.code === ResponseCode.SUCCESS)
-        registrations.registered(request.brokerName ?? '', request.brokerId ?? -1, connection);
-      return decision;
-    });
+    return answer((context) => registerBroker(context, request));
   });
   server.handle(controllerGetReplicaInfo.code, ({ extFields }) => {
     const request = decodeHeader(controllerGetReplicaInfo.request, extFields);
@@ -95,7 +78,6 @@ export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>,
   server.handle(getControllerConfig.code, () => configText(config));
 }
 
-const formerLife = 'Rejecting alter syncStateSet request because the broker has registered anew since';
 const defaultTimeoutMs = 10000;
 const lowestPriority = 2147483647;
 

@@ -50,34 +50,31 @@ function controller() {
       const extFields = encodeHeader(controllerRegisterBroker.request, header);
       return send(controllerRegisterBroker.code, extFields, null, connectionId);
     },
-    alter: (connectionId: number) => {
+    alter: (connectionId: number, syncStateSetEpoch = 1) => {
       const extFields = encodeHeader(controllerAlterSyncStateSet.request, {
         brokerName: 'b',
         masterBrokerId: 1,
         masterEpoch: 1,
       });
-      const body = encodeSyncStateSet({ syncStateSet: [1, 2], syncStateSetEpoch: 1 });
+      const body = encodeSyncStateSet({ syncStateSet: [1, 2], syncStateSetEpoch });
       return send(controllerAlterSyncStateSet.code, extFields, body, connectionId);
     },
   };
 }
 
-test('a SyncStateSet change sent before the master registered again is rejected', async () => {
-  const { replicas, register, alter } = controller();
-  await register(4);
-  await register(9);
-  const answer = await alter(4);
-  assert.equal(answer.code, ResponseCode.CONTROLLER_INVALID_REQUEST);
-  assert.match(answer.remark!, /registered anew/);
-  assert.deepEqual(replicas.set('b')?.syncStateSet, [1]);
+test('a SyncStateSet change sent before the master registered again is rejected, on any connection', async () => {
+  for (const connectionId of [4, 12]) {
+    const { replicas, register, alter } = controller();
+    await register(9);
+    assert.equal((await alter(connectionId)).code, ResponseCode.CONTROLLER_FENCED_SYNC_STATE_SET_EPOCH);
+    assert.deepEqual(replicas.set('b')?.syncStateSet, [1]);
+  }
 });
 
-test('a SyncStateSet change is accepted on the connection of the latest registration or a newer one', async () => {
-  for (const connectionId of [9, 12]) {
-    const { register, alter } = controller();
-    await register(9);
-    assert.equal((await alter(connectionId)).code, ResponseCode.SUCCESS);
-  }
+test('a SyncStateSet change is accepted with the epoch that the registration returned', async () => {
+  const { register, alter } = controller();
+  const { extFields } = await register(9);
+  assert.equal((await alter(9, Number(extFields!.syncStateSetEpoch))).code, ResponseCode.SUCCESS);
 });
 
 test('a SyncStateSet change is accepted on any connection if the controller has seen no registration', async () => {

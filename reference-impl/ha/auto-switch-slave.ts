@@ -28,6 +28,8 @@ interface Session {
   reported: number;
   /** The offset to report until the master's first frame says where to truncate. */
   proposedCut?: number;
+  /** The end of the master's log at the handshake. It includes all that an earlier process of this replica reported. */
+  masterEnd?: number;
 }
 
 /** The slave's side of auto-switch replication (`AutoSwitchHAClient`). */
@@ -178,6 +180,7 @@ export class AutoSwitchSlave {
       return session.link.close('the log begins too late');
     } else this.#truncateTo(cut);
     session.state = 'TRANSFER';
+    session.masterEnd = header.masterMaxOffset;
     this.#report(session);
   }
 
@@ -203,6 +206,7 @@ export class AutoSwitchSlave {
       return;
     }
     session.reported = session.proposedCut ?? this.#store.safeOffset;
+    if (session.reported >= session.masterEnd!) this.#store.tail.restored();
     session.link.write(encodeSlaveReport(session.reported));
   }
 

@@ -58,13 +58,15 @@ export class SyncStateTracker {
   #epochStartOffset: number;
   #agreed: SyncStateSet;
   #writtenOffset: number;
+  #flushedOffset: number;
   #allAckOffset: number;
 
-  /** @param writtenOffset the written end of the master's log */
+  /** @param writtenOffset the end of the master's log, which it has flushed */
   constructor(options: SyncStateOptions, agreed: SyncStateSet, writtenOffset: number) {
     this.#options = options;
     this.#agreed = agreed;
     this.#writtenOffset = writtenOffset;
+    this.#flushedOffset = writtenOffset;
     this.#epochStartOffset = options.epochStartOffset;
     this.#allAckOffset = Math.min(options.confirmOffset, writtenOffset);
     this.#advance();
@@ -95,7 +97,13 @@ export class SyncStateTracker {
     return this.#options.allAckInSyncStateSet ? this.#allAckOffset : this.#writtenOffset;
   }
 
-  written(writtenOffset: number): void {
+  /** Whether a flush has to take the place of a second replica before a record is acknowledged. */
+  get isOnlyCopy(): boolean {
+    return this.#agreed.members.size === 1 && this.#options.allAckInSyncStateSet;
+  }
+
+  written(writtenOffset: number, flushedOffset = writtenOffset): void {
+    this.#flushedOffset = flushedOffset;
     this.#writtenOffset = writtenOffset;
     this.#advance();
   }
@@ -194,7 +202,9 @@ export class SyncStateTracker {
   nextProposal(nowMs: number): ReadonlySet<number> | null {
     if (this.#inFlight !== null || nowMs < this.#heldUntilMs) return null;
     const wanted = this.#wanted();
-    if (sameMembers(wanted, this.#agreed.members)) return null;
+    // An unanswered proposal counts until the set has a new epoch, so it is withdrawn by proposing the agreed set again.
+    const withdraws = this.#unanswered.some((set) => !set.isSubsetOf(wanted));
+    if (!withdraws && sameMembers(wanted, this.#agreed.members)) return null;
     this.#inFlight = wanted;
     if (!this.#unanswered.some((set) => sameMembers(set, wanted))) this.#unanswered.push(wanted);
     this.#recount();
@@ -258,7 +268,7 @@ export class SyncStateTracker {
   }
 
   #advance(): void {
-    let all = this.#writtenOffset;
+    let all = this.isOnlyCopy ? this.#flushedOffset : this.#writtenOffset;
     for (const brokerId of this.counted) {
       all = Math.min(all, this.#replicas.get(brokerId)?.ackOffset ?? -1);
     }
@@ -266,6 +276,6 @@ export class SyncStateTracker {
   }
 }
 
-function sameMembers(a: ReadonlySet<number>, b: ReadonlySet<number>): boolean {
+export function sameMembers(a: ReadonlySet<number>, b: ReadonlySet<number>): boolean {
   return a.size === b.size && [...a].every((member) => b.has(member));
 }

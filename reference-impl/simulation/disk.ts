@@ -40,6 +40,7 @@ export class SimulatedDisk {
   readonly #losesPower: boolean;
   readonly #defect: DiskDefect;
   #files = new Files();
+  #powerLosses = 0;
   /** Countdown of disk changes until the process crashes in one. 0 disables it. */
   #changesLeft = 0;
   #dies: () => void = () => {};
@@ -109,6 +110,7 @@ export class SimulatedDisk {
         changed();
       },
       syncDirectory: (path) => files.syncNames(path),
+      bootId: () => String(this.#powerLosses),
       lock: () => Promise.resolve({ release: () => Promise.resolve() }),
     };
   }
@@ -165,6 +167,7 @@ export class SimulatedDisk {
 
   crash(power: Power): void {
     this.#changesLeft = 0;
+    if (power === 'LOST') this.#powerLosses++;
     this.#files = power === 'LOST' ? this.#files.afterPowerLoss(this.#random) : this.#files.afterCrash();
     for (const path of this.#files.names.keys()) if (this.#defect.loses?.test(path)) this.#files.names.delete(path);
   }

@@ -1,7 +1,16 @@
 import { SwitchlabError } from '../../base/errors.ts';
+import { sameMembers } from '../../ha/sync-state.ts';
 import type { ProposalResult, SyncStateSet } from '../../ha/types.ts';
+import {
+  booleanField,
+  fieldsList,
+  fieldsOf,
+  numberField,
+  requiredFields,
+  textField,
+} from '../../remoting/bodies/fields.ts';
 import { decodeSyncStateSet, encodeSyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
-import { ResponseCode } from '../../remoting/codes.ts';
+import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { brokerHeartbeat } from '../../remoting/commands/controller/broker-heartbeat.ts';
 import { controllerAlterSyncStateSet } from '../../remoting/commands/controller/controller-alter-sync-state-set.ts';
 import { controllerApplyBrokerId } from '../../remoting/commands/controller/controller-apply-broker-id.ts';
@@ -11,7 +20,7 @@ import { controllerGetReplicaInfo } from '../../remoting/commands/controller/con
 import { controllerRegisterBroker } from '../../remoting/commands/controller/controller-register-broker.ts';
 import { notifyBrokerRoleChanged } from '../../remoting/commands/controller/notify-broker-role-changed.ts';
 import { decodeHeader, encodeHeader } from '../../remoting/header.ts';
-import type { RemotingCommand } from '../../remoting/types.ts';
+import type { RemotingCommand, RequestInit } from '../../remoting/types.ts';
 import type { ControllerList } from './controller-list.ts';
 import type { AppliedIdentity } from './identity.ts';
 import type { ReplicaGroup } from './role-decision.ts';
@@ -31,6 +40,20 @@ export interface HeartbeatState {
   readonly electionPriority: number;
   /** Null omits the field. */
   readonly asyncLearner: true | null;
+}
+
+export interface RegisteredReplica {
+  readonly brokerId: number;
+  readonly address: string;
+  readonly isMaster: boolean;
+  readonly isInSync: boolean;
+  readonly isAlive: boolean;
+}
+
+export interface GroupReplicas {
+  /** 0 if the group is unknown, or has never had a master. */
+  readonly masterEpoch: number;
+  readonly replicas: readonly RegisteredReplica[];
 }
 
 /** The requests that a broker sends to its controllers. Each rejects like `ControllerList.ask`. */
@@ -75,15 +98,58 @@ export class BrokerControllerCalls {
 
   /** Requests an election (1002). Returns the group, whose master may be unchanged, or null if none was elected. */
   async elect(brokerId: number): Promise<ReplicaGroup | null> {
-    const { clusterName, brokerName } = this.#caller;
-    const values = { clusterName, brokerName, brokerId, designateElect: false, invokeTime: Date.now() };
-    const extFields = encodeHeader(controllerElectMaster.request, values);
-    const answer = await this.#controllers.ask({ code: controllerElectMaster.code, extFields });
+    const answer = await this.#requestElection(brokerId);
     const { SUCCESS, CONTROLLER_MASTER_STILL_EXIST } = ResponseCode;
     if (answer?.code !== SUCCESS && answer?.code !== CONTROLLER_MASTER_STILL_EXIST) return null;
     const header = decodeHeader(controllerElectMaster.response, answer.extFields);
     const { syncStateSet } = decodeSyncStateSet(answer.body);
     return groupOf(header, { syncStateSet, syncStateSetEpoch: header.syncStateSetEpoch ?? 0 });
+  }
+
+  /**
+   * Requests an election as the controller itself does when a master is gone (1002). Returns true if nobody could be
+   * elected, which ends the master epoch.
+   */
+  async endMasterEpoch(): Promise<boolean> {
+    return (await this.#requestElection(-1))?.code === ResponseCode.CONTROLLER_MASTER_NOT_AVAILABLE;
+  }
+
+  #requestElection(brokerId: number): Promise<RemotingCommand | null> {
+    const { clusterName, brokerName } = this.#caller;
+    const values = { clusterName, brokerName, brokerId, designateElect: false, invokeTime: Date.now() };
+    const extFields = encodeHeader(controllerElectMaster.request, values);
+    return this.#controllers.ask({ code: controllerElectMaster.code, extFields });
+  }
+
+  /** Lists the group's replicas (request 1006). Also rejects with CONTROLLER_NO_LEADER. */
+  async replicas(): Promise<GroupReplicas> {
+    const { brokerName } = this.#caller;
+    const names = Buffer.from(JSON.stringify([brokerName]));
+    const body = await this.#read({ code: RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, body: names });
+    const { replicasInfoTable } = requiredFields(body, 'BrokerReplicasInfo');
+    const group = fieldsOf(fieldsOf(replicasInfoTable, 'replicasInfoTable')[brokerName], brokerName);
+    const listed = (name: string, isInSync: boolean) =>
+      fieldsList(group[name], name).map((replica) => ({
+        brokerId: numberField(replica, 'brokerId', -1),
+        address: textField(replica, 'brokerAddress') ?? '',
+        isMaster: replica.brokerId === group.masterBrokerId,
+        isInSync,
+        isAlive: booleanField(replica, 'alive'),
+      }));
+    const replicas = [...listed('inSyncReplicas', true), ...listed('notInSyncReplicas', false)];
+    return { masterEpoch: numberField(group, 'masterEpoch', 0), replicas };
+  }
+
+  /** Reads the leader's `enableElectUncleanMaster` (request 1010). Also rejects with CONTROLLER_NO_LEADER. */
+  async electsUncleanMaster(): Promise<boolean> {
+    const body = await this.#read({ code: RequestCode.GET_CONTROLLER_CONFIG });
+    return /^enableElectUncleanMaster=true$/m.test(String(body));
+  }
+
+  async #read(request: RequestInit): Promise<Buffer | null> {
+    const answer = await this.#controllers.ask(request);
+    if (answer?.code === ResponseCode.SUCCESS) return answer.body;
+    throw new SwitchlabError('CONTROLLER_NO_LEADER', `No controller served request ${request.code}.`);
   }
 
   /** Fetches the group's state (request 1004). Returns NOT_REGISTERED for an unknown group, and null on failure. */
@@ -106,7 +172,8 @@ export class BrokerControllerCalls {
     agreed: SyncStateSet,
   ): Promise<ProposalResult> {
     const { brokerName } = this.#caller;
-    const values = { brokerName, masterBrokerId, masterEpoch, invokeTime: Date.now() };
+    const renewsEpoch = sameMembers(members, agreed.members) || null;
+    const values = { brokerName, masterBrokerId, masterEpoch, renewsEpoch, invokeTime: Date.now() };
     const extFields = encodeHeader(controllerAlterSyncStateSet.request, values);
     const body = encodeSyncStateSet({ syncStateSet: [...members], syncStateSetEpoch: agreed.epoch });
     try {

@@ -22,6 +22,8 @@ export interface RoleSearchOptions {
   /** The maximum backoff, and the longest that `run` blocks its caller. */
   readonly retryMs: number;
   readonly identified: (brokerId: number) => void;
+  /** Tries to restore the log after a power loss. */
+  readonly recover: (brokerId: number) => Promise<void>;
   readonly heartbeat: () => Promise<void>;
   readonly learn: (group: ReplicaGroup) => Promise<void>;
   readonly found: () => boolean;
@@ -63,11 +65,12 @@ export class RoleSearch {
 
   /** Makes one attempt. Returns the reason to log if it yields no role. */
   async #attempt(): Promise<string | null> {
-    const { calls, controllers, asyncLearner, identified, heartbeat, learn } = this.#options;
+    const { calls, controllers, asyncLearner, identified, recover, heartbeat, learn } = this.#options;
     if ((await controllers.findLeader()) === null) return 'no controller leads';
     const brokerId = await this.#identify();
     if (brokerId === null) return 'no broker id';
     identified(brokerId);
+    await recover(brokerId);
     const group = await calls.register(brokerId);
     if (group === null) return 'the controller did not register this broker';
     await heartbeat();

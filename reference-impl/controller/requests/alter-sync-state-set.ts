@@ -16,7 +16,8 @@ export function alterSyncStateSet(context: DecisionContext, request: Request, bo
   if (set === undefined)
     return fail(ResponseCode.CONTROLLER_ALTER_SYNC_STATE_SET_FAILED, 'Broker metadata is not existed');
   const { syncStateSet: wanted, syncStateSetEpoch } = body;
-  if (wanted.length === set.syncStateSet.length && wanted.every((id) => set.syncStateSet.includes(id))) {
+  const isUnchanged = wanted.length === set.syncStateSet.length && wanted.every((id) => set.syncStateSet.includes(id));
+  if (isUnchanged && request.renewsEpoch !== true) {
     const remark = 'The newSyncStateSet is equal with oldSyncStateSet, no needed to update syncStateSet';
     return fail(ResponseCode.CONTROLLER_ALTER_SYNC_STATE_SET_FAILED, remark);
   }

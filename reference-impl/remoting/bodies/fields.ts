@@ -79,3 +79,10 @@ export function readStringKeyedMap<V>(value: unknown, what: string, read: (membe
 export function mapToRecord<V, W>(map: ReadonlyMap<string, V>, write: (value: V) => W): Record<string, W> {
   return Object.fromEntries([...map].map(([key, value]) => [key, write(value)]));
 }
+
+/** Reads an array of objects. A missing one is empty. */
+export function fieldsList(value: unknown, what: string): Fields[] {
+  if (value === undefined || value === null) return [];
+  if (!Array.isArray(value)) throw new SwitchlabError('BODY_MALFORMED', `${what} is not a list.`);
+  return value.map((member) => fieldsOf(member, what));
+}

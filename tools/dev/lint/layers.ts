@@ -29,7 +29,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'reference-impl/access': server('base config remoting'),
   'reference-impl/dledger': server('base remoting raft'),
   'reference-impl/store': server('base message raft dledger'),
-  'reference-impl/ha': server('base store'),
+  'reference-impl/ha': server('base message store'),
   'reference-impl/client': server('base remoting message'),
   'reference-impl/admin': server('base remoting message tls client'),
   'reference-impl/namesrv': server('base config remoting'),

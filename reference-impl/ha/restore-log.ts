@@ -1,0 +1,90 @@
+import { blankMagic } from '../message/record.ts';
+import type { MessageStore } from '../store/types.ts';
+import { commonPrefixEnd, type LogHistory } from './epoch-list.ts';
+import type { Epochs } from './epochs.ts';
+import type { LogSource } from './types.ts';
+
+interface OwnLog {
+  readonly store: MessageStore;
+  readonly epochs: Epochs;
+  readonly isCancelled: () => boolean;
+}
+
+/** The number of records that are read before they are stored. */
+const batchRecords = 16;
+
+/**
+ * Makes this log equal to the most advanced one: that with the newest epoch, and then the longest. It has every
+ * acknowledged message that any of the logs has, because a master has all those of earlier epochs.
+ */
+export async function restoreLog(own: OwnLog, sources: readonly LogSource[]): Promise<void> {
+  const { store, epochs, isCancelled } = own;
+  const history = { epochs: epochs.list, maxOffset: store.truncateIncompleteTail() };
+  const source = sources.toSorted(compareLogs).at(-1);
+  if (source === undefined || compareLogs(source, history) <= 0) return;
+  keepCommonPrefix(own, history, source);
+  const isEmpty = store.maxPhyOffset === store.minPhyOffset;
+  let offset = isEmpty ? await startOf(source, store.segmentSize) : store.maxPhyOffset;
+  for (;;) {
+    const records = await readBatch(source, offset, store.segmentSize);
+    if (isCancelled()) throw new Error('the role of this broker has changed');
+    if (records.length === 0) return;
+    for (const record of records) {
+      const entry = epochOf(source, offset);
+      if (entry !== undefined && entry.epoch > epochs.lastEpoch) epochs.append(entry);
+      store.appendRaw(offset, record);
+      offset += record.length;
+    }
+    store.writeNow();
+  }
+}
+
+function compareLogs(a: LogHistory, b: LogHistory): number {
+  // After a power loss, the last epochs of the list can lie beyond the log.
+  const lastEpoch = (log: LogHistory) => epochOf(log, log.maxOffset)?.epoch ?? -1;
+  return lastEpoch(a) - lastEpoch(b) || a.maxOffset - b.maxOffset;
+}
+
+function epochOf({ epochs }: LogHistory, offset: number) {
+  return epochs.findLast(({ startOffset }) => startOffset <= offset);
+}
+
+function keepCommonPrefix({ store, epochs }: OwnLog, history: LogHistory, source: LogHistory): void {
+  if (history.maxOffset === store.minPhyOffset) return epochs.truncateTo(0);
+  const cut = commonPrefixEnd(history, source);
+  if (cut === null || cut < store.minPhyOffset) throw new Error('the logs have no epoch in common');
+  if (cut < history.maxOffset) store.truncateTo(cut);
+  epochs.truncateTo(store.maxPhyOffset);
+}
+
+/** Finds the oldest segment that the source has not deleted. */
+async function startOf(source: LogSource, segmentSize: number): Promise<number> {
+  let start = source.maxOffset - (source.maxOffset % segmentSize);
+  while (start > 0 && (await source.recordAt(start - segmentSize)) !== null) start -= segmentSize;
+  return start;
+}
+
+async function readBatch(source: LogSource, from: number, segmentSize: number): Promise<Buffer[]> {
+  const records: Buffer[] = [];
+  let offset = from;
+  while (offset < source.maxOffset && records.length < batchRecords) {
+    const record = (await source.recordAt(offset)) ?? (await segmentEndAt(source, offset, segmentSize));
+    if (record === null) break;
+    records.push(record);
+    offset += record.length;
+  }
+  // A source that follows a new master may have overwritten these offsets.
+  if (!(await source.isUnchangedUpTo(offset))) throw new Error('the log of the other replica has changed');
+  return records;
+}
+
+/** Returns the marker and padding that end a full segment, or null where the log ends within a record. */
+async function segmentEndAt(source: LogSource, offset: number, segmentSize: number): Promise<Buffer | null> {
+  const start = offset - (offset % segmentSize);
+  if (source.maxOffset < start + segmentSize) return null;
+  if ((await source.recordAt(start)) === null) throw new Error(`the other replica has deleted offset ${offset}`);
+  const padding = Buffer.alloc(start + segmentSize - offset);
+  padding.writeInt32BE(padding.length, 0);
+  padding.writeInt32BE(blankMagic, 4);
+  return padding;
+}
