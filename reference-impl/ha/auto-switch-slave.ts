@@ -16,6 +16,7 @@ import { LinkSocket } from './link-socket.ts';
 import { SlaveDialer } from './slave-dialer.ts';
 import type { HaSocket } from './network.ts';
 import type { HaOptions, SlaveStatus } from './types.ts';
+import { WriteBoundaries } from './write-boundaries.ts';
 
 /** The state of one connection to the master, which goes through handshake, truncation and transfer. */
 interface Session {
@@ -24,6 +25,7 @@ interface Session {
   state: 'HANDSHAKE' | 'TRANSFER';
   /** Accumulates the epoch list while a handshake is being received. */
   handshake: { readonly header: MasterHandshake; readonly pieces: Buffer[] } | null;
+  boundaries: WriteBoundaries;
   nextOffset: number;
   reported: number;
   /** The offset to report until the master's first frame says where to truncate. */
@@ -75,7 +77,15 @@ export class AutoSwitchSlave {
       },
     });
     const reader = new FrameReader(masterFrameFormat);
-    const session: Session = { link, reader, state: 'HANDSHAKE', handshake: null, nextOffset: 0, reported: -1 };
+    const session: Session = {
+      link,
+      reader,
+      state: 'HANDSHAKE',
+      handshake: null,
+      boundaries: new WriteBoundaries(),
+      nextOffset: 0,
+      reported: -1,
+    };
     this.#session = session;
     this.#confirmOffset = 0;
     this.#coming = null;
@@ -98,6 +108,7 @@ export class AutoSwitchSlave {
   #received(session: Session, frame: MasterFrame): void {
     if (frame.kind === 'handshake') {
       session.state = 'HANDSHAKE';
+      session.boundaries = new WriteBoundaries();
       session.handshake = { header: frame, pieces: [] };
       if (frame.bodySize === 0) this.#agree(session);
       return;
@@ -109,7 +120,7 @@ export class AutoSwitchSlave {
   #expect(session: Session, frame: MasterTransfer): void {
     if (session.proposedCut !== undefined && frame.offset <= this.#store.maxPhyOffset) this.#truncateTo(frame.offset);
     session.proposedCut = undefined;
-    const end = this.#store.maxPhyOffset;
+    const end = session.boundaries.heldBytes > 0 ? session.nextOffset : this.#store.maxPhyOffset;
     if (end !== 0 && end !== frame.offset)
       throw new Error(`the master sends offset ${frame.offset}, this log ends at ${end}`);
     session.nextOffset = frame.offset;
@@ -143,7 +154,7 @@ export class AutoSwitchSlave {
       this.#enterEpoch(session.nextOffset + piece.length);
     }
     failpoint('append-copied');
-    this.#store.appendRaw(session.nextOffset, piece);
+    session.boundaries.take(session.nextOffset, piece, (offset, bytes) => this.#store.appendRaw(offset, bytes));
     session.nextOffset += piece.length;
   }
 

@@ -115,6 +115,10 @@ test('a frozen slave blocks acknowledgements until it leaves the SyncStateSet, a
     () => one.ha.syncStateSet.members.size === 1,
     () => one.ha.replicas,
   );
+  await until(
+    () => one.store.flushedOffset === one.store.maxPhyOffset,
+    () => one.store.flushedOffset,
+  );
   assert.ok(one.ha.allAckOffset > before);
   assert.equal(one.ha.allAckOffset, one.store.maxPhyOffset);
   relay.frozen = false;

@@ -131,13 +131,38 @@ test('after a lost response, the proposed member keeps counting until a newer se
   state.nextProposal(0);
   state.answered('UNKNOWN', 0);
   state.disconnected(2);
-  assert.equal(state.nextProposal(0), null);
+  assert.deepEqual(state.nextProposal(0), new Set([1]));
+  state.answered('REFUSED', 0);
   state.written(200);
   assert.equal(state.allAckOffset, 100);
   assert.deepEqual(state.counted, [2]);
   state.install(setOf(2, 1, 2), 0);
   assert.deepEqual(state.nextProposal(0), new Set([1]));
   state.answered(setOf(3, 1), 0);
+  assert.equal(state.allAckOffset, 200);
+});
+
+test('a master withdraws an unanswered proposal when that slave is gone, and acknowledges again', () => {
+  const state = masterAlone(true, 100);
+  state.connected(2, false, 0);
+  state.acknowledged(2, 100, 0);
+  state.nextProposal(0);
+  state.answered('UNKNOWN', 0);
+  state.disconnected(2);
+  state.written(200);
+  assert.deepEqual(state.nextProposal(0), new Set([1]));
+  state.answered(setOf(2, 1), 0);
+  assert.equal(state.allAckOffset, 200);
+  assert.equal(state.nextProposal(0), null);
+});
+
+test('a master acknowledges unflushed records only while the set has a second member', () => {
+  const state = masterAlone(true, 100);
+  state.written(200, 150);
+  assert.equal(state.allAckOffset, 150);
+  state.connected(2, false, 0);
+  state.acknowledged(2, 200, 0);
+  state.install(setOf(2, 1, 2), 0);
   assert.equal(state.allAckOffset, 200);
 });
 
