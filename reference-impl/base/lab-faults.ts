@@ -1,13 +1,15 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Clock } from './clock.ts';
 import type { Disk, DiskFile } from './disk.ts';
+import { journalWrites, undoUnflushed } from './undo-journal.ts';
 
 // Disk and clock faults that the lab injects through files. Each holds a number, and applies while it exists:
 //   slow-disk     extra ms per flush
 //   stalled-disk  1: asynchronous (log) flushes never complete; 2: synchronous flushes block too
 //   full-disk     the reported disk usage, in percent
 //   clock         ms by which the clock is ahead
+//   power-losses  how often the host has lost power
 
 /** Polling interval for a clock shift or the end of a stall. */
 const noticeMs = 50;
@@ -15,10 +17,20 @@ const noticeMs = 50;
 /** Patches `disk` and `clock` to apply the faults that the files in `folder` describe. */
 export function enableLabFaults(folder: string, disk: Disk, clock: Clock): void {
   const numberIn = (name: string) => readNumberFile(path.join(folder, name));
+  const bootId = disk.bootId.bind(disk);
+  disk.bootId = () => bootId() + '+'.repeat(numberIn('power-losses'));
+  journalWrites(folder, disk);
   slowDown({ extraMs: () => numberIn('slow-disk'), stall: () => numberIn('stalled-disk') }, disk);
   // Ignore the real disk usage, so that it cannot affect a test.
   disk.usedPercent = () => numberIn('full-disk');
   moveBy(() => numberIn('clock'), clock);
+}
+
+/** Leaves the files of a killed server as a power loss would, and gives its host a new boot id. */
+export function rebootAfterPowerLoss(folder: string): void {
+  undoUnflushed(folder);
+  const count = path.join(folder, 'power-losses');
+  writeFileSync(count, String(readNumberFile(count) + 1));
 }
 
 interface Slowness {
