@@ -1,4 +1,4 @@
-import type { ShortenedQueue } from '../../store/types.ts';
+import type { MessageStore, ShortenedQueue } from '../../store/types.ts';
 import { REVIVE_GROUP } from '../pop/revival.ts';
 import type { OffsetTable } from './offset-table.ts';
 
@@ -7,11 +7,22 @@ import type { OffsetTable } from './offset-table.ts';
  * broker would skip messages if it were elected before it has copied the master's offsets.
  */
 export function rewindOffsets(offsets: OffsetTable, shortened: readonly ShortenedQueue[]): void {
-  for (const [topic, queues] of Map.groupBy(shortened, (queue) => queue.topic))
-    for (const group of offsets.groupsOf(topic))
-      for (const { queueId, maxOffset } of queues) {
-        const limit = group === REVIVE_GROUP ? maxOffset - 1 : maxOffset;
-        if (offsets.query(group, topic, queueId) > limit) offsets.commit(group, topic, queueId, limit);
-      }
+  const groups = offsets.groupsByTopic();
+  for (const { topic, queueId, maxOffset } of shortened)
+    for (const group of groups.get(topic) ?? []) {
+      const limit = group === REVIVE_GROUP ? maxOffset - 1 : maxOffset;
+      if (offsets.query(group, topic, queueId) > limit) offsets.commit(group, topic, queueId, limit);
+    }
   if (shortened.length > 0) offsets.persist();
+}
+
+/**
+ * Does the same for every queue of a new master. Where the settings allow a loss, offsets can outlive their messages: they
+ * are copied and saved independently of the log.
+ */
+export function rewindOffsetsToLog(offsets: OffsetTable, store: Pick<MessageStore, 'queues'>): void {
+  rewindOffsets(
+    offsets,
+    Array.from(store.queues(), ({ topic, queueId, nextOffset }) => ({ topic, queueId, maxOffset: nextOffset })),
+  );
 }

@@ -197,6 +197,24 @@ test('two brokers form a SyncStateSet, and swap roles on a designated election',
   );
 });
 
+test('a new master moves back a consumer offset that is beyond its log', async (t) => {
+  const cluster = await Cluster.start(t);
+  await cluster.startController();
+  const one = await cluster.startBroker('one');
+  await cluster.inSync(1);
+  assert.equal((await cluster.send(one, 'only')).code, 0);
+  const extFields = { consumerGroup: 'TOOLS_CONSUMER', topic: 'TopicTest', queueId: '0', commitOffset: '5' };
+  const ask = (address: string, code: number) => cluster.client.invoke(address, { code, extFields }, 5000);
+  assert.equal((await ask(one, RequestCode.UPDATE_CONSUMER_OFFSET)).code, 0);
+  await cluster.stopBroker('one');
+  const again = await cluster.startBroker('one');
+  await until(
+    async () => (await cluster.route())[0] === again,
+    () => 'not online',
+  );
+  assert.equal((await ask(again, RequestCode.QUERY_CONSUMER_OFFSET)).extFields?.offset, '1');
+});
+
 test('a broker stays fenced until a controller is available', async (t) => {
   const cluster = await Cluster.start(t);
   const one = await cluster.startBroker('one');

@@ -78,6 +78,21 @@ export class BatchConsumeQueue {
     return again ? 'again' : 'put';
   }
 
+  /** Moves the end of a queue that has never had a record to `queueOffset`, with a unit that points into the deleted log. */
+  skipTo(queueOffset: number): boolean {
+    if (this.nextOffset > 0) return false;
+    this.put({
+      physicalOffset: 0,
+      size: 1,
+      tagsCode: 0,
+      storeTimestamp: 1,
+      msgBaseOffset: queueOffset - 1,
+      batchNum: 1,
+    });
+    this.minOffset = queueOffset;
+    return true;
+  }
+
   /** Reads units starting at the one that contains or follows `queueOffset`. Returns null if there are none. */
   units(queueOffset: number): Units | null {
     return this.#from(this.files.search((view, at) => baseOf(view, at) + view.getInt16(at + 36) <= queueOffset));

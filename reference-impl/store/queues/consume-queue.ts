@@ -139,6 +139,20 @@ export class ConsumeQueue {
     this.nextOffset = this.maxOffset;
   }
 
+  /** Moves the end of a queue without messages forward to `queueOffset`. Returns whether it moved. */
+  skipTo(queueOffset: number): boolean {
+    if (this.minOffset < this.nextOffset || queueOffset <= this.maxOffset) return false;
+    // The last filler is added like a unit, so that a file exists even if the queue ends at a segment boundary.
+    this.#fillUpTo(queueOffset - 1);
+    const at = this.files.add();
+    const { view } = this.files;
+    writeInt64(view, at, 0);
+    view.setInt32(at + 8, fillerSize);
+    writeInt64(view, at + 12, 0);
+    this.minOffset = this.nextOffset = queueOffset;
+    return true;
+  }
+
   delete(): void {
     this.files.segments.delete();
     this.#openFiles.disk.remove(this.#extDirectory);

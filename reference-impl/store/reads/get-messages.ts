@@ -20,6 +20,9 @@ export function getMessages(
   isKept: boolean,
 ): GetMessageResult {
   const { minOffset, maxOffset } = queue;
+  // A consumer may have got these messages from another replica, which confirmed them first.
+  if (offset > maxOffset && offset <= queue.nextOffset)
+    return emptyGetMessageResult('OFFSET_OVERFLOW_ONE', offset, minOffset, maxOffset);
   if (maxOffset === 0) return emptyGetMessageResult('NO_MESSAGE_IN_QUEUE', 0, minOffset, maxOffset);
   if (offset < minOffset) return emptyGetMessageResult('OFFSET_TOO_SMALL', minOffset, minOffset, maxOffset);
   if (offset === maxOffset) return emptyGetMessageResult('OFFSET_OVERFLOW_ONE', offset, minOffset, maxOffset);

@@ -49,6 +49,20 @@ export function createRetentionTarget(
       index.forgetBefore(log.minOffset);
       for (const queue of queues.all()) yield queue.forgetBefore(log.minOffset, checkpointer.durableOffset);
     },
+    queueEndsBefore: (logStart) =>
+      [...queues.all()]
+        .filter(({ maxOffset, maxPhysicOffset }) => maxOffset > 0 && maxPhysicOffset <= logStart)
+        .map(({ topic, queueId, isBatch, maxOffset }) => ({ topic, queueId, isBatch, maxOffset })),
+    adoptQueueEnds(ends) {
+      const moved = ends.flatMap(({ topic, queueId, isBatch, maxOffset }) => {
+        const entry = queues.topic(topic);
+        if (!entry.isStorable || queueId < 0 || maxOffset <= 0) return [];
+        const queue = queues.queue(entry, queueId, isBatch);
+        return queue.skipTo(maxOffset) ? [queue] : [];
+      });
+      for (const queue of moved) queue.files.write();
+      if (moved.length > 0) checkpointer.start();
+    },
     deleteEmptyQueues(mayGo) {
       const empty = [...queues.all()].filter((queue) => isEmpty(queue) && mayGo(queue.topic, queue.queueId));
       for (const queue of empty) queues.deleteQueue(queue);

@@ -4,6 +4,14 @@ export interface OldSegment {
   readonly modifiedMs: number;
 }
 
+/** Where a queue ends whose messages are no longer in the log. */
+export interface QueueEnd {
+  readonly topic: string;
+  readonly queueId: number;
+  readonly isBatch: boolean;
+  readonly maxOffset: number;
+}
+
 /** The operations that retention performs on an open store. They throw I/O errors, which do not stop the store. */
 export interface RetentionTarget {
   /**
@@ -25,6 +33,10 @@ export interface RetentionTarget {
    * file.
    */
   deleteStaleQueueFiles(): Iterator<boolean>;
+  /** Lists the queues that a replica cannot rebuild if its log begins at `logStart`. */
+  queueEndsBefore(logStart: number): QueueEnd[];
+  /** Creates the queues of another replica's `queueEndsBefore`, so that their next messages get the same offsets here. */
+  adoptQueueEnds(ends: readonly QueueEnd[]): void;
   /** Deletes the queues that have no messages left in the log and that `mayGo` allows. Returns their number. */
   deleteEmptyQueues(mayGo: (topic: string, queueId: number) => boolean): number;
 }

@@ -50,7 +50,7 @@ export class TimerWheel {
     if (size !== fileBytes && size !== 0) {
       throw new SwitchlabError('STORE_CORRUPT', `${path} has ${size} bytes instead of ${fileBytes}.`);
     }
-    this.#pages = Array.from({ length: fileBytes / pageBytes }, () => (size === 0 ? null : undefined));
+    this.#pages = Array<null | undefined>(fileBytes / pageBytes).fill(size === 0 ? null : undefined);
   }
 
   /** The position of a slot's newest unit, or -1 if it is empty. */
