@@ -53,6 +53,10 @@ export class SimulatedDisk {
     this.#defect = defect;
   }
 
+  get bootId(): string {
+    return String(this.#powerLosses);
+  }
+
   openedBy(process: SimulatedProcess): Disk {
     const files = this.#files;
     const changed = () => this.#changed(process, null);
@@ -110,7 +114,7 @@ export class SimulatedDisk {
         changed();
       },
       syncDirectory: (path) => files.syncNames(path),
-      bootId: () => String(this.#powerLosses),
+      bootId: () => this.bootId,
       lock: () => Promise.resolve({ release: () => Promise.resolve() }),
     };
   }
@@ -195,7 +199,11 @@ class Files {
   #folders = new Set<string>();
 
   has(path: string): boolean {
-    return path === '/' || this.names.has(path) || this.list(path).length > 0;
+    return (
+      path === '/' ||
+      this.names.has(path) ||
+      this.names.keys().some((name) => name[path.length] === '/' && name.startsWith(path))
+    );
   }
 
   name(path: string, inode: Inode | null): void {
@@ -217,7 +225,7 @@ class Files {
   list(directory: string): { name: string; isDirectory: boolean }[] {
     const found = new Map<string, boolean>();
     for (const [path, { isFolder }] of this.names) {
-      if (!path.startsWith(`${directory}/`)) continue;
+      if (path[directory.length] !== '/' || !path.startsWith(directory)) continue;
       const [name, ...deeper] = path.slice(directory.length + 1).split('/');
       found.set(name!, isFolder || deeper.length > 0);
     }
@@ -378,7 +386,7 @@ class Content {
   }
 
   read(position: number, length: number): Buffer {
-    const bytes = Buffer.alloc(length);
+    const bytes = Buffer.allocUnsafe(length).fill(0);
     if (position < this.#bytes.length) this.#bytes.copy(bytes, 0, position, position + length);
     return bytes;
   }

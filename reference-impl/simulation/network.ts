@@ -161,7 +161,7 @@ export class SimulatedNetwork {
   }
 
   isCut(a: string, b: string): boolean {
-    return this.#cut.has(`${a}>${b}`);
+    return this.#cut.size > 0 && this.#cut.has(`${a}>${b}`);
   }
 
   heal(): void {

@@ -4,14 +4,15 @@ import type { ControlledBrokerRole } from '../../broker/role/types.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
 import type { MessageStore } from '../../store/types.ts';
+import type { ScheduleSettings } from './settings.ts';
 
 export type InvokingClient = Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
 
 /** The hooks through which a defect is injected. An absent hook changes nothing. */
 export interface ReplicaDefect {
   readonly disk?: DiskDefect;
-  /** Forces power failures in every schedule. */
-  readonly losesPower?: boolean;
+  /** Replaces drawn settings in every schedule. */
+  readonly settings?: Partial<ScheduleSettings>;
   readonly config?: Partial<BrokerConfig>;
   /** Wraps the store as seen by replication. */
   readonly store?: (store: MessageStore) => MessageStore;

@@ -75,7 +75,7 @@ export const defects = {
   /** A crash loses the epoch file, and with it the newest epoch. */
   FORGETS_EPOCH: { disk: { loses: /epochFileCheckpoint$/ } },
   /** Flushes report completion before the data is durable. */
-  FLUSHES_LATER: { losesPower: true, disk: { liesAboutFlush: true } },
+  FLUSHES_LATER: { settings: { losesPower: true, flushDiskType: 'SYNC_FLUSH' }, disk: { liesAboutFlush: true } },
 } as const satisfies Record<string, ReplicaDefect>;
 
 export type ReplicaDefectName = keyof typeof defects;

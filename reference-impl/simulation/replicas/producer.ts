@@ -7,6 +7,7 @@ const sendMaxMs = 120;
 const delayMaxMs = 20;
 const bodyMaxBytes = 400;
 const batchMax = 4;
+const quietAfter = 6;
 const host = { ip: Uint8Array.of(127, 0, 0, 1), port: 10911 };
 
 /** Sends messages to a replica that believes it is master, or occasionally to any replica, and counts the outcomes. */
@@ -44,7 +45,8 @@ export class SimulatedProducer {
     const to = some[random.int(some.length)]!;
     const key = `p${this.#number}-${this.#count++}`;
     const count = random.int(4) === 0 ? 1 + random.int(batchMax) : 1;
-    const queueId = random.int(queueCount);
+    // The last queue falls quiet, so that all its messages can expire.
+    const queueId = random.int(coverage.acknowledged < quietAfter ? queueCount : queueCount - 1);
     const messages = Array.from({ length: count }, (_, i) => this.#message(`${key}.${i}`, queueId));
     time.after(
       random.int(delayMaxMs),

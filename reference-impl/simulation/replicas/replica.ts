@@ -15,47 +15,18 @@ import type { PendingSend } from '../../broker/send/pending-sends.ts';
 import { LiveBrokerSettings } from '../../broker/settings.ts';
 import { TopicTable } from '../../broker/topics/topic-table.ts';
 import { RunningBroker } from '../../broker/running-broker.ts';
-import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
+import type { BrokerConfig } from '../../config/broker.ts';
 import type { MessageToStore } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { SimulatedEndpoint, SimulatedClient } from '../network.ts';
 import type { Connection, RemotingClient, RemotingCommand } from '../../remoting/types.ts';
 import { openStore } from '../../store/open.ts';
 import type { AppendResult, MessageStore } from '../../store/types.ts';
-import { brokerName, clusterName, namesrvAddress } from './names.ts';
+import { segmentBytes } from './names.ts';
+import { replicaConfig } from './replica-config.ts';
 import type { SimulatedSend } from './safety.ts';
 import type { ReplicaWorld } from './world.ts';
 
-/** Intervals that are much shorter than the defaults but have similar proportions. */
-const timings: Partial<BrokerConfig> = {
-  haSendHeartbeatInterval: 300,
-  haHousekeepingInterval: 900,
-  haMaxTimeSlaveNotCatchup: 1500,
-  haTransferBatchSize: 700,
-  checkSyncStateSetPeriod: 300,
-  slaveTimeout: 400,
-  sendThreadPoolQueueCapacity: 64,
-  syncFlushTimeout: 400,
-  brokerHeartbeatInterval: 150,
-  controllerHeartBeatTimeoutMills: 600,
-  sendHeartbeatTimeoutMillis: 300,
-  syncBrokerMetadataPeriod: 250,
-  syncControllerMetadataPeriod: 250,
-  registerBrokerTimeoutMills: 300,
-  flushIntervalCommitLog: 200,
-  flushIntervalConsumeQueue: 250,
-  flushConsumerOffsetInterval: 1000,
-  flushDelayOffsetInterval: 1000,
-  timerPrecisionMs: 200,
-  timerFlushIntervalMs: 500,
-  transactionTimeOut: 400,
-  transactionCheckInterval: 300,
-  transactionCheckMax: 1000,
-  reviveInterval: 200,
-  reviveQueueNum: 2,
-};
-/** Segments are small so that one schedule fills many of them. */
-const segmentBytes = 8192;
 const sweepMs = 100;
 const registerMs = 1000;
 const fatal = /behind the end of its queue|no record where one should start|the disk failed|dispatching failed/;
@@ -88,28 +59,8 @@ export class SimulatedReplica {
     this.number = number;
     this.learner = learner;
     this.address = `replica-${number}:10911`;
-    this.#disk = new SimulatedDisk(world.time, world.random, world.losesPower, world.defect.disk);
-    this.#config = brokerConfig('new', {
-      ...timings,
-      brokerClusterName: clusterName,
-      brokerName,
-      brokerIP1: `replica-${number}`,
-      brokerIP2: `replica-${number}`,
-      listenPort: 10911,
-      haListenPort: 10912,
-      enableControllerMode: true,
-      controllerAddr: world.controllers,
-      namesrvAddr: namesrvAddress,
-      storePathRootDir: `/replica-${number}`,
-      mappedFileSizeCommitLog: segmentBytes,
-      mappedFileSizeConsumeQueue: 400,
-      maxHashSlotNum: 50,
-      maxIndexNum: 500,
-      allAckInSyncStateSet: true,
-      asyncLearner: learner,
-      flushDiskType: world.losesPower ? 'SYNC_FLUSH' : 'ASYNC_FLUSH',
-      ...world.defect.config,
-    });
+    this.#disk = new SimulatedDisk(world.time, world.random, world.settings.losesPower, world.defect.disk);
+    this.#config = replicaConfig(world, number, learner);
   }
 
   /** Null while the broker is down. */
@@ -137,6 +88,12 @@ export class SimulatedReplica {
 
   get epochFile(): string | null {
     return this.#disk.text(this.#config.storePathEpochFile);
+  }
+
+  /** Whether the replica has lost power with unflushed data that others relied on, and has not restored its log since. */
+  get isRecovering(): boolean {
+    const bootId = this.#disk.text(`${this.#config.storePathRootDir}/unflushed`);
+    return bootId !== null && bootId !== this.#disk.bootId;
   }
 
   async boot(): Promise<void> {
@@ -294,6 +251,7 @@ export class SimulatedReplica {
     this.#disk.crash(power);
     if (power === 'KEPT') network.hangUp(endpoint);
     streams.hangUp(process, power);
+    this.#world.safety.crashed();
   }
 
   crashAtChange(count: number): void {
@@ -336,12 +294,14 @@ export class SimulatedReplica {
       const start = at - (at % segmentBytes);
       const length = Math.min(to, start + segmentBytes) - at;
       const path = `${this.#config.storePathCommitLog}/${String(start).padStart(20, '0')}`;
-      const piece = this.#disk.peek(path, at - start, length, durable);
-      if (piece === null) return null;
+      const piece =
+        this.#disk.peek(path, at - start, length, durable) ??
+        this.#world.expiry.segmentAt(start)?.subarray(at - start, at - start + length);
+      if (piece === undefined) return null;
       pieces.push(piece);
       at += length;
     }
-    return Buffer.concat(pieces);
+    return pieces.length === 1 ? pieces[0]! : Buffer.concat(pieces);
   }
 
   /**
@@ -358,7 +318,7 @@ export class SimulatedReplica {
       safety.require(!bug, `${this.address}: ${text}: ${errorText(err ?? error)}`);
     };
     const info = (fields: object, text: string) => {
-      if (text.startsWith('HA') || text.startsWith('The HA'))
+      if (text.startsWith('HA') || text.startsWith('The '))
         this.#world.note(`${this.address}: ${text} ${JSON.stringify(fields)}`);
     };
     const log: Log = { ...silentLog, info, warn: seen, error: seen, child: () => log };

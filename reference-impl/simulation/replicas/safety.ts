@@ -1,9 +1,12 @@
 // The invariants that must hold after every step, under any network, disk or process fault:
 //   history    bytes that were acknowledged or exposed to consumers never change or move
-//   members    every member of the controller's SyncStateSet has the whole history, so any elected master does
+//   members    every member of the controller's SyncStateSet has the whole history, unless it is recovering from a
+//              power loss; every elected master has it
 //   masters    each epoch has one master and one start offset; a master's confirm offset never decreases
 //   epochs     every epoch list ascends and lies within its log; no frame spans two epochs
 //   learners   a learner is never in the SyncStateSet and never master
+//
+// The first two need allAckInSyncStateSet, and end once two replicas are recovering at the same time.
 import type { BrokerSet } from '../../controller/state/replicas.ts';
 import type { ControlledRole } from '../../broker/role/controlled.ts';
 import type { AppendResult, MessageStore } from '../../store/types.ts';
@@ -27,6 +30,7 @@ export interface WatchedReplica {
   readonly role: ControlledRole | null;
   readonly isMaster: boolean;
   readonly leads: boolean;
+  readonly isRecovering: boolean;
   readonly epochFile: string | null;
   logBytes(from: number, to: number, durable: boolean): Buffer | null;
 }
@@ -49,20 +53,33 @@ export interface SafetyOptions {
   readonly replicas: readonly WatchedReplica[];
   readonly set: () => BrokerSet | undefined;
   /** If true, only durable bytes count as present on a member. */
-  readonly losesPower: boolean;
+  readonly needsFlush: boolean;
+  readonly allAckInSyncStateSet: boolean;
+  /** The offset up to which some replica has deleted the log. */
+  readonly expiredOffset: () => number;
 }
 
 export class ReplicaInvariantChecker {
   violation: string | null = null;
+  /** Whether the settings or faults allow a loss. The replicas must still converge. */
+  mayLose = false;
   readonly acknowledgedSends: SimulatedSend[] = [];
-  #options: SafetyOptions = { replicas: [], set: () => undefined, losesPower: false };
+  #options: SafetyOptions = {
+    replicas: [],
+    set: () => undefined,
+    needsFlush: false,
+    allAckInSyncStateSet: true,
+    expiredOffset: () => 0,
+  };
   /** The log up to the last byte that was acknowledged or exposed to consumers. */
   #history = Buffer.alloc(0);
+  #historySpace = Buffer.alloc(0);
   readonly #masters = new Map<number, Master>();
   readonly #seen = new WeakMap<object, Seen>();
 
   watch(options: SafetyOptions): void {
     this.#options = options;
+    this.mayLose = !options.allAckInSyncStateSet;
   }
 
   get historyBytes(): number {
@@ -71,6 +88,17 @@ export class ReplicaInvariantChecker {
 
   require(condition: boolean, broken: string): void {
     if (!condition) this.violation ??= broken;
+  }
+
+  crashed(): void {
+    this.mayLose ||= this.#options.replicas.filter(({ isRecovering }) => isRecovering).length > 1;
+  }
+
+  /** Whether the group cannot have a master without `absent`, because it may have the only copy of a message. */
+  dependsOn(absent: WatchedReplica): boolean {
+    const members = this.#members();
+    const hasCandidate = members.some((one) => one !== absent && !one.isRecovering);
+    return !hasCandidate && (members.includes(absent) || members.length === 1);
   }
 
   /** Called when the controllers have committed an event. */
@@ -88,7 +116,7 @@ export class ReplicaInvariantChecker {
   /** Called when a replica has recovered its store. */
   booted(replica: WatchedReplica): void {
     this.#look(replica);
-    if (this.#members().includes(replica)) this.#hasAll(replica, 'after its start');
+    if (this.#intactMembers().includes(replica)) this.#hasAll(replica, 'after its start');
   }
 
   /** Called when a replica starts serving as master. */
@@ -100,9 +128,7 @@ export class ReplicaInvariantChecker {
     const known = this.#masters.get(masterEpoch);
     const one = known === undefined || known.number === replica.number;
     this.require(one, `masters: replica-${known?.number} and ${replica.address} are masters of epoch ${masterEpoch}`);
-    // After a power failure the epoch may restart at a lower offset, because unflushed bytes were never replicated.
-    const atMost = known?.startOffset ?? startOffset;
-    const same = startOffset !== -1 && (this.#options.losesPower ? startOffset <= atMost : startOffset === atMost);
+    const same = startOffset !== -1 && startOffset === (known?.startOffset ?? startOffset);
     this.require(
       same,
       `masters: epoch ${masterEpoch} of ${replica.address} starts at ${startOffset}, not ${known?.startOffset}`,
@@ -111,7 +137,7 @@ export class ReplicaInvariantChecker {
     this.#look(replica);
     // A stale response can make a broker master of an old epoch. That is harmless, because none of its writes get
     // acknowledged.
-    if (masterEpoch !== this.#options.set()?.masterEpoch) return;
+    if (this.mayLose || masterEpoch !== this.#options.set()?.masterEpoch) return;
     this.#hasAll(replica, `as master of epoch ${masterEpoch}`);
     // As in Apache RocketMQ, a master that restarts in its own epoch uses the checkpointed confirm offset until
     // replicas connect.
@@ -126,11 +152,11 @@ export class ReplicaInvariantChecker {
     const before = this.#seen.get(store);
     const seen = this.#look(replica);
     if (before === undefined || seen === null) return;
-    if (seen.maxPhyOffset < before.maxPhyOffset && this.#members().includes(replica)) {
+    if (seen.maxPhyOffset < before.maxPhyOffset && this.#intactMembers().includes(replica)) {
       this.#hasAll(replica, 'after its log was cut');
     }
     const shownBefore = Math.min(before.shownOffset, seen.shownOffset);
-    if (seen.shownOffset > shownBefore) this.#shows(replica, shownBefore, seen.shownOffset);
+    if (!this.mayLose && seen.shownOffset > shownBefore) this.#shows(replica, shownBefore, seen.shownOffset);
     const grows = !before.wasMaster || !seen.wasMaster || seen.confirmOffset >= before.confirmOffset;
     this.require(grows, `masters: confirm offset of ${replica.address} fell to ${seen.confirmOffset}`);
   }
@@ -146,10 +172,11 @@ export class ReplicaInvariantChecker {
     let last = { epoch: -1, startOffset: -1 };
     for (const entry of role.ha.epochs) {
       const ascends = entry.epoch > last.epoch && entry.startOffset > last.startOffset;
-      this.require(
-        ascends,
-        `epochs: the list of ${replica.address} does not ascend: ${JSON.stringify(role.ha.epochs)}`,
-      );
+      if (!ascends)
+        this.require(
+          false,
+          `epochs: the list of ${replica.address} does not ascend: ${JSON.stringify(role.ha.epochs)}`,
+        );
       last = entry;
     }
     return seen;
@@ -175,6 +202,7 @@ export class ReplicaInvariantChecker {
     const master = this.#masters.get(sent.masterEpoch);
     const one = master === undefined || master.number === replica.number;
     this.require(one, `masters: ${replica.address} acknowledges ${sent.key} of epoch ${sent.masterEpoch}`);
+    if (this.mayLose) return;
     const from = sent.results[0]!.physicalOffset;
     const common = this.#history.subarray(from, endOffset);
     const same = replica.logBytes(from, from + common.length, false)?.equals(common) === true;
@@ -188,9 +216,11 @@ export class ReplicaInvariantChecker {
     const bytes = replica.logBytes(from, end, false);
     this.require(bytes !== null, `history: ${replica.address} has no bytes up to ${end}, ${how}`);
     if (bytes === null) return;
-    this.#history = Buffer.concat([this.#history, bytes]);
-    for (const member of this.#members()) {
-      const has = member.logBytes(from, end, this.#options.losesPower)?.equals(bytes) === true;
+    if (end > this.#historySpace.length) this.#historySpace = Buffer.concat([this.#history], 2 * end);
+    bytes.copy(this.#historySpace, from);
+    this.#history = this.#historySpace.subarray(0, end);
+    for (const member of this.#intactMembers()) {
+      const has = member.logBytes(from, end, this.#options.needsFlush)?.equals(bytes) === true;
       this.require(has, `members: ${member.address} is in the SyncStateSet and lacks ${from} to ${end}, ${how}`);
     }
   }
@@ -209,13 +239,18 @@ export class ReplicaInvariantChecker {
     return this.#options.replicas.filter((replica) => set.syncStateSet.includes(idOf(set, replica) ?? -1));
   }
 
+  #intactMembers(): WatchedReplica[] {
+    return this.#members().filter(({ isRecovering }) => !isRecovering);
+  }
+
   #membersHaveAll(when: string): void {
-    for (const member of this.#members()) this.#hasAll(member, when);
+    for (const member of this.#intactMembers()) this.#hasAll(member, when);
   }
 
   #hasAll(replica: WatchedReplica, when: string): void {
+    if (this.mayLose) return;
     const end = this.#history.length;
-    const has = replica.logBytes(0, end, this.#options.losesPower)?.equals(this.#history) === true;
+    const has = replica.logBytes(0, end, this.#options.needsFlush)?.equals(this.#history) === true;
     this.require(has, `members: ${replica.address} lacks a part of the history of ${end} bytes ${when}`);
   }
 
@@ -232,8 +267,9 @@ export class ReplicaInvariantChecker {
     const epochs = replica.role?.ha.epochs ?? [];
     const entry = epochs.find(({ startOffset, endOffset }) => startOffset <= frame.offset && end <= endOffset);
     const named = entry?.epoch === frame.epoch && entry.startOffset === frame.epochStartOffset;
+    if (named) return;
     const what = `${frame.offset} to ${end} as epoch ${frame.epoch}`;
-    this.require(named, `epochs: ${replica.address} sends ${what}, its list is ${JSON.stringify(epochs)}`);
+    this.require(false, `epochs: ${replica.address} sends ${what}, its list is ${JSON.stringify(epochs)}`);
   }
 
   /** Describes how the replicas still differ after healing, or returns null if they have converged. */
@@ -248,16 +284,24 @@ export class ReplicaInvariantChecker {
     if (set.syncStateSet.length !== full.length) return `SyncStateSet ${set.syncStateSet.join()} of ${full.length}`;
     const { maxPhyOffset: end } = master.store;
     const log = master.logBytes(0, end, false);
-    const epochs = JSON.stringify(master.role.ha.epochs);
+    const expiredOffset = this.#options.expiredOffset();
+    const epochsOf = ({ ha }: ControlledRole) =>
+      JSON.stringify(ha.epochs.filter(({ endOffset }) => expiredOffset === 0 || endOffset > expiredOffset));
+    const epochs = epochsOf(master.role);
     for (const replica of replicas) {
       const { store, role } = replica;
       if (store === null || role === null) return `${replica.address} is down`;
       if (store.maxPhyOffset !== end) return `${replica.address} has ${store.maxPhyOffset} of ${end} bytes`;
       if (!replica.logBytes(0, end, false)?.equals(log!)) return `${replica.address} has other bytes`;
       if (store.confirmOffset !== end) return `${replica.address} shows ${store.confirmOffset} of ${end} bytes`;
-      const own = JSON.stringify(role.ha.epochs);
+      const own = epochsOf(role);
       if (own !== epochs) return `${replica.address} has the epochs ${own}, its master ${epochs}`;
-      if (replica.epochFile !== master.epochFile) return `${replica.address} has another epoch file`;
+      if (expiredOffset === 0 && replica.epochFile !== master.epochFile)
+        return `${replica.address} has another epoch file`;
+      for (const { topic, queueId, maxOffset } of [...master.store.queues(), ...store.queues()]) {
+        const isSame = [store, master.store].every((one) => one.maxOffsetInQueue(topic, queueId) === maxOffset);
+        if (!isSame) return `${replica.address} has another end of queue ${queueId} of ${topic}`;
+      }
     }
     return null;
   }
@@ -271,7 +315,7 @@ export class ReplicaInvariantChecker {
       const readable = new Map<string, string[]>();
       for (let queueId = 0; queueId < queueCount; queueId++) {
         const end = store.maxOffsetInQueue(topic, queueId);
-        for (let offset = 0; offset < end; offset++) {
+        for (let offset = store.minOffsetInQueue(topic, queueId); offset < end; offset++) {
           const [record] = store.getMessages(topic, queueId, offset, 1, null).records;
           const key = /p\d+-\d+\.\d+/.exec(record?.toString('latin1') ?? '')?.[0] ?? 'nothing';
           readable.set(key, [...(readable.get(key) ?? []), `${queueId}/${offset}`]);
@@ -279,6 +323,7 @@ export class ReplicaInvariantChecker {
       }
       for (const { key, queueId, results, masterEpoch } of this.acknowledgedSends) {
         results.forEach(({ queueOffset, physicalOffset }, i) => {
+          if (this.mayLose || physicalOffset < Math.min(store.minPhyOffset, this.#options.expiredOffset())) return;
           const places = readable.get(`${key}.${i}`) ?? [];
           const there = places.length === 1 && places[0] === `${queueId}/${queueOffset}`;
           this.require(

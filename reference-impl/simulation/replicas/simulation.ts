@@ -16,6 +16,9 @@ import { TimerApplication } from './applications/timers.ts';
 import { TransactionApplication } from './applications/transactions.ts';
 import type { ReplicaDefect } from './defect.ts';
 import { type ReplicaDefectName, defects } from './defects.ts';
+import { SimulatedExpiry } from './expiry.ts';
+import { drawSettings } from './settings.ts';
+import type { Power } from '../disk.ts';
 import { startNameServer } from './name-server.ts';
 import { SimulatedProducer } from './producer.ts';
 import { SimulatedReplica } from './replica.ts';
@@ -32,7 +35,6 @@ const faultEveryMs = 75;
 const trafficForMs = 500;
 const healingMaxMs = 20_000;
 const callTimeoutMs = 400;
-const controllerCount = 3;
 /** The average number of fault turns for which a crashed controller stays down. */
 const controllerDownTurns = 4;
 const frozenMaxMs = 1500;
@@ -56,6 +58,8 @@ class Schedule {
   readonly #replicas: readonly SimulatedReplica[];
   readonly #producers: readonly SimulatedProducer[];
   readonly #applications: readonly Application[];
+  /** The replica that is not started. */
+  #absent: SimulatedReplica | null;
   readonly #notes: ScheduleLog;
   readonly #coverage: ScheduleCoverage = {
     switches: 0,
@@ -64,6 +68,9 @@ class Schedule {
     tornWrites: 0,
     truncations: 0,
     cuts: 0,
+    expiredSegments: 0,
+    resumedWithOneDown: 0,
+    waitedForOneDown: 0,
     acknowledged: 0,
     refused: 0,
     unknown: 0,
@@ -78,6 +85,8 @@ class Schedule {
     this.#time = new VirtualTime(random, startMs);
     this.#notes = new ScheduleLog(this.#time);
     this.#network = new SimulatedNetwork(this.#time, random, { timeoutMaxMs: callTimeoutMs });
+    const settings = { ...drawSettings(random), ...defect.settings };
+    this.#notes.add(JSON.stringify(settings));
     const common = { time: this.#time, network: this.#network, random, note: (text: string) => this.#notes.add(text) };
     const controllersWorld = {
       ...common,
@@ -89,7 +98,7 @@ class Schedule {
       readsThroughLog: false,
       count() {},
     };
-    this.#controllers = controllerGroup(controllersWorld, controllerCount);
+    this.#controllers = controllerGroup(controllersWorld, settings.controllerCount);
     const addresses = this.#controllers.map(({ address }) => address);
     this.#tool = new SimulatedAdminTool(controllersWorld, addresses);
     this.#world = {
@@ -98,7 +107,8 @@ class Schedule {
       safety: this.#safety,
       defect,
       controllers: addresses.join(';'),
-      losesPower: defect.losesPower ?? random.int(3) === 0,
+      settings,
+      expiry: new SimulatedExpiry(),
       coverage: this.#coverage,
     };
     const size = 2 + random.int(3);
@@ -107,10 +117,13 @@ class Schedule {
       { length: size },
       (_, i) => new SimulatedReplica(this.#world, i + 1, i + 1 === learner),
     );
+    this.#absent = settings.addsReplica ? this.#replicas.at(-1)! : null;
     this.#safety.watch({
       replicas: this.#replicas,
       set: () => this.#promises.set(brokerName),
-      losesPower: this.#world.losesPower,
+      needsFlush: settings.flushDiskType === 'SYNC_FLUSH',
+      allAckInSyncStateSet: settings.allAckInSyncStateSet,
+      expiredOffset: () => this.#world.expiry.endOffset,
     });
     this.#promises.onAgreed = () => this.#safety.agreed();
     this.#world.streams.onServed = (stream) => {
@@ -122,16 +135,25 @@ class Schedule {
     const [timers, transactions, sender, consumer] = [1, 2, 3, 4].map(
       (number) => new ApplicationClient(this.#world, number, this.#replicas),
     );
-    this.#applications = [
-      new TimerApplication(timers!),
-      new TransactionApplication(transactions!),
-      new PopApplication(sender!, consumer!),
-    ];
+    this.#applications = settings.expires
+      ? []
+      : [
+          new TimerApplication(timers!),
+          new TransactionApplication(transactions!),
+          new PopApplication(sender!, consumer!),
+        ];
   }
 
   outcome(seed: number): ScheduleOutcome {
     const { ms: atMs, lines: notes } = this.#notes;
-    return { seed, violation: this.#violation, atMs, notes, counts: { ...this.#coverage } };
+    const { mayLose } = this.#safety;
+    const hasAsyncLoss = this.#world.settings.flushDiskType === 'ASYNC_FLUSH' && this.#coverage.powerLosses > 0;
+    const counts = {
+      ...this.#coverage,
+      losslessSchedulesWithAsyncPowerLoss: Number(hasAsyncLoss && !mayLose),
+      schedulesThatAllowLoss: Number(mayLose),
+    };
+    return { seed, violation: this.#violation, atMs, notes, counts };
   }
 
   /** Injects faults, then heals and waits for the replicas to converge. Stops at the first violation. */
@@ -142,13 +164,43 @@ class Schedule {
     for (let ms = 0; ms < faultsForMs && !this.#failed; ms += faultEveryMs) {
       await this.#pass();
       if (ms > quiet) this.#fault();
+      if (this.#world.settings.expires) this.#expire();
     }
     this.#network.lossRate = 0;
     this.#network.heal();
     this.#notes.add('healed');
+    if (this.#world.settings.keepsOneDown) await this.#resumeWithout(this.#pick(this.#replicas));
+    this.#absent = null;
     this.#bootAll();
     await this.#heal();
     if (!this.#failed) this.#safety.requireReadable(topic, queueCount);
+  }
+
+  #expire(): void {
+    const replica = this.#pick(this.#present);
+    const { process } = replica;
+    if (process === null) return;
+    this.#time.after(0, process, () => {
+      if (replica.store?.writeable && this.#world.expiry.expire(replica, this.#present))
+        this.#coverage.expiredSegments++;
+    });
+  }
+
+  /** Requires an acknowledgement while `absent` stays down, unless the protocol has to wait for it. */
+  async #resumeWithout(absent: SimulatedReplica): Promise<void> {
+    this.#absent = absent;
+    this.#notes.add(`${absent.address} stays down`);
+    absent.crash(this.#powerOf(absent));
+    // Reports that are still in flight can acknowledge a send.
+    await this.#pass();
+    const before = this.#coverage.acknowledged;
+    for (let ms = 0; ms < healingMaxMs && !this.#failed; ms += faultEveryMs) {
+      this.#bootAll();
+      await this.#pass();
+      if (this.#coverage.acknowledged > before) return void this.#coverage.resumedWithOneDown++;
+      if (this.#safety.dependsOn(absent)) return void this.#coverage.waitedForOneDown++;
+    }
+    this.#safety.require(false, `progress: nothing is acknowledged without ${absent.address}`);
   }
 
   async #heal(): Promise<void> {
@@ -169,6 +221,7 @@ class Schedule {
 
   /** Checks the applications once the logs have converged, and describes a delivery that is still outstanding. */
   #unfinished(): string | null {
+    if (this.#safety.mayLose) return null;
     const { store } = this.#replicas.find(({ isMaster }) => isMaster)!;
     for (const application of this.#applications) {
       const broken = application.broken(store!);
@@ -196,7 +249,7 @@ class Schedule {
 
   #bootAll(): void {
     for (const controller of this.#controllers) if (controller.process === null) controller.boot();
-    for (const replica of this.#replicas) if (replica.process === null) this.#boot(replica);
+    for (const replica of this.#present) if (replica.process === null) this.#boot(replica);
   }
 
   #boot(replica: SimulatedReplica): void {
@@ -211,7 +264,7 @@ class Schedule {
 
   #fault(): void {
     const random = this.#random;
-    const { losesPower } = this.#world;
+    const { losesPower } = this.#world.settings;
     const one = this.#pick(this.#replicas);
     const master = this.#replicas.find(({ isMaster }) => isMaster) ?? one;
     const target = random.int(2) === 0 ? master : one;
@@ -220,12 +273,12 @@ class Schedule {
       if (controller.process === null && random.int(controllerDownTurns) === 0) controller.boot();
     }
     const dice = random.int(100);
-    if (dice < 4) target.crash(power);
+    if (dice < 4) target.crash(this.#powerOf(target));
     else if (dice < 9) target.crashAtChange(1 + random.int(changesMax));
     else if (dice < 11) void target.stop().catch((thrown: unknown) => this.#broken(target, thrown));
-    else if (dice < 12) for (const replica of this.#replicas) replica.crash(power);
+    else if (dice < 12) for (const replica of this.#replicas) replica.crash(this.#powerOf(replica, power));
     else if (dice < 27) {
-      const down = this.#replicas.filter(({ process }) => process === null);
+      const down = this.#present.filter(({ process }) => process === null);
       if (down.length > 0) this.#boot(this.#pick(down));
     } else if (dice < 30) this.#leader.crash(power);
     else if (dice < 37) this.#cut([target.address], [this.#pick(this.#everyone)]);
@@ -236,6 +289,17 @@ class Schedule {
     else if (dice < 60 && target.process !== null)
       target.process.frozenUntilMs = this.#time.nowMs + random.int(frozenMaxMs);
     else if (dice < 66) this.#designate(this.#pick(this.#replicas.filter(({ learner }) => !learner)));
+  }
+
+  /** Whether a crash of `replica` is a power loss. */
+  #powerOf(replica: SimulatedReplica, wanted: Power = this.#random.int(4) === 0 ? 'KEPT' : 'LOST'): Power {
+    const { losesPower, overlapsPowerLosses } = this.#world.settings;
+    const overlaps = this.#replicas.some((other) => other !== replica && other.isRecovering);
+    return losesPower && (overlapsPowerLosses || !overlaps) ? wanted : 'KEPT';
+  }
+
+  get #present(): SimulatedReplica[] {
+    return this.#replicas.filter((replica) => replica !== this.#absent);
   }
 
   get #leader(): SimulatedController {

@@ -3,6 +3,8 @@ import type { VirtualTime } from '../virtual-time.ts';
 import type { SimulatedNetwork } from '../network.ts';
 import type { ReplicaDefect } from './defect.ts';
 import type { ReplicaInvariantChecker } from './safety.ts';
+import type { SimulatedExpiry } from './expiry.ts';
+import type { ScheduleSettings } from './settings.ts';
 import type { SimulatedStreams } from './streams.ts';
 
 export interface ScheduleCoverage {
@@ -15,6 +17,10 @@ export interface ScheduleCoverage {
   /** How often a slave truncated its log to match its master. */
   truncations: number;
   cuts: number;
+  expiredSegments: number;
+  /** How often the group acknowledged a message while one replica stayed down, and how often it had to wait for that one. */
+  resumedWithOneDown: number;
+  waitedForOneDown: number;
   /** `acknowledged`, `refused` and `unknown` count the producers' sends by outcome. */
   acknowledged: number;
   refused: number;
@@ -35,8 +41,8 @@ export interface ReplicaWorld {
   readonly defect: ReplicaDefect;
   /** The value of the brokers' `controllerAddr`. */
   readonly controllers: string;
-  /** Whether this schedule includes power failures. If so, brokers use SYNC_FLUSH. */
-  readonly losesPower: boolean;
+  readonly settings: ScheduleSettings;
+  readonly expiry: SimulatedExpiry;
   readonly coverage: ScheduleCoverage;
   /** Adds a line to the event log that is printed when a schedule fails. */
   readonly note: (text: string) => void;

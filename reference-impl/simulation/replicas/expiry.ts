@@ -1,0 +1,36 @@
+import { segmentBytes } from './names.ts';
+import type { WatchedReplica } from './safety.ts';
+
+/** How much of the next segment must be as old as an expired one. */
+const marginBytes = 100;
+
+/** Deletes old segments, and keeps their bytes for the checks. */
+export class SimulatedExpiry {
+  readonly #segments: Buffer[] = [];
+
+  /** The offset up to which some replica has deleted the log. */
+  get endOffset(): number {
+    return this.#segments.length * segmentBytes;
+  }
+
+  segmentAt(startOffset: number): Buffer | undefined {
+    return this.#segments[startOffset / segmentBytes];
+  }
+
+  /**
+   * Deletes the first segment of `replica` if it is old, and returns whether it did. Real retention times are far longer
+   * than a schedule, so a segment counts as old once all `replicas` have flushed it.
+   */
+  expire(replica: WatchedReplica, replicas: readonly WatchedReplica[]): boolean {
+    const { store } = replica;
+    const segment = store?.oldFiles.firstSegment() ?? null;
+    if (store === null || segment === null || store.confirmOffset < segment.endOffset + marginBytes) return false;
+    const [from, to] = [segment.endOffset - segmentBytes, segment.endOffset + marginBytes];
+    const bytes = replica.logBytes(from, to, false);
+    if (bytes === null || !replicas.every((one) => one.logBytes(from, to, true)?.equals(bytes))) return false;
+    this.#segments[from / segmentBytes] = bytes.subarray(0, segmentBytes);
+    store.oldFiles.deleteFirstSegment();
+    for (const queues = store.oldFiles.deleteStaleQueueFiles(); !queues.next().done; );
+    return true;
+  }
+}
