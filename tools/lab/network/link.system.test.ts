@@ -130,6 +130,26 @@ onBothServers('links', (url) => {
       newer.socket.destroy();
     });
 
+  test('delayOneConnection() holds one connection and its close until heal(), while a newer one works', async () => {
+    const request = '{"code":1001,"flag":0}';
+    const held = await link.delayOneConnection(1001);
+    const client = await openClient();
+    const server = [...accepted].at(-1)!;
+    let arrived = '';
+    server.on('data', (chunk) => (arrived += String(chunk)));
+    assert.equal(held.isHeld, false);
+    client.socket.end(request);
+    await until('the request is held', () => held.isHeld, Boolean, deadline);
+    const newer = await openClient();
+    newer.socket.write(request);
+    await until('the newer one works', newer.received, (text) => text === `hello${request}`, deadline);
+    assert.deepEqual([arrived, server.closed], ['', false]);
+    await link.heal();
+    await until('the close arrives', () => server.closed, Boolean, deadline);
+    assert.equal(arrived, request);
+    await proxy.remove();
+  });
+
   test('blackhole() drops data and close events, and heal() closes the affected connections', async () => {
     const client = await openClient();
     const before = accepted.size;
