@@ -128,7 +128,7 @@
       text: with controller mode disabled a new broker behaves as before
       counterexample:
         scenario: fixed-master-loses-slave/sync-master-1
-        when: Unlike in 4.x, a SYNC_MASTER acknowledges messages without its slave, unless inSyncReplicas is raised to 2.
+        when: The guide is wrong. Unlike in 4.x, a SYNC_MASTER acknowledges messages without its slave, unless inSyncReplicas is raised to 2.
     - { id: CTL-CMP-16, page: deploy, text: 'with controller mode enabled a broker waits for a controller, and needs no restart when it starts' }
     - id: CTL-CMP-17
       page: persistent_unique_broker_id

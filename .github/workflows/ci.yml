@@ -26,6 +26,8 @@ jobs:
       - uses: actions/setup-go@v7
         with: { go-version: stable, cache: false }
       - if: ${{ matrix.command == 'npm run test:all' }}
+        run: sudo apt-get update && sudo apt-get install -y spin
+      - if: ${{ matrix.command == 'npm run test:all' }}
         id: kubernetes
         uses: mamba-org/setup-micromamba@v2
         with:

@@ -226,7 +226,7 @@ Feature: Master epochs and logs after a failover
       And the second replica is paused
       And the controller comes back
       And that master comes back
-      And the master writes 4 KiB
+      And that master writes 4 KiB, or declines to lead
       And the second replica comes back
       Then no message is lost that the settings protect
 
@@ -243,7 +243,7 @@ Feature: Master epochs and logs after a failover
       And the second replica loses power
       And the controller comes back
       And that master comes back
-      And the master writes 256 KiB
+      And that master writes 256 KiB, or declines to lead
       Then the cluster recovers once all faults are cleared
       And all replicas have the same epochs and the same log
       And no message is lost that the settings protect

@@ -12,6 +12,8 @@ source:
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (drops an entry whose position is taken)
 avoid:
   text: After you add, refill or rebuild a replica, send one message to every queue whose messages have all expired, and let the replica copy it before it can become master. Consumers get that message. Clients cannot send to system queues.
+ownServer: >-
+  A new slave copies the ends of such queues from its master (reference-impl/broker/slave/metadata-copy.ts).
 cause: >-
   A replica builds its queues from the commit log that it copies, so it has no queue for messages that expired earlier. The same holds after
   its queues were rebuilt. As master, it gives the queue's next messages the offsets 0, 1, 2. The other replicas still have the old end of

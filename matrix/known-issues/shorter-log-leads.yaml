@@ -14,6 +14,8 @@ source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate
 avoid:
   text: Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that a restarted master has its messages. This was not measured.
+ownServer: >-
+  After a power loss, restores its log before it leads (reference-impl/broker/role/power-loss-recovery.ts).
 cause: >-
   A master that lost unflushed messages with its power stays master if it returns before an election. An election compares only the
   offsets of the last heartbeats. In both cases, the slaves truncate their logs to the master's.
@@ -37,5 +39,5 @@ shows:
 audit:
   leavesDamage: true
 note: >-
-  The range of releases was derived from the source. Switchlab's own server loses these messages too. The election matters only with three
+  The range of releases was derived from the source. The election matters only with three
   or more replicas and without allAckInSyncStateSet. It cost one message in an ending of slaves-catch-up-without-controller on 5.5.1.

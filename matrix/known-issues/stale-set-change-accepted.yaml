@@ -10,7 +10,7 @@ source:
   - org.apache.rocketmq.controller.impl.manager.ReplicasInfoManager#alterSyncStateSet
 avoid: null
 ownServer: >-
-  Refuses it, since its connection predates the last registration (reference-impl/controller/registrations.ts).
+  Refuses it, since the master's registration gave the set a new epoch (reference-impl/controller/requests/broker-ids.ts).
 cause: >-
   The controller compares only the epochs, and a quick restart changes neither.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/ReplicasInfoManager.java]

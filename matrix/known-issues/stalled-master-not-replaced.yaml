@@ -12,6 +12,8 @@ source:
   - org.apache.rocketmq.controller.impl.heartbeat.DefaultBrokerHeartbeatManager#scanNotActiveBroker
 avoid:
   text: Monitor FLUSH_DISK_TIMEOUT, and stop the master or run mqadmin electMaster.
+ownServer: >-
+  Stops its heartbeats when no flush completes for syncFlushTimeout (reference-impl/broker/role/flush-watch.ts).
 cause: >-
   Controllers replace a master only when its heartbeats stop. Heartbeats do not depend on the disk.
 upstream: 6468

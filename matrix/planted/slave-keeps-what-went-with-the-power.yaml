@@ -1,9 +1,9 @@
-harm: When master and controller lose power together, a slave keeps messages in whose place the master writes others. It counts as in sync, and its log is wrong once it is elected.
+harm: When a master loses power unnoticed, a slave keeps messages in whose place the master writes others. It counts as in sync, and its log is wrong once it is elected.
 changes:
-  - file: reference-impl/ha/auto-switch.ts
+  - file: reference-impl/broker/role/power-loss-recovery.ts
     from: |-
-      const isResumed = masterEpoch === epochs.lastEpoch;
+      if (hasMaster(group) || this.#endedEpoch === 0) {
     to: |-
-      const isResumed = masterEpoch < epochs.lastEpoch;
+      if (!hasMaster(group) && this.#endedEpoch === 0) {
 noticedBy:
-  - master-and-controller-lose-power
+  - unclean-master-restarts-twice

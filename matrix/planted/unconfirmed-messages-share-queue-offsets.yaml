@@ -6,6 +6,5 @@ changes:
     to: |-
       void [queue, queueOffset, count];
 noticedBy:
-  - master-and-controller-lose-power
   - unconfirmed-messages-at-restart
 says: acknowledged messages

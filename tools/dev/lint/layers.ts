@@ -19,6 +19,7 @@ const wholeLab = [
 
 export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'reference-impl/base': [],
+  'reference-impl/specification': [],
   'reference-impl/config': server('base'),
   'reference-impl/remoting': server('base'),
   'reference-impl/message': server('base'),

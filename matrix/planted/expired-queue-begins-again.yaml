@@ -1,0 +1,9 @@
+harm: A new replica starts a queue whose messages have expired at offset 0, and consumers skip its next messages.
+changes:
+  - file: reference-impl/broker/slave/metadata-copy.ts
+    from: |-
+      adoptQueueEnds(readQueueEnds(queueEnds))
+    to: |-
+      adoptQueueEnds([])
+noticedBy:
+  - consumer-of-expired-queue

@@ -1,0 +1,40 @@
+import { Then, When } from '@cucumber/cucumber';
+import { LateProposal } from '../tools/lab/actions/faults/late-proposal.ts';
+import { awaitWritesOrNoMaster } from '../tools/lab/actions/faults/optional-master.ts';
+import { assertDeliversFrom } from '../tools/lab/assertions/replication/resumed-consumer.ts';
+import { serversOf } from '../tools/lab/trial/who.ts';
+import { after, afterTraffic } from './support/after.ts';
+import { faultOf, traits } from './support/traits.ts';
+import type { SwitchlabWorld } from './support/world.ts';
+
+When(
+  'the connection that carries the next proposal of {who} will be late',
+  traits((who: string) => faultOf('late-connection', who)),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const server of await serversOf(this.trial, who)) await this.trial.with(LateProposal).arm(server);
+  },
+);
+
+When('that proposal is under way', async function (this: SwitchlabWorld) {
+  await this.trial.with(LateProposal).awaitHeld();
+});
+
+When('the late connection is delivered', async function (this: SwitchlabWorld) {
+  await this.trial.with(LateProposal).deliver();
+});
+
+When(
+  '{who} writes {int} KiB, or declines to lead',
+  afterTraffic,
+  async function (this: SwitchlabWorld, who: string, size: number) {
+    for (const server of await serversOf(this.trial, who)) await awaitWritesOrNoMaster(this.trial, server, size * 1024);
+  },
+);
+
+Then(
+  'a consumer that continues at offset {int} gets {int} direct messages',
+  after('the master is sent direct messages'),
+  async function (this: SwitchlabWorld, queueOffset: number, count: number) {
+    await assertDeliversFrom(this.trial, queueOffset, count);
+  },
+);

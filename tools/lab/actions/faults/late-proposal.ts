@@ -1,0 +1,43 @@
+import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
+import { Inconclusive, ScenarioError } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Link } from '../../network/link.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** Delays the one connection on which a master proposes its next SyncStateSet. */
+export class LateProposal {
+  readonly #trial: Trial;
+  readonly #delayed: { readonly link: Link; readonly connection: { readonly isHeld: boolean } }[] = [];
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Closes the broker's open connections to the controllers, so a running master would be replaced. */
+  async arm(broker: PlannedServer): Promise<void> {
+    const { cluster } = this.#trial;
+    for (const controller of cluster.running('controller')) {
+      const link = cluster.link(broker.name, controller.name);
+      this.#delayed.push({
+        link,
+        connection: await link.delayOneConnection(RequestCode.CONTROLLER_ALTER_SYNC_STATE_SET),
+      });
+    }
+  }
+
+  async awaitHeld(): Promise<void> {
+    await until('the master sends a proposal', () => this.#isHeld(), Boolean, this.#trial.within('online'));
+  }
+
+  async deliver(): Promise<void> {
+    if (!this.#isHeld()) throw new Inconclusive('No proposal was sent, so no connection was late.');
+    for (const { link } of this.#delayed.splice(0)) await link.heal();
+  }
+
+  #isHeld(): boolean {
+    if (this.#delayed.length === 0)
+      throw new ScenarioError('First use the step "the connection that carries the next proposal of … will be late".');
+    return this.#delayed.some(({ connection }) => connection.isHeld);
+  }
+}

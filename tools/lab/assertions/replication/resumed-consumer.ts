@@ -1,0 +1,26 @@
+import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { addressOf } from '../../cluster/plan-servers.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { singleQueueTopic as topic } from './copied-queue.ts';
+
+/** Asserts that the master has exactly `count` direct messages from `queueOffset` on. */
+export async function assertDeliversFrom(trial: Trial, queueOffset: number, count: number): Promise<void> {
+  const request = {
+    consumerGroup: TOOLS_CONSUMER,
+    topic,
+    queueId: 0,
+    subscription: '*',
+    maxMsgNums: 32,
+    suspendTimeoutMillis: 0,
+  };
+  const master = addressOf(await trial.master());
+  let found = 0;
+  while (found <= count) {
+    const { messages } = await trial.operator.pull(master, { ...request, queueOffset: queueOffset + found });
+    if (messages.length === 0) break;
+    found += messages.length;
+  }
+  if (found !== count)
+    throw new ConditionFailure(`The consumer got ${found} of ${count} messages.`, { id: 'consumer-continues' });
+}
