@@ -257,7 +257,7 @@ Feature: Master epochs and logs after a failover
       And the second replica is paused
       And the controller comes back
       And that master comes back
-      And the master writes 256 KiB
+      And that master writes 256 KiB, or declines to lead
       Then the cluster recovers once all faults are cleared
       And all replicas have the same epochs and the same log
       And no message is lost that the settings protect

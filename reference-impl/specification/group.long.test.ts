@@ -12,7 +12,14 @@ const three = { REPLICAS: 3, MESSAGES: 1, EPOCHS: 2, KILLS: 0, POWER_LOSSES: 1 }
 const threeWithTwoMessages = { ...three, MESSAGES: 2, EPOCHS: 1 };
 
 /** Each rule, with bounds within which it is needed. */
-const rules = { WAIT: pair, CATCH_UP: pair, ASK_ALL: pair, END_EPOCH: threeWithTwoMessages, FLUSH_ALONE: pair, RENEW_SET: pair };
+const rules = {
+  WAIT: pair,
+  CATCH_UP: pair,
+  ASK_ALL: pair,
+  END_EPOCH: threeWithTwoMessages,
+  FLUSH_ALONE: pair,
+  RENEW_SET: pair,
+};
 const allRules = Object.fromEntries(Object.keys(rules).map((rule) => [rule, 1]));
 
 const isMissing = (program: string) => spawnSync(program, ['-V']).error !== undefined;
@@ -42,7 +49,9 @@ function counterexample(t: TestContext, defines: Defines): string | null {
   const output = run('./pan', '-E', '-n', '-w23');
   assert.doesNotMatch(output, /invalid array/);
   if (output.includes('assertion violated'))
-    return run('spin', ...options, '-T', '-t', 'group.pml').match(/^(?:\d (?!processes)|the set).*/gm)!.join('; ');
+    return run('spin', ...options, '-T', '-t', 'group.pml')
+      .match(/^(?:\d (?!processes)|the set).*/gm)!
+      .join('; ');
   assert.match(output, /errors: 0/);
   assert.doesNotMatch(output, /not completed|too small/);
   t.diagnostic(/\S+ states, stored/.exec(output)![0]);
