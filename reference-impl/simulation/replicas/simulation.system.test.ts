@@ -16,6 +16,8 @@ test(`${schedules} schedules of failovers, crashes and partitions lose no messag
     acknowledged: 0,
     timers: 0,
     popped: 0,
+    resumedWithOneDown: 0,
+    losslessSchedulesWithAsyncPowerLoss: 0,
   };
   const names = Object.keys(counts) as (keyof typeof counts)[];
   // Any change to the server changes what a seed does, so run up to 20 more schedules until every kind of fault has

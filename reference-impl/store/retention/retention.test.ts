@@ -136,6 +136,7 @@ test('queues, key index and reads reflect deleted segments, including after a re
     assert.deepEqual([store.minOffsetInQueue('TopicB', 0), store.maxOffsetInQueue('TopicB', 0)], [1, 1]);
     assert.equal(store.queryByKey('TopicA', 'k1', 1, 0, Infinity).length, 0);
     assert.equal(store.queryByKey('TopicA', 'k59', 1, 0, Infinity).length, 1);
+    assert.equal(store.lookMessage(0), null);
     assert.equal(store.lookMessage(40), null);
   };
   check(lab);
