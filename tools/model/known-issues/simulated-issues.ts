@@ -1,7 +1,6 @@
 // How issues show in a simulation. `matrix/simulated-issues` has one file for each.
 import { globSync } from 'node:fs';
 import path from 'node:path';
-import { satisfies } from 'semver';
 import { z } from 'zod';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { text } from '../../base/input/settings-file.ts';
@@ -46,6 +45,6 @@ export function simulatedIssuesOf(release: string, ruledOut: readonly string[]):
   const isOfRelease = ({ id, unconfirmed }: SimulatedIssue) =>
     unconfirmed === undefined
       ? knownIssues().some((one) => one.id === id && releaseMayHaveIssue(release, one))
-      : satisfies(release, unconfirmed.affected);
+      : releaseMayHaveIssue(release, { affected: unconfirmed.affected, fixed: null });
   return simulatedIssues().filter((issue) => isOfRelease(issue) && !ruledOut.includes(issue.id));
 }

@@ -17,6 +17,11 @@ import {
   standingsOf,
 } from './standing.ts';
 
+/** How much timing can change a loss that a known issue or the settings explain. Published runs of one scenario differ up to 90 times. */
+const timingFactor = 100;
+/** A baseline without an allowed loss counts as having this one, because such a loss needs messages in flight. */
+const allowedLeast = 10;
+
 /** The results with which a run is compared. */
 export interface Baseline extends Pick<PublishedRelease, 'release' | 'standings'> {
   /** The name of the user's run, if the results are not published ones. */
@@ -74,6 +79,8 @@ export function changeOf(
   const current = decided.filter(({ hash }) => hash === now.hash || now.hash === undefined);
   const earlier = current.length > 0 ? current : decided.filter(({ hash }) => hash === undefined);
   if (before === undefined || earlier.length === 0 || !isDecided(now)) return 'not-compared';
+  const allowed = Math.max(allowedLeast, ...earlier.map((one) => one.allowed ?? 0));
+  if ((now.allowed ?? 0) > timingFactor * allowed) return 'new-failure';
   if (!hasFailed(now)) {
     if (!earlier.some(hasFailed)) return 'unchanged';
     // A failure in an ending counts as fixed only if this run had the same ending.
@@ -113,7 +120,10 @@ function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): P
   const isKnown =
     now.verdict === 'deviates' && now.issues?.every((id) => losing.some(({ issues }) => issues?.includes(id)));
   return (now.losses as LossPart[]).map((part) => {
-    if (isLossAmong(isKnown ? { ...part, count: 0 } : part, parts)) return 'unchanged';
+    const isAmong = (some: readonly LossPart[]) => isLossAmong(part, some, isKnown ? timingFactor : undefined);
+    // A loss without a count cannot show that an unexplained one has not grown.
+    const hasSize = isKnown || part.count === undefined || isAmong(parts.filter(({ count }) => count !== undefined));
+    if (isAmong(parts)) return hasSize ? 'unchanged' : 'not-compared';
     // Old results do not say where a loss was, or how large.
     const isUndescribed = losing.every(({ losses }) => losses === undefined) && losing.length > 0;
     const isUntried = part.ending !== undefined && earlier.every(({ ending }) => ending !== part.ending);

@@ -89,7 +89,11 @@ export function endingOf({ observations }: Pick<ScenarioResult, 'observations'>)
 }
 
 /** Whether an earlier loss was of the same kind, in the same phase, and not much smaller. */
-export function isLossAmong({ kind, count = 0, step, ending }: LossPart, earlier: readonly LossPart[]): boolean {
+export function isLossAmong(
+  { kind, count = 0, step, ending }: LossPart,
+  earlier: readonly LossPart[],
+  factor = growthFactor,
+): boolean {
   const similar = earlier.filter(
     (one) =>
       one.kind === kind &&
@@ -99,7 +103,7 @@ export function isLossAmong({ kind, count = 0, step, ending }: LossPart, earlier
       (one.step === undefined || step === undefined || one.step === step),
   );
   // An earlier loss without a count does not lift the limit that a counted one sets.
-  const limits = similar.flatMap((one) => (one.count === undefined ? [] : growthFactor * one.count + growthMargin));
+  const limits = similar.flatMap((one) => (one.count === undefined ? [] : factor * one.count + growthMargin));
   return limits.length === 0 ? similar.length > 0 : count <= Math.max(...limits);
 }
 
