@@ -5,6 +5,8 @@ import { measureSpeed } from '../tools/lab/actions/clients/sending-speed.ts';
 import { assertProtectedMessagesKept } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
 import { afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
+import { GroupCheck } from '../tools/lab/assertions/group/group-check.ts';
+import { lastingFaultsStep } from '../tools/lab/actions/faults/recovery-check.ts';
 
 When('the scenario waits until {event}', async function (this: SwitchlabWorld, event: string) {
   await awaitEvent(this.trial, event, this.previousStepMs);
@@ -17,6 +19,10 @@ When(
     await awaitAcknowledgements(this.trial, count);
   },
 );
+
+When(lastingFaultsStep, async function (this: SwitchlabWorld) {
+  await this.trial.with(GroupCheck).outlastFaults();
+});
 
 Then('the cluster recovers once all faults are cleared', afterTraffic, async function (this: SwitchlabWorld) {
   await healEverything(this.trial);

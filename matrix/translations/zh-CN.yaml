@@ -2157,6 +2157,8 @@
   "你的消息：{1} 的 CommitLog 共 {0} 字节，{2} 的 Master 有其中的前 {3} 字节{4}。"
 ", because this plan starts with empty stores":
   "，因为本方案从空的存储目录开始"
+"Required checks had no evidence: {0}.":
+  "以下必需的检查没有证据：{0}。"
 "Failed check {0}: {1}":
   "未通过的检查 {0}：{1}"
 "step {0} of {1}":

@@ -3,15 +3,16 @@ import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
-import { reusedBrokerIds } from './broker-ids.ts';
-import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from './elected-sets.ts';
 import { DiscardedLogDetector } from './kept-logs.ts';
-import { type MetadataChange, allowedValues } from './changes/operator-changes.ts';
 import { routeGaps, routeGapViolations } from './route-gaps.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import type { Timed } from '../judge/history/events.ts';
+import { reusedBrokerIds } from '../judge/invariants/broker-ids.ts';
+import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from '../judge/invariants/elections.ts';
+import { allowedValues, type MetadataChange } from '../judge/tables.ts';
+import { judgeProbe } from '../judge/probes.ts';
 
 const group = 'broker-a';
 const [first, second] = ['broker-a-0', 'broker-a-1'] as const;
@@ -122,13 +123,13 @@ test('a commit log counts as discarded when its first file is recreated under th
   const logs = new DiscardedLogDetector();
   logs.record([owner]);
   writeFileSync(file, 'ab');
-  assert.deepEqual(logs.replaced([owner]), []);
+  assert.deepEqual(judgeProbe(logs.replaced([owner])).violations, []);
   writeFileSync(`${file}-new`, 'ab');
   rmSync(file);
   renameSync(`${file}-new`, file);
-  assert.equal(logs.replaced([owner]).length, 1);
+  assert.equal(judgeProbe(logs.replaced([owner])).violations.length, 1);
   renameSync(file, path.join(owner.commitLog, '00000000000000001024'));
-  assert.deepEqual(logs.replaced([owner]), []);
+  assert.deepEqual(judgeProbe(logs.replaced([owner])).violations, []);
 });
 
 test('a commit log whose first file is being deleted is recorded at the next poll', async () => {
@@ -142,7 +143,7 @@ test('a commit log whose first file is being deleted is recorded at the next pol
   rmSync(file);
   writeFileSync(file, 'a');
   logs.record([owner]);
-  assert.deepEqual(logs.replaced([owner]), []);
+  assert.deepEqual(judgeProbe(logs.replaced([owner])).violations, []);
 });
 
 test('an exited broker in the SyncStateSet after an election, and a flapping SyncStateSet, are violations', () => {

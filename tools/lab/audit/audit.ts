@@ -2,12 +2,10 @@ import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { SurvivingCopies } from '../assertions/messages/surviving-copies.ts';
 import { isGrave } from '../judge/checks.ts';
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
+import type { Violation } from '../judge/history/ledger.ts';
 import { faultFreePeriodsOf } from '../assertions/messages/fault-free-periods.ts';
-import { whyCopyIsRefused } from '../assertions/metadata/copy-permission.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
-import { epochViolations } from '../assertions/roles/masters.ts';
 import { awaitCaughtUp, logFolder } from '../assertions/replication/replica-logs.ts';
 import { ConditionFailure, ignoreUnlessLabBug, type Inconclusive, NotYet } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -15,16 +13,13 @@ import { assertNoViolations, causedBy } from '../run/violations.ts';
 import { type AssignedEnding, type Ending, endings } from '../settings/endings.ts';
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './audit-phase.ts';
-import { reusedBrokerIds } from './broker-ids.ts';
 import { EndingMessages } from './ending-messages.ts';
 import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
-import { KnownFindings } from './known-findings.ts';
+import { KnownFindings, notingIssues } from './known-findings.ts';
 import { type AvoidsTrigger, noteLeftOut } from './loss-triggers.ts';
 import { auditNotes } from './notes.ts';
-import { flushedByMs } from './offset-flush.ts';
 import { ScenarioMessages } from './scenario-messages.ts';
 import { OperatorChanges } from './changes/operator-changes.ts';
-import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from './elected-sets.ts';
 import { checkLookupById } from './found-by-id.ts';
 import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { checkLookupByTime } from './found-by-time.ts';
@@ -43,9 +38,13 @@ import { wrongRoutes } from './listed-routes.ts';
 import { checkLongPollWakeup } from './long-polling.ts';
 import type { FailedStep } from '../judge/credit/credit.ts';
 import type { KnownLosses } from './known-losses.ts';
+import { flushedByMs } from '../judge/invariants/offset-flush.ts';
+import { GroupCheck, watchedGroup } from '../assertions/group/group-check.ts';
+import type { Probe } from '../judge/probes.ts';
+import { compareReplicas } from '../assertions/replication/replica-comparison.ts';
+import { lostChanges } from './changes/lost-changes.ts';
+import { roleAndFault } from '../cluster/fault-list.ts';
 
-/** An Apache RocketMQ slave briefly lacks entries of a metadata table while it copies the table. */
-const copyingMs = 1_000;
 /** A master that responds sooner than this has waited for its slaves. After this time it may have given up on one. */
 const slaveAnswerMs = 900;
 
@@ -69,7 +68,7 @@ export class Audit {
     this.#known = new KnownFindings({
       brokers,
       evidenceFolder: trial.options.evidenceFolder,
-      onIssue: ({ id, title }) => trial.observe(auditNotes.knownIssue, id, `known issue of this release: ${title}`),
+      onIssue: notingIssues(trial.observe),
     });
     this.#changes = new OperatorChanges({
       observer: trial.cluster.observer,
@@ -94,11 +93,16 @@ export class Audit {
    */
   async check(assigned: readonly AssignedEnding[] | null): Promise<void> {
     const { hasTraffic } = this.#trial;
-    const lasting = [...this.#inHistory, ...this.#logs.replaced(this.#logOwners), ...this.#stolenQueues];
+    const lasting = [
+      ...this.#inHistory(),
+      ...this.#judged(this.#logs.replaced(this.#logOwners)),
+      ...this.#stolenQueues,
+    ];
     if (!hasTraffic || !(await this.#isServed())) {
       if (hasTraffic) this.#skips(assigned, 'no master is running');
       this.#assertNone(lasting);
-      return await this.#checkAfterRecovery();
+      await this.#checkAfterRecovery();
+      return await this.#compareReplicas();
     }
     this.#assertNone(await this.#remainingLosses(true));
     const { failureReason: unmade } = this.#changes;
@@ -108,7 +112,7 @@ export class Audit {
     const now = await Promise.all([
       this.#forgotten(),
       wrongRoutes(this.#trial),
-      checkLongPollWakeup(operator, group, address),
+      checkLongPollWakeup(operator, group, address).then(this.#judged),
       ...(this.#readsRaftLogs() ? [divergentControllers(this.#trial)] : []),
       ...((await this.#hasTopic(address))
         ? [
@@ -116,7 +120,7 @@ export class Audit {
             checkLookupById(this.#trial),
             checkSlaveQueueEnds(this.#trial),
             checkLookupByTime(this.#trial, address),
-            checkChangedFilter(this.#trial, address),
+            checkChangedFilter(this.#trial, address).then(this.#judged),
           ]
         : []),
     ]);
@@ -134,7 +138,13 @@ export class Audit {
     if (found === null) this.#leavesOut(auditNotes.unreadMessages);
     const others = [...this.#trial.with(EndingMessages).losses, ...(await this.#remainingLosses(false))];
     const conflicts = this.#trial.hasTraffic && this.#readsRaftLogs() ? await conflictingControllers(this.#trial) : [];
-    const all = [...(found?.violations ?? []), ...conflicts, ...others, ...this.#inHistory, ...this.#stolenQueues];
+    const all = [
+      ...(found?.violations ?? []),
+      ...conflicts,
+      ...others,
+      ...this.#inHistory(true),
+      ...this.#stolenQueues,
+    ];
     this.#assertNone(all.filter((one) => isGrave(one) && !this.#reported.has(one.text)));
   }
 
@@ -193,13 +203,17 @@ export class Audit {
   }
 
   async #end(assigned: readonly AssignedEnding[] | null): Promise<void> {
-    if (assigned === null) return this.#leavesOut('a restart of all servers, and further failovers');
+    if (assigned === null) {
+      this.#leavesOut('a restart of all servers, and further failovers');
+      return await this.#compareReplicas();
+    }
     // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not come back.
     if (this.#trial.epochsSinceMs > 0) return this.#skips(assigned, 'the controllers lost all of their data');
     if (this.#isRemoved) return this.#skips(assigned, 'a replica was removed from the group');
     await inAuditPhase('all servers are running again', async () => {
       await this.#heal();
       await this.#assertMessagesKept();
+      await this.#compareReplicas();
       if (assigned.length === 0) return;
       await this.#changes.restore();
       this.#assertNone(await this.#forgotten());
@@ -225,12 +239,12 @@ export class Audit {
         ending === 'succession'
           ? await failOverTwice(this.#trial, this.#avoids)
           : await this.#restart(ending, assigned.awaitsOffsetFlush);
-      await this.#assertMessagesKept([...this.#inHistory, ...found, ...(await this.#forgotten())], ending);
+      await this.#assertMessagesKept([...this.#inHistory(), ...found, ...(await this.#forgotten())], ending);
     });
     if (ending === 'succession') return;
     await inAuditPhase('the master is lost after a restart of all servers', async () => {
       const found = await loseRestartedMaster(this.#trial, this.#avoids);
-      await this.#assertMessagesKept([...this.#inHistory, ...found], ending);
+      await this.#assertMessagesKept([...this.#inHistory(), ...found], ending);
     });
   }
 
@@ -328,7 +342,7 @@ export class Audit {
   explainFailure(thrown: unknown): unknown {
     if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
     try {
-      const earlier = this.#inHistory;
+      const earlier = this.#inHistory(true);
       for (const { text } of earlier) this.#reported.add(text);
       assertNoViolations(earlier, this.#trial.options.evidenceFolder);
       return thrown;
@@ -337,43 +351,33 @@ export class Audit {
     }
   }
 
-  /**
-   * Returns the operator's changes that brokers have lost. Returns none if the master denies its slaves access, which
-   * one scenario arranges.
-   */
-  async #forgotten(): Promise<Violation[]> {
-    let found = await this.#changes.lostChanges();
-    if (found.length === 0 || (await whyCopyIsRefused(this.#trial)) !== null) return [];
-    const look = async () => (found = await this.#changes.lostChanges());
-    const isNone = (forgotten: readonly Violation[]) => this.#known.unexplained(forgotten).length === 0;
-    // A timeout is not an error here: the caller reports whatever is still missing.
-    await until('metadata tables are complete', look, isNone, { deadlineMs: copyingMs }).catch(ignoreUnlessLabBug);
-    return found;
+  #forgotten(): Promise<readonly Violation[]> {
+    return lostChanges(this.#trial, this.#changes, this.#known);
   }
 
-  get #inHistory(): Violation[] {
-    const { cluster, group, replicas, epochsSinceMs, isElected } = this.#trial;
-    const { history } = cluster.observer;
-    const names = replicas.map(({ name }) => name);
-    return [
-      ...(isElected ? epochViolations(this.#trial) : []),
-      ...deadBrokersInSyncStateSet(history, group),
-      ...flappingSyncStateSet(history, group),
-      ...flappingMaster(history, group),
-      ...reusedBrokerIds(history, names, group, epochsSinceMs),
-      ...routeGapViolations(history, Date.now()),
-    ];
+  /** A failure may have stopped the group or damaged a replica, so neither is judged after one. */
+  get #hasFailed(): boolean {
+    return this.knownLosses.failedStep !== undefined || this.knownLosses.setAside.length > 0;
   }
 
-  get #stolenQueues(): Violation[] {
-    const { hasTraffic } = this.#trial;
-    const stolen = hasTraffic ? this.#trial.traffic.stolenQueues : [];
-    return violationsOf(
-      'queue-lock',
-      stolen,
-      'queues were assigned to a consumer while an orderly consumer held their lock',
-    );
+  async #compareReplicas(): Promise<void> {
+    if (this.#hasFailed || this.#trial.activities.length === 0) return;
+    const after = this.#trial.faults.all.map(roleAndFault).join(', ');
+    const { violations, overload } = await compareReplicas(watchedGroup(this.#trial), after);
+    this.#assertNone(violations, undefined, overload);
   }
+
+  #inHistory(mayHaveFailed = this.#hasFailed): Violation[] {
+    const check = this.#trial.with(GroupCheck);
+    const gaps = routeGapViolations(this.#trial.cluster.observer.history, Date.now());
+    return [...(mayHaveFailed ? check.elections() : check.timeline()), ...gaps];
+  }
+
+  get #stolenQueues(): readonly Violation[] {
+    return this.#trial.hasTraffic ? this.#judged(this.#trial.traffic.queueLocks) : [];
+  }
+
+  readonly #judged = (probe: Probe): readonly Violation[] => this.#trial.history.record(probe).violations;
 
   /** The brokers whose commit log exists on disk and was not wiped by a step. */
   get #logOwners(): LogOwner[] {

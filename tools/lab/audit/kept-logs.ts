@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { segmentFiles } from '../traffic/commit-log.ts';
+import { type Probe, probeOf } from '../judge/probes.ts';
 
 export interface LogOwner {
   readonly name: string;
@@ -28,13 +28,17 @@ export class DiscardedLogDetector {
     }
   }
 
-  replaced(owners: readonly LogOwner[]): Violation[] {
+  replaced(owners: readonly LogOwner[]): Probe {
     const again = owners.flatMap(({ name, commitLog }) => {
       const [before, now] = [this.#first.get(name), firstFileOf(commitLog)];
       const isReplaced = before !== undefined && now?.file === before.file && now.identity !== before.identity;
       return isReplaced ? [{ broker: name, file: path.basename(now.file) }] : [];
     });
-    return violationsOf('log-kept', again, 'brokers discarded their whole log and copied it again');
+    return probeOf(
+      'log-files',
+      owners.some(({ name }) => this.#first.has(name)),
+      again,
+    );
   }
 }
 

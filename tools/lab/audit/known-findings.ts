@@ -14,6 +14,8 @@ import type { Ending } from '../settings/endings.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
 import { readProcesses } from './process-files.ts';
 import { KnownLosses } from './known-losses.ts';
+import type { Observe } from '../trial/trial.ts';
+import { auditNotes } from './notes.ts';
 
 export interface KnownFindingsOptions {
   /** The target of each broker, before and after an upgrade. */
@@ -88,4 +90,9 @@ export class KnownFindings {
     };
     return this.#issues.find((issue) => issue.audit?.findings?.some((finding) => matches(issue, finding)));
   }
+}
+
+/** Adds each recognized issue to the report, which then does not hold its violations against the scenario. */
+export function notingIssues(observe: Observe): (issue: KnownIssue) => void {
+  return ({ id, title }) => observe(auditNotes.knownIssue, id, `known issue of this release: ${title}`);
 }

@@ -6,6 +6,7 @@ import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixt
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { checkLongPollWakeup } from './long-polling.ts';
+import { judgeProbe, probeOf } from '../judge/probes.ts';
 
 test('the held-pull check passes if the broker wakes a long poll at once, and fails if the response is late', async () => {
   await using broker = await startTestBroker('new');
@@ -13,7 +14,7 @@ test('the held-pull check passes if the broker wakes a long poll at once, and fa
   await using operator = createOperator(client);
   const topic = { topicName: changedTopic, readQueueNums: 2, writeQueueNums: 2, perm: 6 };
   await operator.createTopic(broker.address, topic);
-  assert.deepEqual(await checkLongPollWakeup(operator, 'broker-a', broker.address), []);
+  assert.deepEqual(await checkLongPollWakeup(operator, 'broker-a', broker.address), probeOf('long-poll', true));
   // Simulates a broker that does not wake suspended pulls when a message arrives.
   const late: Operator['pull'] = async (address, request) => {
     const answer = await operator.pull(address, { ...request, suspendTimeoutMillis: 0 });
@@ -22,7 +23,7 @@ test('the held-pull check passes if the broker wakes a long poll at once, and fa
   };
   const found = await checkLongPollWakeup({ ...operator, pull: late }, 'broker-a', broker.address);
   assert.deepEqual(
-    found.map(({ check, rows }) => [check, rows.length]),
+    judgeProbe(found).violations.map(({ check, rows }) => [check, rows.length]),
     [['held-pull', 3]],
   );
 });

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { changedTopic } from './changes/changed-entries.ts';
+import { type Probe, probeOf } from '../judge/probes.ts';
 
 /** No other check sends to this queue. */
 const queueId = 1;
@@ -17,10 +17,10 @@ const lookMs = 100;
 const tries = 3;
 
 /** Checks that the master wakes a long-polling consumer as soon as a new message is readable. */
-export async function checkLongPollWakeup(operator: Operator, group: string, address: string): Promise<Violation[]> {
+export async function checkLongPollWakeup(operator: Operator, group: string, address: string): Promise<Probe> {
   const stats = await operator.topicStats(address, changedTopic).catch(() => []);
   const queue = stats.find((one) => one.queue.queueId === queueId);
-  if (queue === undefined) return [];
+  if (queue === undefined) return probeOf('long-poll', false);
   const late: object[] = [];
   for (let queueOffset = queue.maxOffset; late.length < tries; queueOffset++) {
     const place = { consumerGroup: 'CG_waiting', topic: changedTopic, queueId, queueOffset, maxMsgNums: 1 };
@@ -35,17 +35,13 @@ export async function checkLongPollWakeup(operator: Operator, group: string, add
       .send(address, 'PG_waking', target, { body: Buffer.from('wakes who waits') })
       .catch(() => null);
     // Some scenarios end with a group that refuses writes, or that waits for a hung slave.
-    if (sent?.outcome.kind !== 'SEND_OK') return [];
+    if (sent?.outcome.kind !== 'SEND_OK') return probeOf('long-poll', false);
     const pause = () => Promise.race([waiting.catch(() => undefined), delay(lookMs)]);
     for (let readable = 0; readable < looks && !seen.isAnswered; await pause())
       if ((await read(0)).messages.length > 0) readable++;
-    if (seen.isAnswered) return [];
+    if (seen.isAnswered) return probeOf('long-poll', true);
     late.push({ address, queueId, queueOffset });
     await waiting.catch(() => undefined);
   }
-  return violationsOf(
-    'held-pull',
-    late,
-    'messages did not reach a long-polling consumer, although other consumers could read them',
-  );
+  return probeOf('long-poll', true, late);
 }

@@ -13,6 +13,7 @@ import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { Poller, type PollerOptions } from './poller.ts';
 import { takeSnapshot } from './take-snapshot.ts';
 import type { Timed, RouteEvent } from '../judge/history/events.ts';
+import { masterObservations } from '../judge/history/master-terms.ts';
 
 export type GroupView = Omit<Listing, 'brokers'>;
 
@@ -107,12 +108,8 @@ export class Observer implements AsyncDisposable {
     await this.#poller.pollAll();
   }
 
-  /**
-   * Every reported pair of master and epoch: from each controller separately, even a partitioned one, and from each
-   * replica about itself.
-   */
   observations(group: string): MasterObservation[] {
-    return this.history.flatMap((event) => observationOf(event, group));
+    return masterObservations(this.history, group);
   }
 
   lastListed(group: string): string | null {
@@ -165,13 +162,4 @@ export class Observer implements AsyncDisposable {
     }
     return await Promise.all(running.map(request));
   }
-}
-
-function observationOf(event: Timed, group: string): MasterObservation[] {
-  const row = { brokerName: group, seenMs: event.atMs };
-  if (event.kind === 'record' && event.group === group && event.master !== null)
-    return [{ ...row, masterEpoch: event.masterEpoch, masterAddress: event.master, source: event.controller }];
-  if (event.kind === 'claim' && event.group === group)
-    return [{ ...row, masterEpoch: event.masterEpoch, masterAddress: event.broker, source: event.broker }];
-  return [];
 }

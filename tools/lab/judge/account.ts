@@ -1,4 +1,5 @@
 import type { Violation } from './history/ledger.ts';
+import type { Check } from './checks.ts';
 
 /**
  * What can become of an acknowledged message.
@@ -27,9 +28,13 @@ export type Fate =
 export interface Judgement {
   readonly fates: ReadonlyMap<string, Fate>;
   readonly violations: readonly Violation[];
+  /** The checks for which the reading had something to examine. */
+  readonly checked: readonly Check[];
+  /** The keys of the messages that are stored in their topic more than once. */
+  readonly duplicates?: ReadonlySet<string>;
   /** A replica that the check needed did not answer. No later check makes up for that. */
   readonly lacksAnswer?: boolean;
-  /** The keys of the protected messages that are missing, and may yet arrive. */
+  /** The keys of the protected messages that are missing, and may yet arrive. For a timeline, what has yet to make progress. */
   readonly awaited?: readonly string[];
   /** The keys that it reports, or accepts as lost. */
   readonly settles?: readonly string[];
@@ -41,10 +46,12 @@ export function absentKeys({ fates }: Judgement): Set<string> {
 }
 
 export type MessageAccount = Readonly<Record<MessageClass | 'acknowledged', number>> & {
+  /** How many were stored in their topic more than once. Absent if none was. */
+  readonly duplicated?: number;
   readonly allowances: readonly (LossEvent & { readonly count: number; readonly survivor?: string })[];
 };
 
-export function accountOf(acknowledged: number, fates: ReadonlyMap<string, Fate>): MessageAccount {
+export function accountOf(acknowledged: number, fates: ReadonlyMap<string, Fate>, duplicated = 0): MessageAccount {
   const counts = { found: 0, lost: 0, allowed: 0, deleted: 0, unchecked: 0 };
   for (const fate of fates.values()) counts[fate.class]++;
   const allowed = [...fates.values()].filter((fate) => fate.class === 'allowed');
@@ -53,7 +60,7 @@ export function accountOf(acknowledged: number, fates: ReadonlyMap<string, Fate>
     const { by, survivor } = same[0]!;
     return { event: by.event, broker: by.broker, atMs: by.atMs, count: same.length, ...(survivor && { survivor }) };
   });
-  return { acknowledged, ...counts, allowances };
+  return { acknowledged, ...counts, ...(duplicated > 0 && { duplicated }), allowances };
 }
 
 /** False if a check judged a message that no sender recorded. */

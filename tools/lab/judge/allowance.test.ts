@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { allFaultNames, faults } from '../faults/faults.ts';
-import { allAck, begins, failover, fault, first, record, second } from './history/timeline.fixture.ts';
+import { allAck, begins, failover, fault, first, record, second, unclean } from './history/timeline.fixture.ts';
 import { classify } from './classify.ts';
 import { endsProcess, type Timed } from './history/events.ts';
 import type { GroupEvidence } from './history/reading.ts';
@@ -128,5 +128,70 @@ test('the judge knows which faults end a process', () => {
   assert.deepEqual(
     allFaultNames.filter(endsProcess),
     allFaultNames.filter((name) => faults[name].endsProcess),
+  );
+});
+
+const withControllers = (controller: Settings, settings: Settings, ...names: string[]): Partial<GroupEvidence> => ({
+  brokers: new Map(names.map((name) => [name, name])),
+  durability: {
+    group: 'broker-a',
+    brokers: new Map(names.map((name) => [name, [settings]])),
+    controllers: [controller],
+    lagMs: 2_000,
+  },
+});
+
+test('the election of an outsider allows the loss of old messages only with enableElectUncleanMaster', () => {
+  const events = [record(5_000, first, 1, first), ...kill];
+  assert.equal(classOf(10_000, events), 'lost');
+  assert.equal(classOf(10_000, events, {}, withControllers(unclean, {}, first, second)), 'allowed');
+});
+
+test('with fixed roles, a slave that the master waited for must keep a message through the master’s power loss', () => {
+  const lossWith = (settings: Settings, history = powerLoss) =>
+    classOf(95_000, [], {}, { history, ...copyOn(second), ...withControllers({}, settings, first, second) });
+  const synchronous = { brokerRole: 'SYNC_MASTER', inSyncReplicas: 2 };
+  assert.equal(lossWith({ inSyncReplicas: 2 }), 'lost, discarded');
+  assert.equal(lossWith(synchronous), 'lost, discarded');
+  assert.equal(lossWith(synchronous, [...powerLoss, ...fault(second, 'power-loss')]), 'allowed');
+  assert.equal(lossWith({ ...synchronous, brokerRole: 'ASYNC_MASTER' }), 'allowed');
+  assert.equal(lossWith({ ...synchronous, enableAutoInSyncReplicas: true }), 'allowed');
+});
+
+test('with inSyncReplicas=2 of three, a failover may lose a message only while a slave is down', () => {
+  const switched = [record(1, first, 1, first, second, third), failover];
+  assert.equal(classOf(101_000, switched, { inSyncReplicas: 2 }), 'lost');
+  assert.equal(classOf(101_000, [...switched, ...fault(third, 'killed', 101_500)], { inSyncReplicas: 2 }), 'allowed');
+});
+
+test('an unclean election does not excuse the loss of a message that its winner had to hold', () => {
+  const later = [
+    record(200_000, second, 2, first, second),
+    record(900_000, second, 2, second),
+    record(999_000, first, 3, first),
+  ];
+  const group = { ...copyOn(second), ...withControllers(unclean, allAck, first, second) };
+  assert.deepEqual(
+    [kill, [...kill, ...later]].map((events) => classOf(99_000, events, {}, group)),
+    ['lost', 'lost'],
+  );
+});
+
+test('a power loss may cost what the flush interval or a stalled disk has kept from the disk', () => {
+  const blackout = [...powerLoss, ...fault(second, 'power-loss')];
+  const stalls = [first, second].map((server) => fault(server, 'stalled-disk', 80_000));
+  const lazy = { ...allAck, flushIntervalCommitLog: 30_000 };
+  assert.deepEqual(
+    [85_000, 65_000].map((ms) => classOf(ms, blackout, lazy)),
+    ['allowed', 'lost'],
+  );
+  assert.equal(classOf(85_000, [...blackout, ...stalls.map(([begun]) => begun!)], allAck), 'allowed');
+  assert.equal(classOf(85_000, [...blackout, ...stalls.flat()], allAck), 'lost');
+});
+
+test('a slave that stayed in sync for longer than it may lag must keep a message through the master’s power loss', () => {
+  assert.deepEqual(
+    [95_000, 99_000].map((ms) => classOf(ms, powerLoss)),
+    ['lost, discarded', 'allowed'],
   );
 });

@@ -23,6 +23,7 @@ export const checkClasses = {
   contents: 'safety',
   'one-master-per-epoch': 'safety',
   'master-epoch-monotone': 'safety',
+  'clean-election': 'safety',
   'confirm-offset-monotone': 'safety',
   'broker-ids': 'safety',
   'controller-commits': 'safety',
@@ -42,6 +43,10 @@ export const checkClasses = {
   'replica-topics': 'liveness',
   restart: 'liveness',
   recovery: 'liveness',
+  failover: 'liveness',
+  rejoin: 'liveness',
+  'write-progress': 'liveness',
+  'consumer-progress': 'liveness',
   'operator-changes': 'liveness',
   'group-progress': 'liveness',
   'sync-state-set': 'liveness',
@@ -140,4 +145,9 @@ export function isSafetyFailure(failure: FailureDetails): boolean {
 /** Whether a violation counts even after another failure, of which anything else may be a consequence. */
 export function isGrave(violation: ViolatedInvariant): boolean {
   return isSafetyViolation(violation) || isLoss(violation);
+}
+
+/** For the list of checks that a reading had evidence for. */
+export function checksIf(hasEvidence: boolean, ...checks: Check[]): Check[] {
+  return hasEvidence ? checks : [];
 }

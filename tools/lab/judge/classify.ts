@@ -39,12 +39,12 @@ export function classify(
   const fates = new Map<string, Fate>();
   const [absent, awaited, settles]: [Sighting[], string[], string[]] = [[], [], []];
   for (const sighting of sightings) {
-    const { key, state, send } = sighting;
+    const { key, state, send, skippedBy } = sighting;
     fates.set(key, { class: state === 'found' || state === 'deleted' ? state : 'unchecked' });
     if (state === 'unread') awaited.push(key);
     if (state === 'found' || state === 'deleted' || state === 'unread' || reported.has(key)) continue;
     const allowedBy = (some?: Allowances) => send && some?.fateOf(send, keptUntilMs(sighting));
-    const allowed = allowedBy(allowances);
+    const allowed: Fate | undefined = skippedBy ? { class: 'allowed', by: skippedBy } : allowedBy(allowances);
     if (allowed === undefined && state !== 'gone') awaited.push(key);
     if (allowed === undefined && state === 'missing' && wait === 'none') continue;
     settles.push(key);
@@ -72,7 +72,9 @@ export function classify(
       group,
     );
   });
-  return { fates, violations, awaited, settles };
+  const decided = sightings.filter(({ key }) => !['unchecked', 'deleted'].includes(fates.get(key)!.class));
+  const checked = Array.from(new Set(decided.map(({ kind }) => kind)), (kind) => losses[kind].check);
+  return { fates, violations, checked, awaited, settles };
 }
 
 /** The sends that survived. Of a message that was acknowledged twice, either may be lost. */

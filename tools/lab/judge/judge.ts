@@ -9,6 +9,14 @@ import { judgeRecovery, type RecoveryReading } from './recovery.ts';
 import { judgeReplicas, type ReplicasReading } from './replicas.ts';
 import { type StoredEvidence, judgeStored } from './stored.ts';
 import { type WorkloadReading, judgeWorkload } from './workload.ts';
+import type { BaseReading } from './history/reading.ts';
+import { type Check, isLoss } from './checks.ts';
+import { type LedgerReading, judgeLedger } from './ledger.ts';
+import { type ProbeReading, judgeProbe } from './probes.ts';
+import type { QueueEntry } from './invariants/replica-differences.ts';
+import { type TablesReading, judgeTables } from './tables.ts';
+import { judgeTimeline } from './timeline.ts';
+import type { TimelineReading } from './history/timeline-reading.ts';
 
 export type Reading =
   | StoredEvidence
@@ -17,7 +25,18 @@ export type Reading =
   | WorkloadReading
   | ReplicasReading
   | RecoveryReading
+  | LedgerReading
+  | TimelineReading
+  | TablesReading
+  | ProbeReading
+  | RequiredChecks
   | ProgramEvidence;
+
+/** A runner's announcement of checks, made before it takes their readings, so that a check that never ran is noticed. */
+interface RequiredChecks extends BaseReading {
+  readonly type: 'required';
+  readonly checks: readonly Check[];
+}
 
 export interface History {
   /** The keys of the acknowledged messages, as the senders recorded them, so that one that no reading mentions is noticed. */
@@ -30,7 +49,8 @@ export class Judge {
   /** Those of them that were missing. One that turns up must be reported if it disappears again. */
   readonly #missing = new Set<string>();
   readonly #foundMs = new Map<string, number>();
-  readonly #places = new Map<string, number>();
+  readonly #places = new Map<string, QueueEntry>();
+  #hasLoss = false;
 
   /** The keys that the readings so far have reported, or accepted as lost. */
   get reported(): ReadonlySet<string> {
@@ -40,9 +60,14 @@ export class Judge {
   /** Judges a reading as if it were the next, without remembering it. */
   preview(reading: Reading): Judgement {
     const reported = reading.skipsReported ? this.#reported : new Set<string>();
-    const earlier = { reported, foundMs: this.#foundMs, places: this.#places };
+    const earlier = { reported, hasLoss: this.#hasLoss, foundMs: this.#foundMs, places: this.#places };
     if (reading.type === 'stored') return judgeStored(reading, earlier);
     if (reading.type === 'presence') return judgePresence(reading, earlier);
+    if (reading.type === 'required') return { fates: new Map(), violations: [], checked: [] };
+    if (reading.type === 'timeline') return judgeTimeline(reading);
+    if (reading.type === 'ledger') return judgeLedger(reading);
+    if (reading.type === 'tables') return judgeTables(reading);
+    if (reading.type === 'probe') return judgeProbe(reading);
     if (reading.type === 'recovery') return judgeRecovery(reading);
     if (reading.type === 'pending') return judgePending(reading);
     if (reading.type === 'workload') return judgeWorkload(reading, earlier);
@@ -51,6 +76,7 @@ export class Judge {
 
   next(reading: Reading): Judgement {
     const judgement = this.preview(reading);
+    this.#hasLoss ||= judgement.violations.some(isLoss);
     const confirmedMs = confirmedMsOf(reading);
     for (const [key, fate] of confirmedMs === undefined ? [] : judgement.fates) {
       if (fate.class !== 'found') continue;
@@ -61,8 +87,8 @@ export class Judge {
       this.#reported.add(key);
       if (judgement.fates.get(key)?.class !== 'found') this.#missing.add(key);
     }
-    for (const { key, physicalOffset } of reading.type === 'workload' ? reading.served : [])
-      if (!this.#places.has(key) && judgement.fates.get(key)?.class === 'found') this.#places.set(key, physicalOffset);
+    for (const row of reading.type === 'workload' ? reading.served : [])
+      if (!this.#places.has(row.key) && judgement.fates.get(row.key)?.class === 'found') this.#places.set(row.key, row);
     return judgement;
   }
 }
@@ -79,22 +105,44 @@ export interface HistoryVerdict {
   /** The class of each message at the end. */
   readonly fates: ReadonlyMap<string, Fate>;
   readonly account: MessageAccount;
-  /** Each violation, with the time of its reading. */
-  readonly findings: readonly { readonly atMs: number; readonly violation: Violation }[];
+  /** Each violation, with the time and type of its reading. */
+  readonly findings: readonly {
+    readonly atMs: number;
+    readonly type: Reading['type'];
+    readonly violation: Violation;
+  }[];
   readonly lacksAnswer: boolean;
+  /** The checks that had evidence, sorted. */
+  readonly checked: readonly Check[];
+  /** The required checks that had none. A cluster that acknowledged no message requires nothing. */
+  readonly unproved: readonly Check[];
 }
 
 export function judgeHistory({ acknowledged, readings }: History): HistoryVerdict {
   const judge = new Judge();
   const fates = new Map<string, Fate>(Array.from(acknowledged, (key) => [key, { class: 'unchecked' }]));
+  const [checked, duplicates] = [new Set<Check>(), new Set<string>()];
   let lacksAnswer = false;
   const findings = readings.flatMap((reading) => {
     const judgement = judge.next(reading);
     for (const [key, fate] of judgement.fates) if (replaces(fate, fates.get(key))) fates.set(key, fate);
     lacksAnswer ||= judgement.lacksAnswer === true;
-    return judgement.violations.map((violation) => ({ atMs: reading.atMs, violation }));
+    for (const check of [...judgement.checked, ...judgement.violations.map((one) => one.check)]) checked.add(check);
+    for (const key of judgement.duplicates ?? []) if (acknowledged.has(key)) duplicates.add(key);
+    return judgement.violations.map((violation) => ({ atMs: reading.atMs, type: reading.type, violation }));
   });
-  return { fates, account: accountOf(acknowledged.size, fates), findings, lacksAnswer };
+  const required = new Set(
+    readings.flatMap((one) => (one.type === 'required' && acknowledged.size > 0 ? one.checks : [])),
+  );
+  const account = accountOf(acknowledged.size, fates, duplicates.size);
+  return {
+    fates,
+    account,
+    findings,
+    lacksAnswer,
+    checked: [...checked].sort(),
+    unproved: [...required.difference(checked)],
+  };
 }
 
 /** The latest reading decides, except that a loss stands, and so does the reason why a message is gone. */

@@ -1,18 +1,16 @@
-// Computes when a group's settings allow acknowledged messages to be lost. A window opens only for a broker that was
-// replaced as master or lost unflushed data, and covers only the messages that this broker acknowledged.
-import { isOn } from '../../base/input/settings-file.ts';
+// Computes what an event can cost the replica that it hits: the messages that it need not have flushed yet, or, as a replaced master,
+// that its successor need not have copied yet. `holders.ts` decides whether the group may lose them.
+import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import { type MasterTerm, masterTerms, recordsOf } from './history/master-terms.ts';
 import type { Timed } from './history/events.ts';
 import { faultPeriods, type FaultPeriod } from './history/fault-periods.ts';
 import type { Allowance, Durability } from './history/reading.ts';
+import { type LossWindow, arrivalMs } from './invariants/checker.ts';
+import type { SendReceipt } from './history/ledger.ts';
+import { allowsUncleanElections } from './quorum.ts';
 
-/** With ASYNC_FLUSH, a message is on the disk at most this long after its acknowledgement (flushCommitLogThoroughInterval). */
-const flushedAfterMs = 10_000;
-/**
- * With the transient store pool, a message reaches the page cache within `commitCommitLogThoroughInterval`, 200 ms. The
- * rest is a margin.
- */
-const committedAfterMs = 2_000;
+/** The time that the transient store pool gets to reach the page cache, beyond its configured intervals. */
+const commitMarginMs = 1_800;
 
 /** @param stretch the factor by which load delayed replication and flushes */
 export function lossWindows(history: readonly Timed[], durability: Durability, stretch = 1): Allowance[] {
@@ -25,12 +23,12 @@ export function lossWindows(history: readonly Timed[], durability: Durability, s
       { ...durability, lagMs: durability.lagMs * stretch },
     );
   });
-  return [...ofFailovers, ...outages.flatMap((outage) => unflushedWindow(outage, durability, stretch))];
+  return [...ofFailovers, ...outages.flatMap((outage) => unflushedWindow(outage, outages, durability, stretch))];
 }
 
 /** Whether every replica that can be elected has a message before this master acknowledges it. */
 export function isReplicatedSafely(master: string, { brokers, controllers }: Durability): boolean {
-  const isClean = !controllers.some(({ enableElectUncleanMaster }) => isOn(enableElectUncleanMaster));
+  const isClean = !allowsUncleanElections(controllers);
   return (brokers.get(master) ?? []).every(({ allAckInSyncStateSet, inSyncReplicas = 1 }) =>
     isOn(allAckInSyncStateSet) ? isClean : Number(inSyncReplicas) >= brokers.size,
   );
@@ -45,7 +43,10 @@ interface Failover {
   readonly history: readonly Timed[];
 }
 
-function failoverWindow({ term, later, outages, history }: Failover, { group, brokers, lagMs }: Durability): Allowance {
+function failoverWindow(
+  { term, later, outages, history }: Failover,
+  { group, brokers, controllers, lagMs }: Durability,
+): Allowance {
   const { broker } = term;
   const { broker: successor, seenMs: replacedMs } = later[0]!;
   // The lab observes a failover with a delay, so an outage that ended shortly before may have caused it.
@@ -61,7 +62,7 @@ function failoverWindow({ term, later, outages, history }: Failover, { group, br
   );
   const behindMs = Math.min(
     lostMs,
-    outOfSyncSince(history, group, later[0]!),
+    allowsUncleanElections(controllers) ? outOfSyncSince(history, group, later[0]!) : Infinity,
     ...hindering.map(({ fromMs }) => fromMs),
   );
   // A master that keeps running can acknowledge until it learns of its successor.
@@ -97,6 +98,7 @@ export function startedBetween(history: readonly Timed[], name: string, fromMs: 
 /** The window of messages that a broker had acknowledged but not yet written when its process exited. */
 function unflushedWindow(
   { servers, fault, fromMs, exitMs }: FaultPeriod,
+  outages: readonly FaultPeriod[],
   { brokers }: Durability,
   stretch: number,
 ): Allowance[] {
@@ -105,14 +107,36 @@ function unflushedWindow(
   if (exitMs === null || fault === 'terminated' || lazy.length === 0) return [];
   const isPooled = lazy.some(({ transientStorePoolEnable }) => isOn(transientStorePoolEnable));
   if (fault !== 'power-loss' && !isPooled) return [];
-  const writtenAfterMs = fault === 'power-loss' ? flushedAfterMs : committedAfterMs;
+  const writtenAfterMs = Math.max(...lazy.map(fault === 'power-loss' ? flushedAfterMs : committedAfterMs));
+  const stalls = outages.filter(
+    (one) =>
+      fault === 'power-loss' && one.fault === 'stalled-disk' && one.servers[0] === broker && one.untilMs >= fromMs,
+  );
   return [
     {
       event: fault === 'power-loss' ? fault : 'crash',
       broker,
       atMs: exitMs,
-      afterMs: fromMs - writtenAfterMs * stretch,
+      afterMs: Math.min(fromMs, ...stalls.map((stall) => stall.fromMs)) - writtenAfterMs * stretch,
       untilMs: exitMs,
     },
   ];
+}
+
+function flushedAfterMs({ flushIntervalCommitLog = 500, flushCommitLogThoroughInterval = 10_000 }: Settings): number {
+  return thoroughRoundMs(Number(flushIntervalCommitLog), Number(flushCommitLogThoroughInterval));
+}
+
+function committedAfterMs({ commitIntervalCommitLog = 200, commitCommitLogThoroughInterval = 200 }: Settings): number {
+  return thoroughRoundMs(Number(commitIntervalCommitLog), Number(commitCommitLogThoroughInterval)) + commitMarginMs;
+}
+
+/** A service that wakes at one interval writes a partial page in its first round after the other. */
+function thoroughRoundMs(intervalMs: number, thoroughMs: number): number {
+  return intervalMs > 0 ? Math.max(1, Math.ceil(thoroughMs / intervalMs)) * intervalMs : thoroughMs;
+}
+
+/** A response can arrive shortly after its broker failed, but only for a message that was sent before. */
+export function covers({ afterMs, untilMs }: LossWindow, { sentMs, answeredMs }: SendReceipt): boolean {
+  return answeredMs > afterMs && answeredMs <= untilMs + (sentMs <= untilMs ? arrivalMs : 0);
 }

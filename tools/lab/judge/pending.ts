@@ -7,9 +7,10 @@ import { type BornDelivery, earlyTransactionChecks } from './invariants/early-tr
 import { overtakenMs } from './deadlines.ts';
 import type { BaseReading, Wait, GroupEvidence } from './history/reading.ts';
 import { classify } from './classify.ts';
-import { type SendReceipt, keysOf } from './history/ledger.ts';
+import { type SendReceipt, keysOf, repeatedRows } from './history/ledger.ts';
 import { openTransactions } from './invariants/transactions.ts';
 import type { Sighting } from './sighting.ts';
+import { type Check, checksIf } from './checks.ts';
 
 export interface PendingEvidence extends BaseReading {
   readonly type: 'pending';
@@ -21,6 +22,14 @@ export interface PendingEvidence extends BaseReading {
   readonly wait: Wait;
   readonly transactionTimeOutMs: number;
 }
+
+/** What is checked among the messages that arrived. */
+const checksOfKind: Readonly<Record<PendingHistory['kind'], readonly Check[]>> = {
+  timer: ['timer-once', 'timer-not-early'],
+  transaction: ['committed-once', 'rolled-back-never'],
+  pop: ['pop-acknowledged', 'pop-invisible'],
+  retry: ['retry-topic', 'retry-pause'],
+};
 
 export function judgePending(reading: Omit<PendingEvidence, 'type' | 'atMs'>): Judgement {
   const { group, history, read, transactionTimeOutMs } = reading;
@@ -63,6 +72,8 @@ export function judgePending(reading: Omit<PendingEvidence, 'type' | 'atMs'>): J
   const open = promised.kind === 'transaction' ? openTransactions(promised.steps, log) : [];
   return {
     ...judgement,
+    checked: [...judgement.checked, ...checksIf(judgement.checked.length > 0, ...checksOfKind[history.kind])],
+    duplicates: keysOf(repeatedRows(log)),
     violations: [...judgement.violations, ...checkPending(promised, log), ...early],
     awaited: [...new Set([...judgement.awaited!, ...late, ...open])],
   };

@@ -7,6 +7,7 @@ import { type SendReceipt, type Violation, type Delivery, keysOf, violationsOf }
 import type { Wait, BaseReading, GroupEvidence, MasterStanding } from './history/reading.ts';
 import { movedMessages } from './invariants/messages.ts';
 import type { DeliveryKind, Sighting, Earlier } from './sighting.ts';
+import { checksIf } from './checks.ts';
 
 /** A message that was read. One that was found in a log file, or by a stock client, has only its key. */
 export type Served = Pick<Delivery, 'key'> & Partial<Delivery>;
@@ -65,6 +66,7 @@ export function judgePresence(reading: PresenceInput, earlier?: Earlier): Judgem
   const judgement = classify(sightings.map(withDelivery), { ...reading, fields: marks?.fields }, earlier);
   return {
     ...judgement,
+    checked: [...judgement.checked, ...checksIf(reading.delivered !== undefined && rows.length > 0, 'no-skip')],
     violations: [
       ...judgement.violations,
       ...violationsOf(

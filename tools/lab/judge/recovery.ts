@@ -35,5 +35,5 @@ export function judgeRecovery({ after, lacks, crashed: [first] }: RecoveryReadin
           fields: { after, process: first.server },
           text: `${first.server} exits with code ${first.status}`,
         };
-  return { fates: new Map(), violations: [{ check: 'recovery', rows: [], ...found }] };
+  return { fates: new Map(), checked: ['recovery'], violations: [{ check: 'recovery', rows: [], ...found }] };
 }

@@ -7,7 +7,9 @@ import {
   type LogComparison,
   logDifference,
   queueDifferences,
+  queueEndDifferences,
 } from './invariants/replica-differences.ts';
+import { checksIf } from './checks.ts';
 
 export interface SlaveReading {
   readonly name: string;
@@ -16,6 +18,8 @@ export interface SlaveReading {
   readonly laterEnd: number;
   /** Its queues, and then the master's again. They are not read if the logs differ, since their differences would be a consequence. */
   readonly queues?: readonly [own: readonly ServedQueue[], master: readonly ServedQueue[]];
+  /** It serves no consumers, so only the ends of its queues are known. */
+  readonly isUnreadable?: boolean;
 }
 
 export interface ReplicasReading extends BaseReading {
@@ -29,9 +33,10 @@ export interface ReplicasReading extends BaseReading {
 }
 
 export function judgeReplicas({ after, expiredBelow, master, slaves }: Omit<ReplicasReading, 'atMs'>): Judgement {
-  const violations = slaves.flatMap(({ name, log, laterEnd, queues = [[], []] }) => {
+  const violations = slaves.flatMap(({ name, log, laterEnd, queues = [[], []], isUnreadable }) => {
+    const ofQueues = isUnreadable ? queueEndDifferences : queueDifferences;
     const ofLog = logDifference(log, laterEnd, expiredBelow);
-    return (ofLog === null ? queueDifferences(master.queues, ...queues, expiredBelow) : [ofLog]).map(
+    return (ofLog === null ? ofQueues(master.queues, ...queues, expiredBelow) : [ofLog]).map(
       ({ check, id, text, topics = '', isOfMaster }): Violation => ({
         check,
         id,
@@ -42,5 +47,10 @@ export function judgeReplicas({ after, expiredBelow, master, slaves }: Omit<Repl
       }),
     );
   });
-  return { fates: new Map(), violations };
+  const hasQueues = master.queues.length > 0 && slaves.some(({ queues }) => queues !== undefined);
+  const checked = [
+    ...checksIf(slaves.length > 0, 'replica-log'),
+    ...checksIf(hasQueues, 'replica-queues', 'replica-topics'),
+  ];
+  return { fates: new Map(), violations, checked };
 }

@@ -1,6 +1,8 @@
 import type { LossTrait } from '../../base/failure.ts';
 import type { LossKind } from './checks.ts';
 import type { SendReceipt } from './history/ledger.ts';
+import type { LossEvent } from './account.ts';
+import type { QueueEntry } from './invariants/replica-differences.ts';
 
 /** How a message reaches its consumer, which decides the check that reports its loss. */
 export type DeliveryKind = Exclude<LossKind, 'queue' | 'unconfirmed'>;
@@ -20,6 +22,8 @@ export interface Sighting {
   readonly isIntact?: boolean;
   /** It shares its key with the message that it repeats, so a reading that found that key does not show that it survived. */
   readonly isCopy?: boolean;
+  /** An allowed loss had put its consumer beyond its offset. */
+  readonly skippedBy?: LossEvent;
   readonly traits?: readonly LossTrait[];
   /** The `id` of its violation, where known issues need one. */
   readonly id?: string;
@@ -29,10 +33,12 @@ export interface Sighting {
 export interface Earlier {
   /** Keys that are not reported again. */
   readonly reported: ReadonlySet<string>;
+  /** A protected message was missing, so the history has failed already. */
+  readonly hasLoss: boolean;
   /** When a confirmed master last served each message. */
   readonly foundMs: ReadonlyMap<string, number>;
   /** Where each message of the workload was first found in the commit log, which tells when it may expire. */
-  readonly places: ReadonlyMap<string, number>;
+  readonly places: ReadonlyMap<string, QueueEntry>;
 }
 
-export const nothingEarlier: Earlier = { reported: new Set(), foundMs: new Map(), places: new Map() };
+export const nothingEarlier: Earlier = { reported: new Set(), hasLoss: false, foundMs: new Map(), places: new Map() };

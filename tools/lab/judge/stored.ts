@@ -1,12 +1,26 @@
 // Judges the ordinary messages of a ledger by what the master served.
-import { checkHistory, type MessageEvidence, missingDeliveries, acknowledgedOf } from './invariants/checker.ts';
-import { type Delivery, type SendAttempt, type Violation, physicalOffsetOf, keysOf } from './history/ledger.ts';
+import {
+  checkHistory,
+  type MessageEvidence,
+  missingDeliveries,
+  acknowledgedOf,
+  checksWithEvidence,
+} from './invariants/checker.ts';
+import {
+  type Delivery,
+  type SendAttempt,
+  type Violation,
+  physicalOffsetOf,
+  keysOf,
+  repeatedRows,
+} from './history/ledger.ts';
 import type { Judgement } from './account.ts';
 import { Allowances } from './allowance.ts';
 import { withOrigins } from './origins.ts';
 import type { BaseReading, GroupEvidence, MasterStanding } from './history/reading.ts';
 import { classify } from './classify.ts';
 import type { Sighting, Earlier } from './sighting.ts';
+import { checksIf } from './checks.ts';
 
 export interface MasterAnswer {
   readonly name: string;
@@ -59,6 +73,12 @@ export function judgeStored(reading: StoredInput, earlier: Earlier): Judgement {
   return {
     fates: own.fates,
     violations: [...own.violations, ...others],
+    checked: [
+      ...own.checked,
+      ...checksWithEvidence(read.required),
+      ...checksIf(reading.deliveredUntilMs !== undefined && acknowledged.length > 0, 'no-skip'),
+    ],
+    duplicates: keysOf(repeatedRows(master.readable)),
     awaited: [...own.awaited!, ...keysOf(missingDeliveries(read.required).filter((row) => !read.isGone(row)))],
     settles: [
       ...own.settles!,

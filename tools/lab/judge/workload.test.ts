@@ -4,7 +4,7 @@ import { offsetMsgId } from '../../../reference-impl/message/ids.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { TimedDelivery } from './invariants/timers.ts';
 import { type MessageKind, parseLeftOut, partsFor } from '../traffic/workload/kinds.ts';
-import { inUntruncatedQueues, type WorkloadReading, wronglyServed, type WorkloadSend } from './workload.ts';
+import { type WorkloadReading, wronglyServed, type WorkloadSend } from './workload.ts';
 import { keysOf } from './history/ledger.ts';
 import { allAck, begins, failover, fault } from './history/timeline.fixture.ts';
 import type { Timed } from './history/events.ts';
@@ -47,16 +47,20 @@ function checked(sends: WorkloadSend[], readings: Partial<WorkloadReading>[], ha
     acknowledged: keysOf(sends),
     readings: readings.map((own) => Object.assign({}, common, own)),
   });
-  const { found, lost, unchecked } = account;
+  const { found, lost, unchecked, duplicated } = account;
   const violations = findings.map(({ violation: { check, id = '' } }) => `${check} ${id}`.trim());
-  return { found, lost, unchecked, violations };
+  return { found, lost, unchecked, violations, ...(duplicated !== undefined && { duplicated }) };
 }
 
 const [first, second] = [sent('quiet', 0), sent('quiet', 1)];
 
 test('a message that an earlier check found is lost if it disappears, unless its file has expired', () => {
+  const deliveries = stored(first, second);
   const after = (expiredBelow: number) =>
-    checked([first, second], [{ served: stored(first, second) }, { expiredBelow }, { expiredBelow }]);
+    checked(
+      [first, second],
+      [{ served: stored(first, second) }, { expiredBelow, deliveries }, { expiredBelow, deliveries }],
+    );
   assert.deepEqual(after(50), { found: 1, lost: 1, unchecked: 0, violations: ['no-acknowledged-loss'] });
   assert.deepEqual(after(150).violations, []);
   assert.equal(checked([first], [{ expiredBelow: 150 }]).lost, 1);
@@ -102,9 +106,49 @@ test('moved and rolled-back messages must not be served', () => {
   );
 });
 
-test('a consumer may skip messages only in a queue that lost what it had read', () => {
-  const other = sent('ordinary', 0);
-  assert.deepEqual(inUntruncatedQueues({ served: stored(second, other), deliveries: stored(first) }), stored(other));
+test('a consumer may skip only the offset at which it had read a message that an allowed event has cost', () => {
+  const periods = [{ event: 'failover', broker: 'b', afterMs: 10_000, untilMs: 20_000, atMs: 20_000 }] as const;
+  const lostAfter = (readMs: number, address = 'a:1') => {
+    const brokers = new Map([
+      ['a:1', 'b'],
+      ['a:2', 'c'],
+    ]);
+    const group = { name: 'a', history: [], brokers, copies: [], tolerance: { of: 'periods', periods } } as const;
+    const deliveries = [{ ...stored(first)[0]!, key: 'unconfirmed', readMs, address }];
+    const { found, lost } = checked(
+      [first, second],
+      [{ group, served: stored(first, second), deliveries, needsDelivery: true }],
+    );
+    assert.equal(found, 0);
+    return lost;
+  };
+  assert.deepEqual([lostAfter(15_000), lostAfter(1), lostAfter(15_000, 'a:2')], [1, 2, 2]);
+});
+
+test('a message that no consumer got is lost at the next check, whether or not its file has expired', () => {
+  const served = stored(first, second);
+  for (const next of [{ served }, { expiredBelow: 1e6 }, { expiredBelow: 1e6, needsDelivery: true }])
+    assert.deepEqual(checked([first, second], [{ served }, next]), {
+      found: 0,
+      lost: 2,
+      unchecked: 0,
+      violations: ['no-skip'],
+    });
+});
+
+test('a served message without a send is invented, unless its send may still be in flight', () => {
+  const withStranger = (n: number, untilMs = 60_000) =>
+    checked([], [{ served: stored(sent('quiet', n)), untilMs }]).violations.join();
+  assert.deepEqual(
+    [withStranger(1), withStranger(59), withStranger(59, Infinity)],
+    ['nothing-invented', '', 'nothing-invented'],
+  );
+});
+
+test('a timer that is stored twice is found, and counted as a duplicate', () => {
+  const timer = sent('timer', 0, { dueMs: 2_000 });
+  const served = stored(timer, { ...timer, queueOffset: 1 });
+  assert.deepEqual(checked([timer], [{ served }]), { found: 1, lost: 0, unchecked: 0, violations: [], duplicated: 1 });
 });
 
 test('release 4 gets only its own kinds, and a misspelt kind is refused', () => {

@@ -10,18 +10,20 @@ import {
   type SendAttempt,
   type SendReceipt,
   keysOf,
+  repeatedRows,
 } from './history/ledger.ts';
 import { masterTerms } from './history/master-terms.ts';
-import { Allowances } from './allowance.ts';
 import { redeliveryMs, overtakenMs, passedIn } from './deadlines.ts';
 import type { Judgement } from './account.ts';
 import { classify } from './classify.ts';
 import type { Wait, GroupEvidence, BaseReading } from './history/reading.ts';
-import { movedMessages } from './invariants/messages.ts';
+import { movedMessages, nothingInvented } from './invariants/messages.ts';
 import type { QueueEntry } from './invariants/replica-differences.ts';
 import type { TransactionDecision } from './invariants/transactions.ts';
 import { lossWindows } from './loss-windows.ts';
 import type { Sighting, DeliveryKind, Earlier } from './sighting.ts';
+import { type Check, checksIf } from './checks.ts';
+import { displacementsIn } from './displacement.ts';
 
 export interface WorkloadSend extends SendAttempt {
   readonly kind: 'ordinary' | 'batch' | 'ordered' | 'quiet' | 'delayed' | 'timer' | 'transactional' | 'pop';
@@ -66,12 +68,18 @@ export interface WorkloadReading extends BaseReading {
   readonly group?: GroupEvidence;
 }
 
+/** Longer than any sender of the workload waits for a response. */
+const inFlightMs = 35_000;
+
 const isHeld = ({ dueMs, decision }: WorkloadSend) => dueMs !== undefined || decision !== undefined;
+const deliveryKindOf = (send: WorkloadSend): DeliveryKind =>
+  send.kind === 'pop' ? 'pop' : send.kind === 'transactional' ? 'transaction' : isHeld(send) ? 'timer' : 'message';
 const isRolledBack = ({ decision }: WorkloadSend) => decision === 'ROLLBACK_MESSAGE';
 
 export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: Earlier): Judgement {
   const { sends, deliveries, served, untilMs, expiredBelow = 0, truncated, isDrained, consumedSinceMs = 0 } = reading;
-  const [stored, consumed] = [keysOf(served), keysOf(deliveries)];
+  const expired = [...earlier.places.values()].filter(({ physicalOffset }) => physicalOffset < expiredBelow);
+  const [stored, consumed] = [new Map([...expired, ...served].map((row) => [row.key, row])), keysOf(deliveries)];
   const sentBackMs = new Map(reading.failed?.map(({ key, readMs }) => [key, readMs]));
   const [isPassed, isOvertaken] = [passedIn(served), overtakenIn(reading)];
   // A transaction check or a POP redelivery takes longer than most faults, so a reading between faults leaves out younger ones.
@@ -80,8 +88,12 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
       (kind === 'transactional' && !stored.has(key)) || (kind === 'pop' && stored.has(key) && !consumed.has(key));
     return Math.max(dueMs, answeredMs + (isSlow ? redeliveryMs : 0));
   };
-  const owed = owedToConsumers(reading, earlier.reported);
-  const inOrder = keysOf(reading.needsDelivery ? inUntruncatedQueues(reading) : []);
+  // A reading between faults does not wait for consumers. It requires what an earlier one has found, except retries.
+  const isOwed = ({ key, sentMs }: WorkloadSend) =>
+    sentMs >= consumedSinceMs &&
+    (reading.needsDelivery ||
+      (!sentBackMs.has(key) && (earlier.places.get(key)?.storedMs ?? Infinity) + redeliveryMs < untilMs));
+  const displacementOf = displacementsIn([...deliveries, ...(reading.failed ?? [])], reading.group);
   const sightingOf = (send: WorkloadSend): Sighting => {
     const { key } = send;
     const held = (kind: DeliveryKind, isGone = false): Sighting => {
@@ -90,17 +102,24 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
     };
     const plain = (state: Sighting['state']): Sighting => ({ key, kind: 'message', send, state });
     if (isRolledBack(send)) return plain('deleted');
-    if ((earlier.places.get(key) ?? Infinity) < expiredBelow || (consumed.has(key) && (isDrained || stored.has(key))))
-      return plain('found');
+    const found: Sighting = { ...plain('found'), kind: deliveryKindOf(send) };
+    if (consumed.has(key) && (isDrained || stored.has(key))) return found;
     if (stored.has(key) && send.kind === 'pop') return { ...held('pop'), isIntact: true };
-    if (owed.has(key) && sentBackMs.has(key)) {
+    if (stored.has(key) && !isOwed(send)) return found;
+    if (stored.has(key) && sentBackMs.has(key)) {
       const retry = erasedRetryOf(send, sentBackMs.get(key)!, reading);
       return retry ? { ...held('retry'), send: retry, isCopy: true } : { ...held('retry'), isIntact: true };
     }
-    if (stored.has(key))
-      return owed.has(key) && send.sentMs >= consumedSinceMs
-        ? { key, kind: 'delivery', state: 'missing', id: inOrder.has(key) ? undefined : 'consumer-ahead' }
-        : plain('found');
+    if (stored.has(key)) {
+      const displacement = displacementOf(stored.get(key)!);
+      return {
+        key,
+        kind: 'delivery',
+        state: 'missing',
+        id: displacement && 'consumer-ahead',
+        skippedBy: displacement?.by,
+      };
+    }
     if (send.kind === 'transactional') return held('transaction');
     return isHeld(send) ? held('timer', isOvertaken(send)) : plain(isPassed(send) ? 'gone' : 'missing');
   };
@@ -117,8 +136,24 @@ export function judgeWorkload(reading: Omit<WorkloadReading, 'atMs'>, earlier: E
       ...((!isHeld(send) || stored.has(send.key)) && { isIntact: true }),
     };
   };
-  const judgement = classify(due.map(withLog), reading, earlier);
-  return { ...judgement, violations: [...judgement.violations, ...wronglyServed(reading)] };
+  // After a reported loss, a consumer that is ahead of its queue is a consequence.
+  const sightings = due.map(withLog).filter(({ id }) => !(earlier.hasLoss && id === 'consumer-ahead'));
+  const judgement = classify(sightings, reading, earlier);
+  const checked: Check[] = [
+    ...judgement.checked,
+    ...checksIf(served.length > 0, 'nothing-invented', 'one-value-per-place', 'order-within-queue', 'contents'),
+    ...checksIf(due.some(isOwed), 'no-skip'),
+    ...checksIf(due.some(isRolledBack), 'rolled-back-never'),
+    ...checksIf(judgement.checked.includes('timer-delivered'), 'timer-not-early'),
+    ...checksIf(reading.needsDelivery === true && sentBackMs.size > 0, 'retry-delivered'),
+  ];
+  // A send that is still in flight is not among `sends`.
+  const settled =
+    untilMs === Infinity
+      ? [...served, ...deliveries]
+      : served.filter(({ storedMs }) => storedMs + inFlightMs * (reading.group?.stretch ?? 1) < reading.readMs);
+  const violations = [...judgement.violations, ...wronglyServed(reading), ...nothingInvented(sends, settled)];
+  return { ...judgement, violations, checked, duplicates: keysOf(repeatedRows(served)) };
 }
 
 /** A retry is a new message with its own place in a log. Undefined if nothing shows that it was stored and then erased. */
@@ -165,29 +200,6 @@ function overtakenIn({ sends, served, readMs }: Omit<WorkloadReading, 'atMs'>): 
 
 const overtakes = (other: WorkloadSend, send: WorkloadSend) =>
   other.sentMs > send.answeredMs && other.dueMs! > send.dueMs!;
-
-function owedToConsumers(reading: Omit<WorkloadReading, 'atMs'>, reported: ReadonlySet<string>): Set<string> {
-  const { needsDelivery, group, served } = reading;
-  if (!needsDelivery) return new Set();
-  const mayBeTruncated = reported.size > 0 || (group !== undefined && new Allowances(group).periods.length > 0);
-  return keysOf(mayBeTruncated ? inUntruncatedQueues(reading) : served);
-}
-
-/** The served messages, without the queues from which a consumed message has vanished: their consumer was ahead, and may have skipped some. */
-export function inUntruncatedQueues({
-  served,
-  deliveries,
-  failed = [],
-  expiredBelow = 0,
-}: Pick<WorkloadReading, 'served' | 'deliveries' | 'failed' | 'expiredBelow'>): QueueEntry[] {
-  const placeOf = ({ key, physicalOffset }: Delivery | QueueEntry) => `${key} ${physicalOffset}`;
-  const places = new Set(served.map(placeOf));
-  const vanished = [...deliveries, ...failed].filter(
-    (row) => row.physicalOffset >= expiredBelow && !places.has(placeOf(row)),
-  );
-  const truncated = new Set(vanished.map(queueName));
-  return served.filter((row) => !truncated.has(queueName(row)));
-}
 
 /** Violations among the messages that are served, whichever are missing. */
 export function wronglyServed({

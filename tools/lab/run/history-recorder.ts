@@ -1,7 +1,7 @@
 import { type Deadline, until } from '../../base/waiting/until.ts';
 import { Inconclusive, ConditionFailure } from '../../base/errors.ts';
 import type { Judgement } from '../judge/account.ts';
-import { isSafetyViolation } from '../judge/checks.ts';
+import { isSafetyViolation, type Check } from '../judge/checks.ts';
 import type { Violation } from '../judge/history/ledger.ts';
 import type { Wait } from '../judge/history/reading.ts';
 import { type Reading, Judge } from '../judge/judge.ts';
@@ -43,6 +43,11 @@ export class HistoryRecorder {
     const reading = { atMs: Date.now(), ...untimed };
     this.#writer.append(reading);
     return this.#judge.next(reading);
+  }
+
+  /** Makes the result inconclusive unless each of these checks gets evidence. */
+  require(...checks: Check[]): void {
+    this.record({ type: 'required', checks });
   }
 
   /** Judges a reading without recording it. */

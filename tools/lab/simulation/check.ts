@@ -9,13 +9,17 @@ import { type RecoveryReading, recoveryMs } from '../judge/recovery.ts';
 import type { ReplicasReading, SlaveReading } from '../judge/replicas.ts';
 import type { WorkloadReading } from '../judge/workload.ts';
 import { defaultsOf } from '../settings/overridden-settings.ts';
-import { dependOnClocks } from '../traffic/workload/kinds.ts';
+import { dependOnClocks, messageKinds, promptTopics } from '../traffic/workload/kinds.ts';
 import { BrokerReader } from './broker-reader.ts';
 import type { SimulatedCluster } from './cluster.ts';
 import { addressAt, groupName, type SimulatedServer } from './layout.ts';
 import { endsWithinMessage, filesOf, LogTails } from './log-tails.ts';
 import type { Observer } from './observer.ts';
 import type { SimulatedWorkload } from './workload.ts';
+import { allowsUncleanElections, replicasNeeded } from '../judge/quorum.ts';
+import { flowsOf } from '../traffic/activity.ts';
+import { timelineServer } from '../assertions/group/watched-group.ts';
+import type { TimelineReading } from '../judge/history/timeline-reading.ts';
 
 /** Between two readings of a wait, the pause doubles within these bounds. */
 const pauseMs = { first: 300, longest: 10_000 };
@@ -35,6 +39,7 @@ export class SimulatedCheck {
   readonly #observer: Observer;
   readonly #workload: SimulatedWorkload;
   readonly #readers: readonly BrokerReader[];
+  #timelineMs = 0;
   /** The latest read of the master in this check. */
   #served: { readonly master: BrokerReader; readonly queues: readonly ServedQueue[] } | undefined;
 
@@ -89,12 +94,67 @@ export class SimulatedCheck {
     return [];
   }
 
+  /** Judges the elections, and the progress since the last call. */
+  timeline(): Violation[] {
+    const reading = this.#readTimeline();
+    this.#timelineMs = reading.atMs;
+    return this.#record(reading);
+  }
+
+  /** Waits until the group has made the progress that it owes despite its faults, or has missed a deadline. */
+  async outlastFaults(): Promise<void> {
+    const { simulation } = this.#cluster;
+    this.#workload.isIdle = false;
+    for (const endMs = simulation.nowMs + 2 * recoveryMs; simulation.nowMs < endMs; await simulation.sleep(2_000)) {
+      const { violations, awaited = [] } = this.#judge.preview(this.#readTimeline());
+      if (violations.length > 0 || awaited.length === 0) return;
+      for (const kind of this.#workload.kinds)
+        if (awaited.includes(messageKinds[kind].topic)) simulation.background(this.#workload.send(kind));
+    }
+  }
+
+  #readTimeline(): TimelineReading {
+    const [{ simulation, layout, timeline, namesrv, controllers, replicas }, { sends, deliveries, kinds }] = [
+      this.#cluster,
+      this.#workload,
+    ];
+    const roles = [
+      ['namesrv', [namesrv]],
+      ['controller', controllers],
+      ['broker', replicas],
+    ] as const;
+    const activity = { sends, deliveries, offsets: [], sending: [], consumed: promptTopics(kinds) };
+    return {
+      type: 'timeline',
+      atMs: simulation.nowMs,
+      group: groupName,
+      roles: layout.roles,
+      events: [...timeline],
+      servers: roles.flatMap(([role, own]) =>
+        own.map(({ name, settings }) =>
+          timelineServer({ name, process: name, role, settings: [settings], logFolders: [] }),
+        ),
+      ),
+      epochsSinceMs: 0,
+      allowsUnclean: allowsUncleanElections(controllers.map(({ settings }) => settings)),
+      progress: {
+        sinceMs: this.#timelineMs,
+        deadlineMs: recoveryMs,
+        rejoinMs: recoveryMs,
+        stretch: 1,
+        replicasNeeded: replicasNeeded(replicas[0]!.settings, replicas.length),
+        flows: flowsOf(activity, new Set(), this.#timelineMs),
+      },
+    };
+  }
+
   /** Ends the sends, and requires that every protected message has reached its consumer. */
   async final(): Promise<Violation[]> {
     const [{ simulation }, workload] = [this.#cluster, this.#workload];
     await workload.pause();
     await simulation.sleep(workload.sends.reduce((most, { dueMs = 0 }) => Math.max(most, dueMs - simulation.nowMs), 0));
-    return await this.#awaitMessages('', Infinity);
+    const losses = await this.#awaitMessages('', Infinity);
+    return losses.length > 0 ? losses : this.timeline();
   }
 
   async #unrecovered(after: string, lacks: RecoveryReading['lacks']): Promise<Violation[]> {

@@ -132,12 +132,13 @@ export class SimulatedGroup {
 
   /** Mends all faults, and checks the group. */
   async recover(): Promise<Violation[]> {
+    const duringFaults = this.check.timeline();
     await this.faults.mend();
     // The observer needs a moment to see what the faults have done.
     await this.simulation.sleep(3 * tickMs);
     await this.simulation.until(() => this.observer.lacks === undefined, 10_000);
     this.holdRandomly(0);
-    const violations = await this.check.recovery(this.triggers.splice(0).join(', '));
+    const violations = [...duringFaults, ...(await this.check.recovery(this.triggers.splice(0).join(', ')))];
     for (const server of violations.length === 0 ? this.cluster.servers : [])
       this.cluster.tell(server, { do: 'note', text: passedCheckLine });
     return violations;

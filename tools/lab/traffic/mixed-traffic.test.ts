@@ -48,7 +48,7 @@ test('mixed traffic uses every kind of send and filter without violations, and s
   const rest = { replicas: [], mayLose: [], progress, calm: [], givesOutSafely: true };
   const evidence = { attempts, deliveries: traffic.given, filtered: traffic.filtered, readable, ...rest };
   assert.deepEqual(checkHistory(evidence), { lost: [], violations: [] });
-  assert.deepEqual(traffic.stolenQueues, []);
+  assert.deepEqual(traffic.queueLocks.unexpected, []);
 
   await master.stop();
   assert.equal(traffic.ledger.attempts.length, sends);

@@ -1,4 +1,5 @@
 import type { VisitedBroker } from './broker-visits.ts';
+import { type Probe, probeOf } from '../judge/probes.ts';
 
 /** A queue whose lock was granted to a second consumer while the first still held it. */
 export interface StolenQueue {
@@ -32,12 +33,18 @@ export class ConsumerQueueLocks {
   /** The locks by master address. */
   readonly #held = new Map<string, Held>();
 
+  #wasContested = false;
+
   constructor(topic: string) {
     this.#topic = topic;
   }
 
   get stolen(): readonly StolenQueue[] {
     return this.#stolen;
+  }
+
+  get probe(): Probe {
+    return probeOf('queue-locks', this.#wasContested, this.stolen);
   }
 
   /** Renews or contests the locks on this master, and returns the ids of the locked queues. */
@@ -49,6 +56,7 @@ export class ConsumerQueueLocks {
       return await this.#ask(master, known?.holder ?? members[0], queueIds, askedMs);
     const rival = members.find((member) => member !== known.holder)!;
     const got = await this.#ask(master, rival, [...known.queueIds], askedMs);
+    this.#wasContested = true;
     if (got.size === 0) return known.queueIds;
     // A restarted master has lost its locks, so the first consumer to ask becomes the holder.
     if ((await startOf(master)) > known.askedMs) return got;

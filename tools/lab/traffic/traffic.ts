@@ -24,10 +24,12 @@ import {
 import { type BrokerVisits, type VisitedBroker, visitBrokers } from './broker-visits.ts';
 import { describeKeys, describeSends } from './descriptions.ts';
 import { FilterReader } from './filter-reader.ts';
-import { ConsumerQueueLocks, type StolenQueue } from './queue-locks.ts';
+import { ConsumerQueueLocks } from './queue-locks.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
 import { ScenarioError } from '../../base/errors.ts';
+import type { Activity } from './activity.ts';
+import type { Probe } from '../judge/probes.ts';
 
 export interface TrafficOptions {
   readonly client: (release: Release) => BaseClientOptions;
@@ -91,7 +93,7 @@ export class Traffic implements AsyncDisposable {
   #rounds = 0;
   /** The name of the client that each producer in the ledger used. A producer gets a new name when it starts again. */
   readonly #clientNames = new Map<string, string>();
-  #consuming = true;
+  #consumedUntilMs = Infinity;
 
   private constructor(options: TrafficOptions, ledger: Ledger, consumer: BackgroundConsumer) {
     this.topic = options.topic;
@@ -151,8 +153,22 @@ export class Traffic implements AsyncDisposable {
     return readers.map(({ filtered }) => filtered);
   }
 
-  get stolenQueues(): readonly StolenQueue[] {
-    return this.#heldQueues.stolen;
+  get queueLocks(): Probe {
+    return this.#heldQueues.probe;
+  }
+
+  /** What the ordinary producers and the consumer have done. */
+  get activity(): Activity {
+    const { deliveries, progress: offsets } = this.ledger;
+    const sends = this.attemptsOf(null);
+    const isConsumed = sends.every(({ sentMs }) => sentMs <= this.#consumedUntilMs);
+    return {
+      sends,
+      deliveries,
+      offsets,
+      consumed: isConsumed ? [this.topic] : [],
+      sending: this.#producers.length > 0 ? [this.topic] : [],
+    };
   }
 
   async startProducing(): Promise<void> {
@@ -285,8 +301,9 @@ export class Traffic implements AsyncDisposable {
 
   async stop(): Promise<void> {
     await Promise.all([this.stopProducing(), ...this.#everStarted.map((producer) => producer.stop())]);
-    if (this.#consuming) await Promise.all([this.#consumer.stop(), this.#visits?.stop()]);
-    this.#consuming = false;
+    if (this.#consumedUntilMs !== Infinity) return;
+    await Promise.all([this.#consumer.stop(), this.#visits?.stop()]);
+    this.#consumedUntilMs = Date.now();
   }
 
   summary(log: readonly Delivery[]): string {

@@ -1,32 +1,52 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
+import type { Violation } from '../judge/history/ledger.ts';
 import { DiscardedLogDetector, type LogOwner } from '../audit/kept-logs.ts';
-import { KnownFindings } from '../audit/known-findings.ts';
+import { KnownFindings, type KnownFindingsOptions } from '../audit/known-findings.ts';
 import { OperatorChanges } from '../audit/changes/operator-changes.ts';
 import type { PlanAction } from './action.ts';
-import type { UpgradePlan } from './plan-file.ts';
+import { type UpgradePlan, demonstratesHarm } from './plan-file.ts';
 import { isRunning, roleModeOf, type Site } from './site.ts';
 import { commitLogFolders } from './stores/stores.ts';
+import type { HistoryRecorder } from '../run/history-recorder.ts';
+import { type Probe, probeOf } from '../judge/probes.ts';
+import type { Profile } from '../settings/profile.ts';
+import { TimelineCheck } from '../assertions/group/timeline-check.ts';
+import type { UpgradeLoad } from './load/upgrade-load.ts';
+import type { WatchedGroup } from '../assertions/group/watched-group.ts';
+import { compareReplicas } from '../assertions/replication/replica-comparison.ts';
+import { isSafetyViolation } from '../judge/checks.ts';
+import { watchedSiteGroup } from './load/watched-site.ts';
 
 /**
- * Checks the invariants of every upgrade: no broker loses an operator's changes, and none discards its log and copies
+ * Checks the invariants of every upgrade: elections are safe, replicas agree, no broker loses an operator's changes, and none discards its log and copies
  * it again.
  */
 export class UpgradeAudit {
   readonly #site: Site;
   readonly #plan: UpgradePlan;
+  readonly #history: HistoryRecorder;
+  readonly #watch: (group: string) => WatchedGroup;
   readonly #changes: readonly OperatorChanges[];
   readonly #known: KnownFindings;
   readonly #logs = new DiscardedLogDetector();
   readonly #found = new Map<string, Violation>();
 
-  constructor(site: Site, plan: UpgradePlan) {
+  constructor(
+    site: Site,
+    plan: UpgradePlan,
+    load: UpgradeLoad,
+    deadlines: Profile['deadlines'],
+    onIssue?: KnownFindingsOptions['onIssue'],
+  ) {
+    this.#history = load.history;
+    this.#watch = (group) => watchedSiteGroup(site, group, load, deadlines);
     this.#site = site;
     this.#plan = plan;
     const { observer, from, to, brokers } = site;
     this.#known = new KnownFindings({
       brokers: [from, to],
+      onIssue,
       evidenceFolder: path.dirname(brokers[0]!.prepared.spec.logFile),
     });
     const shared = {
@@ -46,12 +66,32 @@ export class UpgradeAudit {
   }
 
   async check(): Promise<void> {
+    if (!demonstratesHarm(this.#plan)) await this.#checkGroups();
     // A plan that replaces stores specifies its own guarantees.
     if (this.#plan.stages.some(({ steps }) => steps.some((step) => exchangesStore(step.do)))) return;
     const serving = this.#changes.filter(({ group }) => this.#site.replicas(group).some(isRunning));
-    const forgotten = await Promise.all(serving.map((changes) => changes.lostChanges()));
-    const all = [...forgotten.flat(), ...this.#logs.replaced(this.#logOwners), ...(await this.#emptiedLogs())];
-    for (const violation of this.#known.sift(all)) this.#found.set(violation.text, violation);
+    const tables = await Promise.all(serving.map((changes) => changes.read()));
+    const readings = [...tables, this.#logs.replaced(this.#logOwners), await this.#emptiedLogs()];
+    this.#note(readings.flatMap((reading) => this.#history.record(reading).violations));
+  }
+
+  /** The violations that no known issue of the two releases explains. */
+  unexplained(violations: readonly Violation[]): Violation[] {
+    return this.#known.unexplained(violations);
+  }
+
+  /** A plan stops writes on purpose, and its runner requires that they resume, so progress is not judged here. */
+  async #checkGroups(): Promise<void> {
+    for (const name of new Set(this.#site.brokers.filter(isRunning).map(({ group }) => group!))) {
+      this.#note(new TimelineCheck(() => this.#watch(name)).elections());
+      const { violations, overload } = await compareReplicas(this.#watch(name), 'upgrade');
+      if (overload !== undefined && !violations.some(isSafetyViolation)) throw overload;
+      this.#note(violations);
+    }
+  }
+
+  #note(violations: readonly Violation[]): void {
+    for (const violation of this.#known.sift(violations)) this.#found.set(violation.text, violation);
   }
 
   get found(): readonly Violation[] {
@@ -62,8 +102,8 @@ export class UpgradeAudit {
    * A master that enters controller mode should start its first epoch at the end of its log. If the epoch starts at 0,
    * slaves find no common prefix and copy the whole log again.
    */
-  async #emptiedLogs(): Promise<Violation[]> {
-    if (this.#plan.start.roles !== 'fixed') return [];
+  async #emptiedLogs(): Promise<Probe> {
+    if (this.#plan.start.roles !== 'fixed') return probeOf('first-epochs', false);
     const elected = this.#site.brokers.filter(
       (member) => !member.joins && isRunning(member) && roleModeOf(member.prepared.config) === 'elected',
     );
@@ -73,11 +113,7 @@ export class UpgradeAudit {
         return first?.startOffset === 0 ? [{ broker: name, firstEpoch: first.epoch }] : [];
       }),
     );
-    return violationsOf(
-      'log-kept',
-      begins.flat(),
-      'brokers copied the whole log again when they entered controller mode',
-    );
+    return probeOf('first-epochs', elected.length > 0, begins.flat());
   }
 
   get #logOwners(): LogOwner[] {

@@ -5,7 +5,7 @@ import { shortDeadline } from '../../base/waiting/failed-wait.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
 import { inAuditPhase } from '../../lab/audit/audit-phase.ts';
 import { contentsKept } from '../../lab/judge/history/contents.ts';
-import { type Delivery, type Violation, violation } from '../../lab/judge/history/ledger.ts';
+import { type Violation, violation } from '../../lab/judge/history/ledger.ts';
 import { nothingInvented } from '../../lab/judge/invariants/messages.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { assertNoViolations, causedBy } from '../../lab/run/violations.ts';
@@ -77,7 +77,7 @@ test('a wait is recognized by its id and fields, and does not explain an earlier
 
 test('only a non-batch message that lacks its keys is credited as a partial write', async () => {
   const count = async (violations: readonly Violation[]) => issuesFor(await thrownBy(() => violate(violations))).length;
-  const invented = (key: string) => count(nothingInvented([], [{ key } as Delivery]));
+  const invented = (key: string) => count(nothingInvented([], [{ key }]));
   assert.deepEqual(await Promise.all(['', 'null with body x', 'stranger-1'].map(invented)), [1, 1, 0]);
   const altered = (lacksKeys?: true, sentAs?: 'batch') =>
     count(contentsKept([{ key: 'a', sentAs }], [{ key: 'a', altered: 'changed', lacksKeys }]));

@@ -5,7 +5,7 @@ import { fingerprint, causeOf } from './cause.ts';
 import { scenario } from './draft.fixture.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import type { FailureDetails } from '../../base/failure.ts';
-import type { SendAttempt, Delivery, Violation } from '../../lab/judge/history/ledger.ts';
+import type { SendAttempt, Violation } from '../../lab/judge/history/ledger.ts';
 import { nothingInvented } from '../../lab/judge/invariants/messages.ts';
 import { reportedViolation } from '../report/message-verdict.ts';
 import { noAcknowledgedLoss } from '../../lab/judge/invariants/correct-run.fixture.ts';
@@ -18,7 +18,7 @@ test('violations of one check have the same cause, regardless of which and how m
   const cause = causeOfLoss(noAcknowledgedLoss(acknowledged('a'), []));
   assert.equal(cause?.check, 'no-acknowledged-loss');
   assert.deepEqual(causeOfLoss(noAcknowledgedLoss(acknowledged('b', 'c'), [])), cause);
-  assert.notDeepEqual(causeOfLoss(nothingInvented([], [{ key: 'a' } as Delivery])), cause);
+  assert.notDeepEqual(causeOfLoss(nothingInvented([], [{ key: 'a' }])), cause);
 });
 
 test('a fingerprint ignores server names, addresses, times and numbers', () => {

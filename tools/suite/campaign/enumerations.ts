@@ -15,8 +15,10 @@ import {
   plannedSwitch,
   snapshotOf,
 } from './action.ts';
+import { lastingFaultsStep } from '../../lab/actions/faults/recovery-check.ts';
+import { offsetCopyMs } from '../../lab/judge/invariants/consumer-offsets.ts';
 
-export const enumerationNames = ['stores', 'hold points', 'connections', 'operations'] as const;
+export const enumerationNames = ['stores', 'hold points', 'connections', 'operations', 'lasting faults'] as const;
 type EnumerationName = (typeof enumerationNames)[number];
 
 /** A few actions on a healthy group, and the check after which it is healthy again. */
@@ -44,7 +46,7 @@ const brokers = { master: 'the master', slave: 'a slave' };
 const lasting = [command(burst), wait(6)];
 
 export function enumerateCases(target: Target, shard: Shard | null): FaultCase[] {
-  const all = [...storeCases(), ...holdCases(target), ...connectionCases(), ...operationCases()];
+  const all = [...storeCases(), ...holdCases(target), ...connectionCases(), ...operationCases(), ...lastingCases()];
   return shard === null ? all : all.filter((_, i) => i % shard.of === shard.index - 1);
 }
 
@@ -131,5 +133,20 @@ function operationCases(): FaultCase[] {
   ] as const;
   return Object.entries(loads).flatMap(([load, begins]) =>
     operations.map(([name, own]) => caseOf('operations', [name, load], [...begins, ...own])),
+  );
+}
+
+/** The other cases end their faults within seconds, so a group that never fails over would pass them. */
+function lastingCases(): FaultCase[] {
+  // After this wait, the successor must also have the consumers' offsets.
+  const settles = wait(offsetCopyMs() / 1000 + 5);
+  return Object.entries(brokers).flatMap(([role, who]) =>
+    (['killed', 'paused', 'disconnected'] as const).map((name) =>
+      caseOf(
+        'lasting faults',
+        [`${role} ${name}`, 'lasting'],
+        [...(role === 'master' && name === 'killed' ? [settles] : []), fault(who, name), command(lastingFaultsStep)],
+      ),
+    ),
   );
 }

@@ -2,13 +2,14 @@ import { type Random, seededRandom } from '../../../reference-impl/base/random.t
 import { counted } from '../../base/text/units.ts';
 import { dependOnClocks } from '../../lab/traffic/workload/kinds.ts';
 import type { Shard } from '../report/types.ts';
-import { caseIdsOf } from './action.ts';
+import { caseIdsOf, type Action } from './action.ts';
 import type { FaultCase } from './enumerations.ts';
 import { type FixedScheduleParts, generateSchedule } from './generate.ts';
 import type { JournalEntry } from './journal.ts';
 import type { Schedule } from './schedule.ts';
 import { avoidedParts, planSchedule, workaroundSettings } from './search-plan.ts';
 import { weighBy } from './weights.ts';
+import { lastingFaultsStep } from '../../lab/actions/faults/recovery-check.ts';
 
 export interface SearchSpace {
   /** Without any, every schedule is a random sequence. */
@@ -77,7 +78,10 @@ export class ScheduleSource {
     );
     const hasClockJump = sequence.actions.some((action) => action.kind === 'fault' && action.fault === 'clock-jump');
     const without = [...avoidedParts(random, this.#history), ...(hasClockJump ? dependOnClocks : [])];
-    return given.map((own) => Object.assign({}, this.#withWorkarounds(sequence), own, { workload: { without } }));
+    // The others end their last faults at once, which meets the races of a server that returns during an election.
+    const lasts: Action[] = random.int(2) === 0 ? [{ kind: 'command', command: lastingFaultsStep, at: null }] : [];
+    const shared = { workload: { without }, actions: [...sequence.actions, ...lasts] };
+    return given.map((own) => Object.assign({}, this.#withWorkarounds(sequence), own, shared));
   }
 
   #withWorkarounds(schedule: Schedule): Schedule {

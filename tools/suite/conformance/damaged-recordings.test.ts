@@ -3,7 +3,7 @@ import path from 'node:path';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { isSafetyViolation } from '../../lab/judge/checks.ts';
+import { type Check, isSafetyViolation } from '../../lab/judge/checks.ts';
 import { progressOf } from '../../lab/judge/invariants/pending.ts';
 import type { PopStep } from '../../lab/judge/invariants/pop.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
@@ -184,4 +184,16 @@ test('a run never passes without the result of a selected scenario', () => {
   assert.equal(exitCodeOf({ scenarios: results, selected, failOn: ['loss'] }), 0);
   const some = fc.subarray(results, { maxLength: results.length - 1 });
   fc.assert(fc.property(some, (scenarios) => exitCodeOf({ scenarios, selected }) === 2));
+});
+
+test('a result lists the checks that had evidence, and is inconclusive without a required one', () => {
+  const { run } = stored;
+  const requiring = (check: Check) =>
+    judged(run, [{ type: 'required', atMs: 0, checks: [check] }, ...run.record.readings]);
+  const [proved, unproved] = [requiring('retry-delivered'), requiring('replica-log')];
+  assert.deepEqual([proved.verdict, proved.checks!.includes('retry-delivered')], ['pass', true]);
+  assert.deepEqual(
+    [unproved.verdict, unproved.failure],
+    ['inconclusive', 'Required checks had no evidence: replica-log.'],
+  );
 });

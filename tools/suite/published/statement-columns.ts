@@ -67,7 +67,7 @@ function outcomeOf(result: RecordedResult, run: RecordedRun): Outcome {
       .filter((step) => !isPrecondition(step))
       .flatMap(({ type, text }, i) => (String(type) === 'Outcome' ? [{ text, state: stateAt(i + 1) }] : [])),
     issues: issuesWithIds([...issues, ...noted]),
-    hasUnexplainedLoss: findings.some(isLossFinding),
+    findings,
     reason: reason ?? issuesWithIds(issues)[0]?.title ?? '',
     command: recordedCommand(result, run),
   };

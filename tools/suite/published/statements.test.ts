@@ -10,7 +10,7 @@ import { renderRun } from '../report/outputs/console.ts';
 import { renderStepSummary } from '../report/outputs/github.ts';
 import { builtInScenarios, scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import { statementsOfRun } from '../report/statements/of-run.ts';
-import { guideTag, isOfGuide, statementSections } from '../report/statements/sections.ts';
+import { guideTag, isOfGuide, statementSections, performs, stepsAssertingIt } from '../report/statements/sections.ts';
 import type { RunReport, ScenarioResult, StepResult } from '../report/types.ts';
 import { publishableRun } from './publishable.ts';
 import { compactRun } from './record.ts';
@@ -79,10 +79,14 @@ test('every statement has checks or a reason, every phrase occurs in its scenari
   for (const { id, checks, none } of statements) {
     assert.equal(checks.length === 0, none !== undefined, `${id} in matrix/statement-checks.yaml`);
     const steps = builtInScenarios().flatMap((one) => (one.tags.includes(`@${id}`) ? one.steps : []));
-    for (const phrase of checks.flat())
+    const ofJudge = Object.values(stepsAssertingIt);
+    const alternatives = checks.flatMap((check) =>
+      ofJudge.some((one) => one.join() === check.join()) ? [check] : check.map((phrase) => [phrase]),
+    );
+    for (const phrases of alternatives)
       assert.ok(
-        steps.some(({ type, text }) => String(type) === 'Outcome' && text.includes(phrase)),
-        `${id}: ${phrase}`,
+        steps.some(({ type, text }) => String(type) === 'Outcome' && performs(text, phrases)),
+        `${id}: ${phrases.join()}`,
       );
   }
   for (const named of knownIssues().flatMap(({ breaks = [] }) => breaks))
@@ -96,6 +100,28 @@ test('a failed step counts only against the statements that it checks, and no pa
   const lost = resultOf(failover, 'is lost', loss);
   assert.deepEqual(idsThat('does not hold', lost, resultOf(failover)), ['CTL-BRK-14']);
   assert.ok(idsThat('holds', lost).includes('CTL-DEP-03'));
+});
+
+test('a violation in the final audit counts against the statements that name its check', () => {
+  const brokenBy = (check: string, statement: string) => {
+    const { id } = builtInScenarios().find(({ tags }) => tags.includes(`@${statement}`))!;
+    const { steps, requirements, commit } = resultOf(id!);
+    const audit = { ...failedStepWith([{ check, count: 500 }]), kind: 'Hook' };
+    return idsThat('does not hold', { ...scenarioWith(id!, ...steps, audit), requirements, commit }).includes(
+      statement,
+    );
+  };
+  assert.ok(brokenBy('no-acknowledged-loss', 'CTL-BRK-14'));
+  assert.ok(brokenBy('one-master-per-epoch', 'CTL-DSN-01'));
+  assert.ok(!brokenBy('one-master-per-epoch', 'CTL-BRK-14'));
+});
+
+test('a statement is not tested if its steps passed, but its check had no evidence', () => {
+  const verdictWith = (...checks: string[]) =>
+    judgedIn(reportOf(guide.map((one) => Object.assign({ checks }, one)))).find(
+      ({ statement }) => statement.id === 'CTL-BRK-14',
+    )!.verdict;
+  assert.deepEqual([verdictWith('contents'), verdictWith('no-acknowledged-loss')], ['not tested', 'holds']);
 });
 
 test('a failed setup, a flaky failure and an unrelated known issue decide nothing', () => {

@@ -35,6 +35,12 @@ export function stepOfFinding(finding: string): number | undefined {
   return step === undefined ? undefined : Number(step);
 }
 
+/** The violated check. Undefined for another kind of failure. */
+export function checkOfFinding(finding: string): string | undefined {
+  const [kind, check] = withoutPlace(finding).split(' ');
+  return kind === 'violation' ? check : undefined;
+}
+
 export function isLossFinding(finding: string): boolean {
   const [, check, id] = withoutPlace(finding).split(' ');
   return isLoss({ check, id });

@@ -8,22 +8,28 @@ import { failedSteps, failureFieldsOf, worstVerdict, failedWith, auditStep } fro
 import { detailsOfStep } from './failure-details.ts';
 import { accountText } from './text/message-account.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
-import { type HistoryVerdict, judgeHistory, type History } from '../../lab/judge/judge.ts';
+import { type HistoryVerdict, judgeHistory, type History, type Reading } from '../../lab/judge/judge.ts';
+import { auditNotes } from '../../lab/audit/notes.ts';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { matchesViolation } from '../../model/known-issues/signature.ts';
 
 /** Cucumber times steps with a monotonic clock, which can drift from the time of day. */
 const clockSkewMs = 100;
 
 /**
  * Adds the account of the messages to a result. A violation that no step reported fails the step of its check. The result is
- * inconclusive if the counts do not add up, or if it would pass with unchecked messages.
+ * inconclusive if the counts do not add up, or if it would pass with unchecked messages or without evidence for a required check.
  */
 export function withMessageVerdict(result: ScenarioResult, history: History): ScenarioResult {
   if (history.acknowledged.size + history.readings.length === 0 && result.messages === undefined) return result;
-  const { account: messages, findings, fates, lacksAnswer } = judgeHistory(history);
+  const verdict = judgeHistory(history);
+  const { account: messages, fates, checked: checks } = verdict;
+  const findings = newFindings(result, verdict.findings);
   const steps = withFindings(result.steps, findings);
   const wouldPass = result.verdict === 'pass' && steps === result.steps;
-  const gap = mismatchIn(messages, result.messages) ?? (wouldPass ? gapIn(messages, lacksAnswer) : null);
-  if (gap === null && steps === result.steps) return { ...result, messages, steps: withAwaitedLosses(steps, fates) };
+  const gap = mismatchIn(messages, result.messages) ?? (wouldPass ? gapIn(verdict) : null);
+  const judged = { ...result, checks, ...((fates.size > 0 || result.messages !== undefined) && { messages }) };
+  if (gap === null && steps === result.steps) return { ...judged, steps: withAwaitedLosses(steps, fates) };
   const all =
     gap === null
       ? steps
@@ -37,16 +43,38 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
         ];
   const failed = failedSteps(all);
   return {
-    ...result,
-    messages,
+    ...judged,
     steps: withAwaitedLosses(all, fates),
     broken: findings
-      .map(({ violation }) => violation)
-      .filter(isGrave)
-      .map(reportedViolation),
+      .filter(({ type, violation }) => isGrave(violation) || ofGroup.has(type))
+      .map(({ violation }) => reportedViolation(violation)),
     verdict: worstVerdict(failed),
     ...failureFieldsOf(failed[0]!),
   };
+}
+
+/** The readings about a group rather than its messages. Each covers the whole run so far, and so repeats earlier violations. */
+const ofGroup: ReadonlySet<Reading['type']> = new Set(['timeline', 'tables', 'probe', 'replicas']);
+
+/** Leaves out what is known of the group already: from a failed step, from a known issue that the audit noted, or from another reading. */
+function newFindings(
+  { steps, observations }: ScenarioResult,
+  findings: HistoryVerdict['findings'],
+): HistoryVerdict['findings'] {
+  const failed = failedSteps(steps);
+  const reported = new Set(failed.flatMap((step) => violationsIn(detailsOfStep(step))).map(({ check }) => check));
+  const noted = observations.filter(({ what }) => what === auditNotes.knownIssue).map(({ value }) => value);
+  const isNoted = (violation: Violation) =>
+    noted.length > 0 &&
+    knownIssues().some(
+      ({ id, audit }) => noted.includes(id) && audit?.findings?.some((one) => matchesViolation(one, violation)),
+    );
+  return findings.filter(({ type, violation }, i) => {
+    if (!ofGroup.has(type)) return true;
+    const isRepeated =
+      reported.has(violation.check) || findings.findIndex((one) => one.violation.text === violation.text) < i;
+    return !isRepeated && (failed.length === 0 || isGrave(violation)) && !isNoted(violation);
+  });
 }
 
 /** Marks the steps that timed out only because they waited for lost messages. */
@@ -61,7 +89,7 @@ function withAwaitedLosses(steps: readonly StepResult[], fates: HistoryVerdict['
 /** Returns the same array if the history adds nothing. */
 function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['findings']): readonly StepResult[] {
   const audit = auditStep(Math.max(0, ...steps.map(({ endedMs }) => endedMs)));
-  const stepOf = ({ atMs, violation }: (typeof findings)[number]): StepResult | undefined => {
+  const stepOf = ({ atMs, type, violation }: (typeof findings)[number]): StepResult | undefined => {
     const since = steps.filter(({ endedMs, status }) => endedMs >= atMs - clockSkewMs && status !== 'SKIPPED');
     const reporters = since.filter(
       (one) =>
@@ -71,7 +99,7 @@ function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['fi
     if (reporter !== undefined) return isLoss(violation) ? reporter : undefined;
     const step = since.find(({ endedMs }) => endedMs >= atMs) ?? audit;
     // The final audit drops liveness violations that are known issues, or consequences of a failed step.
-    if (step.kind === 'Hook' && !isGrave(violation)) return undefined;
+    if (step.kind === 'Hook' && !isGrave(violation) && !ofGroup.has(type)) return undefined;
     return step.status === 'PASSED' ? step : audit;
   };
   const byStep = Map.groupBy(findings, stepOf);
@@ -125,9 +153,10 @@ function mismatchIn(messages: MessageAccount, earlier: MessageAccount = messages
     : `The counts do not add up, which is an error of Switchlab: ${accountText(messages)}.`;
 }
 
-function gapIn(messages: MessageAccount, lacksAnswer: boolean): string | null {
+function gapIn({ account: messages, lacksAnswer, unproved }: HistoryVerdict): string | null {
   if (messages.unchecked + messages.lost > 0)
     return `Not every acknowledged message could be checked: ${accountText(messages)}.`;
+  if (unproved.length > 0) return `Required checks had no evidence: ${unproved.join(', ')}.`;
   return lacksAnswer ? 'The log of an in-sync replica could not be read.' : null;
 }
 

@@ -104,6 +104,7 @@ const messages = z
     allowed: count.describe('Lost, as the settings allow after an observed event.'),
     deleted: count.describe('Expired, recalled, rolled back, or lost on purpose by a harmful upgrade plan.'),
     unchecked: count,
+    duplicated: count.optional().describe('How many were stored in their topic more than once. Absent if none was.'),
     allowances: z
       .array(
         z.strictObject({
@@ -169,6 +170,10 @@ export const scenario = z
       .describe(
         'For a failure, where to look: the faults around it, the servers, and fixed bugs that it resembles. The wording may change.',
       ),
+    checks: z
+      .array(z.string())
+      .optional()
+      .describe("The judge's checks that had evidence, whether they passed or not. Absent in old reports."),
     savesChecks: z
       .literal(true)
       .optional()

@@ -7,8 +7,12 @@ import { roleAndFault } from '../../cluster/fault-list.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { healEverything } from './heal-everything.ts';
 import { StoreDamages } from './store-damage.ts';
+import { GroupCheck } from '../../assertions/group/group-check.ts';
+import { assertNoViolations } from '../../run/violations.ts';
 
 export const recoveryCheckStep = 'the group recovers with equal replicas and every protected message';
+
+export const lastingFaultsStep = 'the faults last until the group must have made progress';
 
 /** The observation that a scenario left out everything after a check. Its value is the number of checks that ran. */
 export const cutOffNote = 'cut off';
@@ -30,6 +34,8 @@ export class RecoveryCheck {
     const { workload } = messages;
     const after = this.#takeFaults().join(', ');
     trial.with(WrittenDeliveries).scan();
+    // Healing would hide that the group made no progress while the faults lasted.
+    assertNoViolations(trial.with(GroupCheck).timelineSoFar(), trial.options.evidenceFolder);
     await healEverything(trial);
     const atMs = Date.now();
     // Compare before an idle period ends, because new messages can make a damaged slave leave the SyncStateSet.
@@ -37,6 +43,7 @@ export class RecoveryCheck {
     workload.resume();
     await workload.awaitAcknowledged();
     await messages.assertKeptSoFar({ after });
+    assertNoViolations(trial.with(GroupCheck).timeline(), trial.options.evidenceFolder);
     trial.with(WrittenDeliveries).noteReplicated(logEnd);
     trial.with(LogExpiry).noteChecked(atMs, logEnd);
   }

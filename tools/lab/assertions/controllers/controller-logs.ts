@@ -6,6 +6,7 @@ import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { committedLogOf, firstConflict, firstDifference, raftLogOf } from './raft-logs.ts';
+import { probeOf } from '../../judge/probes.ts';
 
 /** DLedger can rewrite a committed entry when it truncates after it, so a conflict counts only if a later read repeats it. */
 const rereadMs = 200;
@@ -50,14 +51,10 @@ export async function conflictingControllers(trial: Trial): Promise<Violation[]>
   if (trial.controllers.some(({ name }) => trial.wiped.has(name))) return [];
   const look = () => runningGroups(trial).flatMap((members) => conflictsIn(trial, members));
   const first = look();
-  if (first.length === 0) return [];
-  await delay(rereadMs);
-  const lasting = look().filter((row) => first.some((earlier) => isDeepStrictEqual(earlier, row)));
-  return violationsOf(
-    'controller-commits',
-    lasting,
-    'pairs of controllers have committed different entries at one index',
-  );
+  if (first.length > 0) await delay(rereadMs);
+  const lasting = first.length === 0 ? [] : look().filter((row) => first.some((one) => isDeepStrictEqual(one, row)));
+  const hasPair = runningGroups(trial).some(({ length }) => length > 1);
+  return [...trial.history.record(probeOf('raft-logs', hasPair, lasting)).violations];
 }
 
 function conflictsIn(trial: Trial, members: readonly PlannedServer[]): object[] {

@@ -10,7 +10,9 @@ export function durabilityOf(trial: Trial): Durability {
   const settingsOf = (server: PlannedServer) => cluster.settingsOverTime(server).map(onlyDurability);
   return {
     group,
-    brokers: new Map(replicas.map((server) => [server.name, settingsOf(server)])),
+    brokers: new Map(
+      replicas.map((server) => [server.name, settingsOf(server).map((own) => inTermsOfRelease5(server, own))]),
+    ),
     controllers: controllers.flatMap(settingsOf),
     lagMs: syncRemovalRangeMs(trial)[1],
   };
@@ -19,6 +21,14 @@ export function durabilityOf(trial: Trial): Durability {
 /** Whether the settings let this master acknowledge a message that a possible successor lacks. */
 export function acknowledgesEarly(trial: Trial, master: string): boolean {
   return !isReplicatedSafely(master, durabilityOf(trial));
+}
+
+/** A `SYNC_MASTER` of release 4 has no `inSyncReplicas`, and waits for one slave. */
+function inTermsOfRelease5({ target }: PlannedServer, settings: Settings): Settings {
+  const withRole = { brokerRole: 'ASYNC_MASTER', ...settings };
+  return target.release === 'old'
+    ? { ...withRole, inSyncReplicas: withRole.brokerRole === 'SYNC_MASTER' ? 2 : 1 }
+    : withRole;
 }
 
 /** The history is saved, and other settings may be secret. */

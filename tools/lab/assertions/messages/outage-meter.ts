@@ -24,6 +24,7 @@ import { WorkloadCheck } from './workload-check.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
 import { bySettings } from './message-evidence.ts';
 import { acknowledgesEarly } from './durability.ts';
+import { GroupCheck } from '../group/group-check.ts';
 
 /** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
@@ -94,6 +95,7 @@ export class OutageMeter {
       const text = isWriting ? stop : `could not write at the end of ${secondsText(watchedMs)}`;
       trial.observe(outageNote, isWriting && stoppedMs, `clients${site === null ? '' : ` in ${site}`} ${text}`);
     }
+    await trial.with(GroupCheck).outlastFaults();
   }
 
   /** How long writes stopped before they resumed. Null if they did not. */

@@ -54,7 +54,7 @@ export async function checkPendingTraffic(
     };
   } catch (failure) {
     ignoreUnlessLabBug(failure);
-    return { fates: new Map(), violations: [], failure };
+    return { fates: new Map(), violations: [], checked: [], failure };
   }
 }
 

@@ -66,6 +66,8 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
       deadline: this.#trial.within('switch'),
     });
     [this.#workload, this.hasUnchecked] = [workload, true];
+    this.#trial.addClients(workload);
+    this.#trial.history.require('nothing-invented', 'contents');
     const { beforeFault } = cluster;
     cluster.beforeFault = async () => void (await Promise.all([beforeFault?.(), workload.burst()]));
     this.#trial.with(WrittenDeliveries).watch();

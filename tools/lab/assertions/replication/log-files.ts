@@ -3,6 +3,7 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { ControllerRecord } from '../controllers/controller-record.ts';
+import { type Settings, isOn } from '../../../base/input/settings-file.ts';
 
 interface LogEnds {
   readonly minOffset: number;
@@ -14,10 +15,11 @@ interface LogEnds {
  * only the last file.
  */
 export function logStartsMayDiffer({ cluster, replicas }: Trial): boolean {
-  return replicas.some((server) => {
-    const { fileReservedTime, syncFromLastFile } = cluster.configOf(server);
-    return String(fileReservedTime) === '0' || String(syncFromLastFile) === 'true';
-  });
+  return replicas.some((server) => mayLackLogStart(cluster.configOf(server)));
+}
+
+export function mayLackLogStart({ fileReservedTime, syncFromLastFile }: Settings): boolean {
+  return String(fileReservedTime) === '0' || isOn(syncFromLastFile);
 }
 
 /** Asserts that a new replica's log starts at the master's first file, or at a file that was the master's last. */

@@ -4,7 +4,6 @@ import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { NotYet, ScenarioError, Inconclusive, ConditionFailure } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
-import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -14,12 +13,16 @@ import {
   type ServedQueue,
   compareLogBytes,
 } from '../../judge/invariants/replica-differences.ts';
-import { readQueues } from '../../traffic/workload/served-queues.ts';
+import { readQueues, readQueueEnds } from '../../traffic/workload/served-queues.ts';
 import { WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
-import { LogExpiry } from './log-expiry.ts';
-import { logFolder } from './replica-logs.ts';
 import { judgeReplicas, type SlaveReading, type ReplicasReading } from '../../judge/replicas.ts';
+import type { Violation } from '../../judge/history/ledger.ts';
+import { type WatchedGroup, type WatchedServer, replicasOf } from '../group/watched-group.ts';
+import { faultFreePeriods } from '../../judge/history/fault-free-periods.ts';
+import { mayLackLogStart } from './log-files.ts';
+import { stateOf } from '../../cluster/group-state.ts';
+import { watchedGroup } from '../group/group-check.ts';
 
 /** A broker advances its offsets just before it writes, so a difference counts only if this many comparisons in a row show it. */
 const confirmations = 4;
@@ -31,50 +34,88 @@ const confirmations = 4;
  * @returns the offset up to which the logs are equal
  */
 export async function assertReplicasAgree(trial: Trial, after: string): Promise<number> {
-  const comparison = new ReplicaComparison(trial, after);
-  const wait = () =>
-    until('the replicas that are in sync can be compared', () => comparison.isDecided(), Boolean, {
-      ...trial.within('switch'),
-      id: 'replicas-compared',
-      pollMs: 300,
-    });
-  const first = wait();
+  const topics = trial.with(WorkloadCheck).workload.topics.concat(trial.hasTraffic ? trial.traffic.topic : []);
+  const comparison = new ReplicaComparison(watchedGroup(trial), topics, after);
+  const first = comparison.wait();
   let overload = await overloadOf(first);
   if (comparison.reading === null) {
     // A slave has left the SyncStateSet again. If it stays out, that is the failure.
     await awaitGroupOnline(trial);
-    const second = wait();
+    const second = comparison.wait();
     overload = await overloadOf(second);
     if (comparison.reading === null) await second;
   }
+  const unreadable = comparison.reading!.slaves.find(({ isUnreadable }) => isUnreadable);
+  if (unreadable !== undefined)
+    throw new ScenarioError(`This step reads the queues of the slave ${unreadable.name}: set slaveReadEnable = true.`);
   const { violations } = trial.history.record(comparison.reading!);
   assertNoViolations(violations, trial.options.evidenceFolder, overload);
   return comparison.logEnd;
+}
+
+/**
+ * Compares the logs and queues of a group in controller mode that has no fault and is in sync. Does nothing for any other group.
+ * @param after the faults that preceded the comparison
+ */
+export async function compareReplicas(
+  group: WatchedGroup,
+  after: string,
+): Promise<{ readonly violations: readonly Violation[]; readonly overload?: Inconclusive }> {
+  const { name, observer, history, activities } = group;
+  if (!(await isComparable(group))) return { violations: [] };
+  history.require('replica-log');
+  // Slaves copy topics only every few seconds, and the audit has a check of its own for that.
+  const running = observer.running('broker').filter((broker) => broker.group === name);
+  const tables = await Promise.all(running.map(({ address }) => observer.operator.topicConfigs(address)));
+  const used = new Set(activities.flatMap(({ sends }) => sends.map(({ topic }) => topic)));
+  const comparison = new ReplicaComparison(
+    group,
+    [...used].filter((topic) => tables.every((own) => topic in own)),
+    after,
+  );
+  const overload = await overloadOf(comparison.wait());
+  return { violations: comparison.reading === null ? [] : history.record(comparison.reading).violations, overload };
+}
+
+async function isComparable(group: WatchedGroup): Promise<boolean> {
+  const [{ name, roles, observer }, replicas] = [group, replicasOf(group)];
+  if (roles !== 'elected' || replicas.some(({ settings }) => settings.some(mayLackLogStart))) return false;
+  if (faultFreePeriods(observer.history, new Set(replicas.map((one) => one.name))).at(-1)?.untilMs !== Infinity)
+    return false;
+  const { missing, syncStateSet } = await stateOf(observer, name);
+  const hasFiles = (member: string) => replicas.some((one) => one.name === member && one.logFolders.some(existsSync));
+  return missing.length === 0 && syncStateSet !== null && syncStateSet.length > 1 && syncStateSet.every(hasFiles);
 }
 
 class ReplicaComparison {
   /** Null if the last comparison could not be made. */
   reading: Omit<ReplicasReading, 'atMs'> | null = null;
   readonly #after: string;
-  readonly #trial: Trial;
+  readonly #group: WatchedGroup;
+  readonly #topics: readonly string[];
   /** What the master had at first. Under traffic, a slave would never catch up with a new read. */
   #wanted: { readonly masterEpoch: number; readonly log: StoredLog; readonly queues: readonly ServedQueue[] } | null =
     null;
-  readonly #queues = new Map<PlannedServer, readonly ServedQueue[]>();
+  readonly #queues = new Map<WatchedServer, readonly ServedQueue[]>();
   #confirmed = 0;
   #lastSeen = '';
   #hasLeft = false;
 
-  constructor(trial: Trial, after: string) {
-    this.#after = after;
-    this.#trial = trial;
+  constructor(group: WatchedGroup, topics: readonly string[], after: string) {
+    [this.#group, this.#topics, this.#after] = [group, topics, after];
   }
 
   get logEnd(): number {
     return this.#wanted!.log.maxOffset;
   }
 
-  async isDecided(): Promise<boolean> {
+  /** Compares until the replicas are equal, or certainly differ. */
+  async wait(): Promise<void> {
+    const deadline = { deadlineMs: this.#group.deadlines.switch, id: 'replicas-compared', pollMs: 300 };
+    await until('the replicas that are in sync can be compared', () => this.#isDecided(), Boolean, deadline);
+  }
+
+  async #isDecided(): Promise<boolean> {
     this.reading = await this.#compare().catch((thrown: unknown) => {
       this.reading = null;
       throw thrown;
@@ -98,20 +139,17 @@ class ReplicaComparison {
       this.#queues.clear();
       this.#wanted = { masterEpoch, log: await this.#logOf(master), queues: await this.#queuesOf(master) };
     }
-    const [{ log, queues }, { expiredBelow }] = [this.#wanted, this.#trial.with(LogExpiry)];
+    const [{ log, queues }, { expiredBelow = 0, observer }] = [this.#wanted, this.#group];
     const read: SlaveReading[] = [];
     for (const slave of slaves) {
       const compared = compareLogBytes(log, await this.#logOf(slave));
-      const { maxOffset: laterEnd } = await this.#trial.cluster.observer.epochs(master.name);
+      const { maxOffset: laterEnd } = await observer.epochs(master.name);
       const difference = logDifference(compared, laterEnd, expiredBelow);
       read.push({
         name: slave.name,
         log: compared,
         laterEnd,
-        queues:
-          difference === null
-            ? [await this.#queuesOf(slave, { isSlave: true }), await this.#queuesOf(master)]
-            : undefined,
+        ...(difference === null && (await this.#queuesBeside(slave, master))),
       });
       // The master's own file may have been read before its last bytes were written.
       if (difference?.id === 'differs') this.#wanted = null;
@@ -122,37 +160,45 @@ class ReplicaComparison {
   }
 
   async #roles() {
-    const { cluster, group } = this.#trial;
-    const { master, syncStateSet, masterEpoch, missing, lacks } = await cluster.stateOf(group);
+    const { observer, name: group, servers } = this.#group;
+    const { master, syncStateSet, masterEpoch, missing, lacks } = await stateOf(observer, group);
     this.#hasLeft ||= lacks === 'sync-state-set';
     if (missing.length > 0 || master === null || syncStateSet === null)
       throw new NotYet(missing[0] ?? 'The group has no elected master.');
-    const slaves = syncStateSet.filter((name) => name !== master).map((name) => cluster.server(name));
-    return { master: cluster.server(master), slaves, masterEpoch: masterEpoch! };
+    const slaves = servers.filter(({ name }) => name !== master && syncStateSet.includes(name));
+    return { master: servers.find(({ name }) => name === master)!, slaves, masterEpoch: masterEpoch! };
   }
 
-  async #logOf(server: PlannedServer): Promise<StoredLog> {
-    const { maxOffset } = await this.#trial.cluster.observer.epochs(server.name);
-    const folder = logFolder(this.#trial, server);
-    return { maxOffset, segments: existsSync(folder) ? [...segmentsUpTo(folder, maxOffset)] : [] };
+  async #logOf({ name, logFolders }: WatchedServer): Promise<StoredLog> {
+    const { maxOffset } = await this.#group.observer.epochs(name);
+    return {
+      maxOffset,
+      segments: logFolders.filter(existsSync).flatMap((folder) => Array.from(segmentsUpTo(folder, maxOffset))),
+    };
   }
 
-  async #queuesOf(server: PlannedServer, { isSlave = false } = {}): Promise<readonly ServedQueue[]> {
-    const { operator, group: brokerName, cluster } = this.#trial;
-    const { workload } = this.#trial.with(WorkloadCheck);
-    const topics = workload.topics.concat(this.#trial.hasTraffic ? this.#trial.traffic.topic : []);
-    const queues = await readQueues(
-      operator,
-      { brokerName, address: cluster.addressOf(server) },
-      topics,
-      this.#queues.get(server),
-    ).catch((thrown: unknown) => {
-      const isUnreadable = isSlave && !isOn(cluster.configOf(server).slaveReadEnable);
-      if (!isUnreadable || refusalCode(thrown) !== ResponseCode.SYSTEM_BUSY) throw thrown;
-      throw new ScenarioError(`This step reads the queues of the slave ${server.name}: set slaveReadEnable = true.`);
+  async #queuesBeside(
+    slave: WatchedServer,
+    master: WatchedServer,
+  ): Promise<Pick<SlaveReading, 'queues' | 'isUnreadable'>> {
+    const served = await this.#queuesOf(slave).catch((thrown: unknown) => {
+      if (isOn(slave.settings.at(-1)!.slaveReadEnable) || refusalCode(thrown) !== ResponseCode.SYSTEM_BUSY)
+        throw thrown;
+      return null;
     });
+    const own = served ?? (await readQueueEnds(this.#group.observer.operator, this.#addressOf(slave), this.#topics));
+    return { queues: [own, await this.#queuesOf(master)], ...(served === null && { isUnreadable: true }) };
+  }
+
+  async #queuesOf(server: WatchedServer): Promise<readonly ServedQueue[]> {
+    const broker = { brokerName: this.#group.name, address: this.#addressOf(server) };
+    const queues = await readQueues(this.#group.observer.operator, broker, this.#topics, this.#queues.get(server));
     this.#queues.set(server, queues);
     return queues;
+  }
+
+  #addressOf({ name }: WatchedServer): string {
+    return this.#group.observer.members(this.#group.name).find((member) => member.name === name)!.address;
   }
 }
 

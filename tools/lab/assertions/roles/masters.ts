@@ -1,5 +1,5 @@
 import { groupBy } from '../../judge/history/ledger.ts';
-import type { SendAttempt, MasterObservation, Violation } from '../../judge/history/ledger.ts';
+import type { SendAttempt, MasterObservation } from '../../judge/history/ledger.ts';
 import { masterEpochMonotone, oneMasterPerEpoch } from '../../judge/invariants/replicas.ts';
 import { hostText } from '../../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
@@ -150,18 +150,16 @@ export async function assertReplacedInTime(trial: Trial): Promise<void> {
 }
 
 export function assertOneMasterPerEpoch(trial: Trial): void {
-  assertNoViolations(epochViolations(trial), trial.options.evidenceFolder);
   const observations = observationsOf(trial);
+  assertNoViolations(
+    [...oneMasterPerEpoch(observations), ...masterEpochMonotone(observations)],
+    trial.options.evidenceFolder,
+  );
   const epochs = groupBy(observations, ({ masterEpoch }) => String(masterEpoch));
   const sources = (rows: typeof observations) => new Set(rows.map(({ source }) => source)).size;
   const text = [...epochs].map(([epoch, rows]) => `${epoch} by ${sources(rows)} sources`);
   trial.observe('epochs seen', epochs.size, `epochs with a master: ${text.join(', ')}`);
   if (epochs.size === 0) throw new ConditionFailure('No server ever reported a master.');
-}
-
-export function epochViolations(trial: Trial): Violation[] {
-  const observations = observationsOf(trial);
-  return [...oneMasterPerEpoch(observations), ...masterEpochMonotone(observations)];
 }
 
 function observationsOf({ cluster, group, epochsSinceMs }: Trial): readonly MasterObservation[] {

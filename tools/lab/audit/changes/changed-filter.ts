@@ -2,18 +2,19 @@ import { consumerHeartbeat } from '../../../../reference-impl/client/heartbeat.t
 import { pull } from '../../../../reference-impl/client/pull.ts';
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { keyOf, rankOf } from '../../judge/history/contents.ts';
-import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { type Probe, probeOf } from '../../judge/probes.ts';
 
 const consumerGroup = 'CG_changed_filter';
 const timeoutMs = 5_000;
 
 /** Checks that a consumer that restarts with a new SQL filter gets no messages that the new filter excludes. */
-export async function checkChangedFilter(trial: Trial, address: string): Promise<Violation[]> {
+export async function checkChangedFilter(trial: Trial, address: string): Promise<Probe> {
   const { cluster, traffic, replicas } = trial;
-  if (!replicas.every((one) => isOn(cluster.configOf(one).enablePropertyFilter))) return [];
+  if (!replicas.every((one) => isOn(cluster.configOf(one).enablePropertyFilter)))
+    return probeOf('changed-filter', false);
   const given = [];
   for (const rank of [1, 2]) {
     const client = createRemotingClient(clientOptions(cluster, [], 'new'));
@@ -32,5 +33,5 @@ export async function checkChangedFilter(trial: Trial, address: string): Promise
       await client.close();
     }
   }
-  return violationsOf('filter', given, 'messages were delivered to restarted consumers whose new filter excludes them');
+  return probeOf('changed-filter', true, given);
 }

@@ -1,5 +1,4 @@
 import type { Violation } from '../../judge/history/ledger.ts';
-import { faultFreePeriods } from '../../assertions/messages/fault-free-periods.ts';
 import type { Observer } from '../../cluster/observer.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import {
@@ -10,25 +9,14 @@ import {
   messageTypeScript,
   operatorScript,
 } from './changed-entries.ts';
-import { flushedByMs } from '../offset-flush.ts';
 import type { Timed, RecordEvent } from '../../judge/history/events.ts';
-
-/**
- * Slaves copy metadata tables at least once a minute: `SlaveSynchronize` runs every few seconds and copies when its
- * last copy is a minute old.
- */
-const copiedMs = 75_000;
-
-/** A metadata change that a master acknowledged. */
-export interface MetadataChange {
-  readonly entry: EntryName;
-  /** The entry's value after the change. */
-  readonly value: string;
-  readonly master: string;
-  readonly answeredMs: number;
-  /** The brokers that had the change when it was acknowledged. */
-  readonly knownTo: readonly string[];
-}
+import {
+  type MetadataChange,
+  type TableValue,
+  type TablesReading,
+  allowedValues,
+  lostChange,
+} from '../../judge/tables.ts';
 
 export interface ChangedGroup {
   readonly observer: Observer;
@@ -46,7 +34,7 @@ export interface ChangedGroup {
 /** Makes metadata changes on a group's master, as an operator would, and checks that later masters keep them. */
 export class OperatorChanges {
   readonly #group: ChangedGroup;
-  #changes: MetadataChange[] = [];
+  #changes: MetadataChange<EntryName>[] = [];
   #making: Promise<void> | null = null;
   #unmade: string | null = null;
 
@@ -91,7 +79,7 @@ export class OperatorChanges {
       const knownTo = [master];
       for (const [i, { name }] of slaves.entries()) {
         if (values[i] === change.value) knownTo.push(name);
-        else found.push(mismatch(name, 'slave', values[i]!, [change]));
+        else found.push(lostChange(tableValue(name, change.entry, values[i]!), 'slave', [change]));
       }
       const isNews = master !== change.master || knownTo.some((name) => !change.knownTo.includes(name));
       if (isNews) this.#changes.push({ ...change, master, answeredMs: Date.now(), knownTo });
@@ -107,7 +95,9 @@ export class OperatorChanges {
     const change = this.#changes.at(-1)!;
     const { name, address } = await observer.master(group);
     const value = await this.#read(change.entry, address);
-    return name !== change.master || value === change.value ? [] : [mismatch(name, 'master', value, [change])];
+    return name !== change.master || value === change.value
+      ? []
+      : [lostChange(tableValue(name, change.entry, value), 'master', [change])];
   }
 
   /**
@@ -123,25 +113,18 @@ export class OperatorChanges {
     return this.#unmade;
   }
 
-  async lostChanges(): Promise<Violation[]> {
+  /** Reads from each running broker the entries that it must have. */
+  async read(): Promise<Omit<TablesReading, 'atMs'>> {
     await this.#making;
     const { observer, group, offsetFlushMs } = this.#group;
-    if (this.#changes.length === 0) return [];
-    const master = await observer.master(group).catch(() => null);
-    const found: Violation[] = [];
-    for (const [name, entry] of Object.entries(metadataEntries)) {
-      const made = this.#changes.filter((change) => change.entry === name);
-      for (const broker of this.#running) {
-        const allowed = allowedValues(made, broker.name, observer.history, group, Date.now(), offsetFlushMs);
-        if (allowed === null) continue;
-        const value = await entry.read(observer.operator, broker.address);
-        if (allowed.includes(value)) continue;
-        const isNew = broker.name !== made.at(-1)!.master;
-        const role = broker.name !== master?.name ? 'slave' : isNew ? 'new master' : 'master';
-        found.push(mismatch(broker.name, role, value, made));
-      }
-    }
-    return found;
+    const master = (await observer.master(group).catch(() => null))?.name ?? null;
+    const [changes, readMs] = [[...this.#changes], Date.now()];
+    const values: TableValue[] = [];
+    for (const [entry, made] of Map.groupBy(changes, (change) => change.entry))
+      for (const { name, address } of this.#running)
+        if (allowedValues(made, name, observer.history, group, readMs, offsetFlushMs) !== null)
+          values.push(tableValue(name, entry, await this.#read(entry, address)));
+    return { type: 'tables', group, events: [...observer.history], changes, master, values, readMs, offsetFlushMs };
   }
 
   get #running() {
@@ -149,7 +132,7 @@ export class OperatorChanges {
     return observer.running('broker').filter((broker) => broker.group === group);
   }
 
-  get #latest(): MetadataChange[] {
+  get #latest(): MetadataChange<EntryName>[] {
     return [...new Map(this.#changes.map((change) => [change.entry, change])).values()];
   }
 
@@ -187,68 +170,8 @@ export class OperatorChanges {
   }
 }
 
-function mismatch(
-  broker: string,
-  role: 'master' | 'new master' | 'slave',
-  value: string,
-  made: readonly MetadataChange[],
-): Violation {
-  const last = made.at(-1)!;
-  const text = `${broker}, the ${role}, has ${value} for ${metadataEntries[last.entry].what}, but an operator had set it to ${last.value}`;
-  return { check: 'operator-changes', fields: { role, entry: last.entry, seen: value }, text, rows: made };
-}
-
-/**
- * Returns the values that a broker may have for an entry: that of the last change it must have, and those of later
- * changes. Returns null if no change is required, for example because an intervening master may have lacked it.
- */
-export function allowedValues(
-  changes: readonly MetadataChange[],
-  broker: string,
-  history: readonly Timed[],
-  group: string,
-  nowMs = Date.now(),
-  offsetFlushMs = Infinity,
-): readonly string[] | null {
-  const calm = faultFreePeriods(history, brokersIn(history, group));
-  const last = changes.findLastIndex(({ entry, master, knownTo, answeredMs }) => {
-    const since = history.filter(({ atMs }) => atMs >= answeredMs);
-    const flushedMs = flushedByMs(calm, answeredMs, offsetFlushMs);
-    const forget =
-      entry === 'offset' || entry === 'deleted' ? killedIn(since.filter(({ atMs }) => atMs < flushedMs)) : [];
-    const isKnownTo = (name: string) => knownTo.includes(name) && !forget.includes(name);
-    // The masters that succeeded the one that acknowledged the change. They keep the change even if the original master
-    // loses it.
-    const followersUntil = (untilMs: number) => {
-      const masters = since.flatMap((event) => (event.atMs > untilMs ? [] : (masterIn(event, group) ?? [])));
-      const first = masters.findIndex((name) => name !== master);
-      return masters.slice(first === -1 ? masters.length : first);
-    };
-    // Slaves copy from the current master, and drop entries that it lacks.
-    const isCopied = calm.some(({ fromMs, untilMs }) => {
-      const doneMs = Math.max(fromMs, answeredMs) + copiedMs;
-      return doneMs <= Math.min(untilMs, nowMs) && followersUntil(doneMs).every(isKnownTo);
-    });
-    return isCopied || [broker, ...followersUntil(Infinity)].every(isKnownTo);
-  });
-  return last === -1 ? null : changes.slice(last).map(({ value }) => value);
-}
-
-/** Brokers write consumer offsets periodically and at a clean shutdown. One that is killed loses the changes since its last flush. */
-function killedIn(history: readonly Timed[]): string[] {
-  return history.flatMap((event) => (event.kind === 'process' && event.what === 'SIGKILL' ? [event.process] : []));
-}
-
-/** The group's master according to a controller's record or, with fixed roles, a NameServer's route. */
-function masterIn(event: Timed, group: string): string | null {
-  return (event.kind === 'record' || event.kind === 'route') && event.group === group ? event.master : null;
-}
-
-function brokersIn(history: readonly Timed[], group: string): ReadonlySet<string> {
-  const listed = history.flatMap((event) =>
-    event.kind === 'route' && event.group === group ? [event.master, ...event.slaves] : [],
-  );
-  return new Set(listed.filter((name) => name !== null));
+function tableValue(broker: string, entry: EntryName, value: string): TableValue {
+  return { broker, entry, what: metadataEntries[entry].what, value };
 }
 
 function membersOf(history: readonly Timed[], group: string): readonly string[] {

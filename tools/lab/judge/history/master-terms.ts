@@ -1,4 +1,5 @@
 import type { Timed, RecordEvent } from './events.ts';
+import type { MasterObservation } from './ledger.ts';
 
 /** A time during which one broker was the master of its group, possibly over several epochs. */
 export interface MasterTerm {
@@ -48,4 +49,18 @@ export function wasInSync(
 /** The index of the last term of a broker that had begun at a time, or -1. */
 export function termAt(terms: readonly MasterTerm[], broker: string | undefined, atMs: number): number {
   return terms.findLastIndex((term) => term.broker === broker && term.seenMs <= atMs);
+}
+
+/** Every reported pair of master and epoch: from each controller separately, even a partitioned one, and from each replica about itself. */
+export function masterObservations(history: readonly Timed[], group: string): MasterObservation[] {
+  return history.flatMap((event) => observationOf(event, group));
+}
+
+function observationOf(event: Timed, group: string): MasterObservation[] {
+  const row = { brokerName: group, seenMs: event.atMs };
+  if (event.kind === 'record' && event.group === group && event.master !== null)
+    return [{ ...row, masterEpoch: event.masterEpoch, masterAddress: event.master, source: event.controller }];
+  if (event.kind === 'claim' && event.group === group)
+    return [{ ...row, masterEpoch: event.masterEpoch, masterAddress: event.broker, source: event.broker }];
+  return [];
 }

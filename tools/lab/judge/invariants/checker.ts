@@ -16,9 +16,10 @@ import {
   orderWithinQueue,
   storedWithoutResponse,
 } from './messages.ts';
-import { type FaultFreePeriod, checkConsumerOffsets } from './consumer-offsets.ts';
+import { type FaultFreePeriod, checkConsumerOffsets, hasRequiredOffsets } from './consumer-offsets.ts';
 import { acknowledgedInEverySyncReplica } from './replicas.ts';
 import type { Tally } from './tally.ts';
+import { type Check, checksIf } from '../checks.ts';
 
 export interface MessageEvidence {
   readonly attempts: readonly SendAttempt[];
@@ -112,7 +113,7 @@ function wasReadUnprotected(readMs: number, mayLose: readonly LossWindow[]): boo
   return mayLose.some(({ afterMs, untilMs }) => readMs > afterMs && readMs <= untilMs + arrivalMs);
 }
 
-function unreadable(attempts: readonly SendAttempt[], readable: readonly Delivery[]): SendAttempt[] {
+export function unreadable(attempts: readonly SendAttempt[], readable: readonly Delivery[]): SendAttempt[] {
   const keys = new Set(readable.map(({ key }) => key));
   return attempts.filter(({ outcome, key }) => outcome === 'SEND_OK' && !keys.has(key));
 }
@@ -128,4 +129,25 @@ export function sendsText(attempts: readonly SendAttempt[], tally: Tally, readab
   const stored = half === 0 ? '' : ` ${half} stored but not flushed or replicated in time,`;
   const late = storedWithoutResponse(attempts, readable).length;
   return `${attempts.length} sends: ${acknowledged} acknowledged,${stored} ${refused} refused, ${unknown} without a response (${late} of them stored)`;
+}
+
+/** The checks of `checkHistory` that have something to examine. */
+export function checksWithEvidence(evidence: MessageEvidence): Check[] {
+  const { readable, deliveries, replicas, givesOutSafely, filtered, progress, calm } = evidence;
+  if (readable.length === 0) return [];
+  return [
+    'exactly-once',
+    'nothing-invented',
+    'one-value-per-place',
+    'order-within-queue',
+    'contents',
+    ...checksIf(givesOutSafely && deliveries.length > 0, 'given-out-stays'),
+    ...checksIf(
+      filtered.some(({ rows }) => rows.length > 0),
+      'filter',
+      'filter-position',
+    ),
+    ...checksIf(replicas.length > 0, 'acknowledged-in-sync-replicas'),
+    ...checksIf(hasRequiredOffsets(progress, calm), 'group-progress'),
+  ];
 }

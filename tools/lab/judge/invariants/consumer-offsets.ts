@@ -34,8 +34,30 @@ export function offsetCopyMs(stretch = 1): number {
  * @param rows in the order in which they were recorded
  */
 export function checkConsumerOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): Violation[] {
+  return rewoundOffsets(requiredOffsets(rows, calm));
+}
+
+/** The offset that a new master had for a queue, and the one that it must have copied by `copiedMs`. */
+export interface Handover {
+  readonly found: ConsumerProgress;
+  readonly committed: number;
+  readonly copiedMs: number;
+}
+
+export function requiredOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): Handover[] {
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
-  const behind = [...queues.values()].flatMap((queue) => furtherBack(queue, calm));
+  return [...queues.values()].flatMap(masterships).flatMap(({ before, found }) => {
+    const due = progressDue(before, calm);
+    return due === null || due.committed === 0 ? [] : [{ found, ...due }];
+  });
+}
+
+export function rewoundOffsets(handovers: readonly Handover[]): Violation[] {
+  const behind = handovers.flatMap(({ found: { consumerGroup, brokerName, queueId, address, offset }, committed }) =>
+    (offset ?? 0) >= committed
+      ? []
+      : { consumerGroup, queue: `${brokerName}/${queueId}`, committed, found: offset, address },
+  );
   return occurrencesOf('group-progress', behind, "a new master moved a consumer group's offset backwards");
 }
 
@@ -45,19 +67,9 @@ export function offsetsWithinQueues(queues: readonly { consumerOffset: number; b
   return beyond.length === 0 ? [] : [violation('no-skip', 'consumer offsets are past the end of their queue', beyond)];
 }
 
-function furtherBack(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): object[] {
-  return masterships(rows).flatMap(({ before, found }) => {
-    const due = progressDue(before, calm);
-    if (due === null || (found.offset ?? 0) >= due) return [];
-    const { consumerGroup, brokerName, queueId, address, offset } = found;
-    return { consumerGroup, queue: `${brokerName}/${queueId}`, committed: due, found: offset, address };
-  });
-}
-
 /** Whether any new master was required to have an offset. If not, `checkConsumerOffsets` passes without checking anything. */
 export function hasRequiredOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): boolean {
-  const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
-  return [...queues.values()].some((queue) => masterships(queue).some(({ before }) => progressDue(before, calm)));
+  return requiredOffsets(rows, calm).length > 0;
 }
 
 /**
@@ -72,7 +84,10 @@ function masterships(
 }
 
 /** The offset that every slave must have copied, given one master's rows. Null if there was no time to copy any. */
-function progressDue(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): number | null {
+function progressDue(
+  rows: readonly ConsumerProgress[],
+  calm: readonly FaultFreePeriod[],
+): Omit<Handover, 'found'> | null {
   const [fromMs, lastMs] = [rows[0]!.atMs, rows.at(-1)!.atMs];
   const within = calm.map((time) => ({
     fromMs: Math.max(time.fromMs, fromMs),
@@ -84,5 +99,5 @@ function progressDue(rows: readonly ConsumerProgress[], calm: readonly FaultFree
   const copied = rows.findLastIndex(({ what, atMs }) => what === 'committed' && atMs <= last.untilMs - last.copyMs);
   if (copied === -1) return null;
   // Take the minimum, because a consumer that was rewound commits a lower offset than before.
-  return Math.min(...rows.slice(copied).map(({ offset }) => offset ?? 0));
+  return { committed: Math.min(...rows.slice(copied).map(({ offset }) => offset ?? 0)), copiedMs: last.untilMs };
 }

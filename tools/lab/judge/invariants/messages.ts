@@ -35,7 +35,7 @@ export function exactlyOnce(attempts: readonly SendAttempt[], log: readonly Deli
   ];
 }
 
-export function nothingInvented(attempts: readonly SendAttempt[], log: readonly Delivery[]): Violation[] {
+export function nothingInvented(attempts: readonly Placed[], log: readonly Placed[]): Violation[] {
   const sent = new Set(attempts.map((attempt) => attempt.key));
   const strange = log.filter((row) => !sent.has(row.key));
   return violationsOf('nothing-invented', strange, 'messages were never sent', {
@@ -103,12 +103,12 @@ export function storedWithoutResponse(attempts: readonly SendAttempt[], log: rea
   return attempts.filter((attempt) => attempt.outcome === 'unknown' && readable.has(attempt.key));
 }
 
-export function placeName(row: SendAttempt | Delivery): string {
+export function placeName(row: Pick<SendAttempt, 'topic' | 'brokerName' | 'queueId' | 'queueOffset'>): string {
   return `${queueName(row)}@${row.queueOffset}`;
 }
 
 /** Drops repeated reads of the same message at the same offset, including reads from different replicas. */
-function uniquePlaces(log: readonly Delivery[]): Delivery[] {
+export function uniquePlaces(log: readonly Delivery[]): Delivery[] {
   const places = new Map<string, Delivery>();
   for (const row of log) places.set(`${placeName(row)} ${row.key}`, row);
   return [...places.values()];

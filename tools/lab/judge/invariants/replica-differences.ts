@@ -128,6 +128,23 @@ export function queueDifferences(
   }));
 }
 
+/** Like `queueDifferences`, for a replica that tells only where its queues end. Returns the first difference. */
+export function queueEndDifferences(
+  before: readonly ServedQueue[],
+  replica: readonly ServedQueue[],
+  after: readonly ServedQueue[],
+): ReplicaDifference[] {
+  const found = before.flatMap(({ name, maxOffset }): ReplicaDifference | [] => {
+    const [end, masterEnd = maxOffset] = [replica, after].map((all) => all.find((one) => one.name === name)?.maxOffset);
+    const topics = name.split('/')[0];
+    if (end === undefined) return { check: 'replica-topics', id: 'behind', text: `has no queue ${name}`, topics };
+    if (end >= maxOffset && end <= masterEnd) return [];
+    const text = `its queue ${name} ends at ${end}, and the master's at ${masterEnd}`;
+    return { check: 'replica-queues', id: end < maxOffset ? 'behind' : 'extra', text, topics };
+  });
+  return found.slice(0, 1);
+}
+
 function servedEnd({ messages, minOffset }: ServedQueue): number {
   return (messages.at(-1)?.queueOffset ?? minOffset - 1) + 1;
 }

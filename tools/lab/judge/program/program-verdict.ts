@@ -1,5 +1,5 @@
-import type { Check } from '../checks.ts';
-import { type SendAttempt, type Violation, violationsOf, keysOf } from '../history/ledger.ts';
+import { type Check, checksIf } from '../checks.ts';
+import { type SendAttempt, type Violation, violationsOf, keysOf, repeatedRows } from '../history/ledger.ts';
 import type { MessageCounts, ProgramMessages } from './result.ts';
 import type { Fate, Judgement } from '../account.ts';
 import { judgePresence, keyRows } from '../presence.ts';
@@ -8,6 +8,8 @@ import { type Fates, fatesOf } from './fates.ts';
 import type { Storage } from './storage.ts';
 import { Allowances } from '../allowance.ts';
 import { truncationOf } from './truncation.ts';
+import { isApplicationTopic } from './traffic.ts';
+import { nothingInvented, orderWithinQueue } from '../invariants/messages.ts';
 
 /** The sends that the brokers answered within the period. */
 export function programAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
@@ -78,8 +80,14 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
       topics,
       doubts,
     },
+    checked: [
+      ...checksIf(acknowledged.size > 0, 'no-acknowledged-loss', 'program-duplicates'),
+      ...checksIf(evidence.log.length > 0, 'contents', 'nothing-invented', 'order-within-queue'),
+      ...checksIf(fates.receipts.length > 0, 'no-skip'),
+    ],
     violations: [
       ...ofServer.violations,
+      ...wronglyStored(evidence),
       ...of('contents', lists.altered, 'messages have a different body, tag, keys or properties'),
       ...programViolations(fates, limits),
       ...deferredViolations(fates),
@@ -92,6 +100,21 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
       ...(periods.length === 0 ? truncationViolations(fates) : []),
     ],
   };
+}
+
+/** Messages that the program never sent, and ordinary ones that the master serves in another order than it acknowledged them. */
+function wronglyStored(evidence: ProgramEvidence): Violation[] {
+  const { sends } = evidence.traffic;
+  const topics = new Set(sends.map(({ topic }) => topic).filter(isApplicationTopic));
+  const log = evidence.log.filter(({ topic }) => topics.has(topic));
+  const held = sends.filter(({ dueMs, decisions }) => dueMs !== undefined || decisions !== undefined);
+  const unordered = keysOf([...held, ...repeatedRows(sends), ...repeatedRows(log)]);
+  const places = new Map(log.filter(({ key }) => !unordered.has(key)).map((copy) => [copy.key, copy]));
+  const asServed = programAttempts(evidence).flatMap((attempt) => {
+    const place = places.get(attempt.key);
+    return place?.queueId === attempt.queueId ? Object.assign(attempt, { queueOffset: place.queueOffset }) : [];
+  });
+  return [...nothingInvented(sends, log), ...orderWithinQueue(asServed)];
 }
 
 function programViolations({ lists }: Fates, { duplicates: limit }: ProgramLimits): Violation[] {

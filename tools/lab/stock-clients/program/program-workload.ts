@@ -38,6 +38,7 @@ import {
 } from '../../judge/program/interruptions.ts';
 import { judgeOutages } from '../../judge/program/outages.ts';
 import { judgeProgram, programAttempts } from '../../judge/program/program-verdict.ts';
+import type { Activity } from '../../traffic/activity.ts';
 
 /** The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned queues. */
 const [connectMs, startMs, consumerStartMs] = [120_000, 60_000, 45_000];
@@ -84,7 +85,21 @@ export class ProgramWorkload implements AsyncDisposable {
     if (!(await this.#awaits(isSteady, consumerStartMs, 500)) && !(await topics.areReplicated()))
       throw new Inconclusive(`The slaves did not copy the program's topics within ${secondsText(consumerStartMs, 0)}.`);
     await this.#require(flows(Date.now()), startMs);
+    this.#trial.addClients(this);
     this.#faultMs = Date.now();
+  }
+
+  /** Only the sends that reached the master of their time, because the group cannot help a client with a stale route. */
+  get activity(): Activity {
+    const { cluster, group: brokerName } = this.#trial;
+    const terms = masterTerms(cluster.observer.history, brokerName);
+    const sends = this.#program.tap.producers.sends
+      .filter(
+        ({ broker, sentMs, isOneway }) =>
+          !isOneway && broker === terms.findLast(({ seenMs }) => seenMs <= sentMs)?.broker,
+      )
+      .map(({ topic, sentMs, outcome }) => ({ topic, brokerName, sentMs, outcome }));
+    return { sends, deliveries: [], offsets: [], consumed: [], sending: [] };
   }
 
   /**

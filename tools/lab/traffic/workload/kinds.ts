@@ -69,3 +69,8 @@ export const consumerGroupFor = (kind: MessageKind) => consumerGroupOf(consumerN
  * master. With these values it records each ended transaction at once, and sleeps in between.
  */
 export const unbatchedTransactions = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };
+
+/** The topics whose consumers get each message as soon as it is stored. */
+export function promptTopics(kinds: readonly MessageKind[]): string[] {
+  return kinds.filter((kind) => !dependOnClocks.includes(kind)).map((kind) => messageKinds[kind].topic);
+}

@@ -24,10 +24,7 @@ export async function readQueues(
   earlier: readonly ServedQueue[] = [],
 ): Promise<ServedQueue[]> {
   const ofTopic = async (topic: string) => {
-    const spans = await operator.topicStats(broker.address, topic).catch((thrown: unknown) => {
-      if (refusalCode(thrown) === ResponseCode.TOPIC_NOT_EXIST) return [];
-      throw thrown;
-    });
+    const spans = await spansOf(operator, broker.address, topic);
     const queues: ServedQueue[] = [];
     for (const {
       queue: { queueId },
@@ -53,6 +50,29 @@ export async function readQueues(
     return queues;
   };
   return (await Promise.all(topics.map(ofTopic))).flat();
+}
+
+/** Like `readQueues`, without the messages. */
+export async function readQueueEnds(
+  operator: Operator,
+  address: string,
+  topics: readonly string[],
+): Promise<ServedQueue[]> {
+  const ofTopic = async (topic: string) =>
+    (await spansOf(operator, address, topic)).map(({ queue, minOffset, maxOffset }) => ({
+      name: `${topic}/${queue.queueId}`,
+      minOffset,
+      maxOffset,
+      messages: [],
+    }));
+  return (await Promise.all(topics.map(ofTopic))).flat();
+}
+
+async function spansOf(operator: Operator, address: string, topic: string): ReturnType<Operator['topicStats']> {
+  return await operator.topicStats(address, topic).catch((thrown: unknown) => {
+    if (refusalCode(thrown) === ResponseCode.TOPIC_NOT_EXIST) return [];
+    throw thrown;
+  });
 }
 
 function entryOf(message: StoredMessage, broker: ServingBroker): QueueEntry {

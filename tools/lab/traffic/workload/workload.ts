@@ -10,11 +10,12 @@ import { describeSends } from '../descriptions.ts';
 import { createLedger, type Ledger } from '../ledger-files.ts';
 import { atFixedRate } from '../loops.ts';
 import { provideTopic } from '../provide-topic.ts';
-import { consumerNameFor, type MessageKind, messageKinds, type WorkloadPart } from './kinds.ts';
+import { consumerNameFor, type MessageKind, messageKinds, type WorkloadPart, promptTopics } from './kinds.ts';
 import { popRetryTopic, startPopConsumer } from './pop-consumer.ts';
 import type { WorkloadSend } from '../../judge/workload.ts';
 import { Sender } from '../sender.ts';
 import { burstOf, drawSend, inRandomOrder, kindsOfTick } from './draw.ts';
+import type { Activity } from '../activity.ts';
 
 export interface WorkloadOptions {
   readonly client: BaseClientOptions;
@@ -80,6 +81,17 @@ export class Workload implements AsyncDisposable {
 
   get deliveries(): readonly Delivery[] {
     return this.#ledger.deliveries;
+  }
+
+  get activity(): Activity {
+    const { sends, deliveries, kinds, topics } = this;
+    const consumed = promptTopics(kinds);
+    return { sends, deliveries, offsets: this.#ledger.progress, consumed, sending: this.#isIdle ? [] : topics };
+  }
+
+  /** Sends a message to each of these topics that belongs to the workload. Does nothing in an idle period. */
+  sendTo(topics: readonly string[]): void {
+    this.#send(this.kinds.filter((kind) => topics.includes(messageKinds[kind].topic)));
   }
 
   /** Begins an idle period, and waits for the sends in flight. Consumers and transaction checks continue. */

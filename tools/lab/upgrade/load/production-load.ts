@@ -117,6 +117,15 @@ export class ProductionLoad implements AsyncDisposable {
     const queuesOf = async (brokerName: string) =>
       await readQueues(site.operator, { brokerName, address: (await site.servingMaster(brokerName)).address }, topics);
     const served = (await Promise.all(groups.map(queuesOf))).flat().flatMap(({ messages }) => messages);
-    return { type: 'workload', sends, deliveries, served, readMs, untilMs: Infinity, isDrained: drainsStores(plan) };
+    return {
+      type: 'workload',
+      sends,
+      deliveries,
+      served,
+      readMs,
+      untilMs: Infinity,
+      needsDelivery: true,
+      isDrained: drainsStores(plan),
+    };
   }
 }

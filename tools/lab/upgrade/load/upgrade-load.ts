@@ -9,10 +9,9 @@ import {
 import { absentKeys } from '../../judge/account.ts';
 import { offsetsWithinQueues } from '../../judge/invariants/consumer-offsets.ts';
 import { deliveredMessagesKept } from '../../judge/invariants/delivered.ts';
-import { unboundedLossWindow, acknowledgedOf, checkHistory, sendsText } from '../../judge/invariants/checker.ts';
+import { unboundedLossWindow, acknowledgedOf, sendsText, unreadable } from '../../judge/invariants/checker.ts';
 import { storedWithoutResponse } from '../../judge/invariants/messages.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
-import { drainBroker } from '../../traffic/drain.ts';
 import type { Ledger } from '../../traffic/ledger-files.ts';
 import { readerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
@@ -32,6 +31,8 @@ import type { GroupEvidence } from '../../judge/history/reading.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
 import { keysInEveryLog, keysStoredBy } from '../stores/stored-keys.ts';
 import type { MessageCheck } from './message-check.ts';
+import type { Activity } from '../../traffic/activity.ts';
+import { stillMs, awaitDispatched, messagesOfMaster } from './master-reads.ts';
 
 export interface UpgradeLoadOptions {
   readonly site: Site;
@@ -54,7 +55,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   readonly consumers: readonly LoadConsumer[];
   readonly #options: UpgradeLoadOptions;
   readonly #traffic: Traffic;
-  readonly #history: HistoryRecorder;
+  readonly history: HistoryRecorder;
   /** A string says why there is none. */
   readonly #delayed: DelayedLoad | string | undefined;
   /** When each group's store was discarded, in ms since the epoch. */
@@ -67,7 +68,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     this.#traffic = traffic;
     const { plan, site, seed, evidenceFolder } = options;
     this.#delayed = plan && (whyNoDelayedMessages(plan, site) ?? new DelayedLoad(site, plan, seed, evidenceFolder));
-    this.#history = new HistoryRecorder(evidenceFolder);
+    this.history = new HistoryRecorder(evidenceFolder);
+    this.history.require('no-acknowledged-loss');
     this.topics = [options.topic];
     this.#safeBefore = new Set(this.#safeNow);
     this.consumers = [{ topic: options.topic, consumerGroup: readerGroup }];
@@ -90,6 +92,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   get attempts(): readonly SendAttempt[] {
     return this.#ledger.attempts;
+  }
+
+  get activities(): Activity[] {
+    return [this.#traffic, this.#options.production?.workload].flatMap((clients) => clients?.activity ?? []);
   }
 
   get acceptedRetries(): number {
@@ -182,9 +188,11 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       confirmed: owed,
       deadline,
     });
-    const { lost: unserved, violations } = checkHistory({ ...messages, replicas, progress: [], calm: [] });
-    const group = this.#group;
-    const judged = this.#history.record({
+    const [group, unserved] = [this.#group, unreadable(attempts, whole)];
+    const ledger = { type: 'ledger', messages: { ...messages, replicas, progress: [], calm: [] }, group } as const;
+    // A scenario that sacrifices messages expects certain violations, and sorts them itself.
+    const { violations } = sacrificed === undefined ? this.history.record(ledger) : this.history.preview(ledger);
+    const judged = this.history.record({
       type: 'presence',
       kind: 'message',
       sent: this.attempts,
@@ -205,13 +213,14 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
     const early = await this.#givenTooEarly(deliveries, whole, keysOf(unserved));
     const { overdue, ...delayed } = await this.#checkDelayed();
-    const production = await this.#options.production?.check(this.#runningGroups, this.#history);
+    const production = await this.#options.production?.check(this.#runningGroups, this.history);
     return {
       lost,
       losses: losses.filter(({ dependsOnTiming }) => !dependsOnTiming),
       violations: [
         ...losses.filter(({ dependsOnTiming }) => dependsOnTiming),
-        ...[...violations, ...early].map((one) => withOrigins(one, this.attempts, group)),
+        ...violations,
+        ...early.map((one) => withOrigins(one, this.attempts, group)),
         ...skippers,
         ...overdue,
         ...(production?.violations ?? []),
@@ -238,8 +247,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       sacrificed: keysOf(isHarmful ? this.attempts : this.#drained),
     } as const;
     return [
-      ...this.#history.record({ ...reading, kind: 'message', sent: this.attempts }).violations,
-      ...this.#history.record({ ...reading, kind: 'timer', sent: this.#delayedSends }).violations,
+      ...this.history.record({ ...reading, kind: 'message', sent: this.attempts }).violations,
+      ...this.history.record({ ...reading, kind: 'timer', sent: this.#delayedSends }).violations,
     ];
   }
 
@@ -282,45 +291,21 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   async #checkDelayed(): Promise<Pick<MessageCheck, 'delayed' | 'retries'> & { overdue: readonly Violation[] }> {
     if (!(this.#delayed instanceof DelayedLoad)) return { delayed: this.#delayed, overdue: [] };
     const read = async () =>
-      (await Promise.all(this.#runningGroups.map((group) => this.#messagesOf(group, delayedTopic)))).flat();
-    const { acknowledged, retries, violations } = await this.#delayed.check(read, this.#history, this.#group);
+      (
+        await Promise.all(this.#runningGroups.map((group) => messagesOfMaster(this.#options, group, delayedTopic)))
+      ).flat();
+    const { acknowledged, retries, violations } = await this.#delayed.check(read, this.history, this.#group);
     return { delayed: acknowledged, retries, overdue: violations };
   }
 
   /** Every message of the topic on the masters of running groups, once all are visible. */
   async #readable(): Promise<Delivery[]> {
-    const { site, topic, deadline } = this.#options;
+    const { topic } = this.#options;
     const logs = this.#runningGroups.map(async (group) => {
-      await this.#dispatched((await nextMaster(site, group, deadline)).address, group);
-      return await this.#messagesOf(group, topic);
+      await awaitDispatched(this.#options, group, topic, this.#ledger.tally.count('SEND_OK', group));
+      return await messagesOfMaster(this.#options, group, topic);
     });
     return (await Promise.all(logs)).flat();
-  }
-
-  async #messagesOf(group: string, topic: string): Promise<Delivery[]> {
-    const { site, deadline } = this.#options;
-    // A DLedger leader can step down while it is still listed, and then rejects reads.
-    const read = async () => {
-      const { address } = await site.servingMaster(group);
-      return await drainBroker(site.operator, { topic, brokerName: group, address, consumer: 'verdict' });
-    };
-    return await until(`the master of ${group} returns its messages`, read, () => true, deadline);
-  }
-
-  /** Waits until a master's queues hold as many messages as its group acknowledged, or have stopped growing. */
-  async #dispatched(address: string, group: string): Promise<void> {
-    const { site, topic, deadline } = this.#options;
-    const acknowledged = this.#ledger.tally.count('SEND_OK', group);
-    let last = { visible: -1, sinceMs: 0 };
-    const poll = async () => {
-      // A master that has lost the topic counts as having no messages.
-      const stats = await site.operator.topicStats(address, topic).catch(() => []);
-      const visible = stats.reduce((sum, { minOffset, maxOffset }) => sum + maxOffset - minOffset, 0);
-      if (visible !== last.visible) last = { visible, sinceMs: Date.now() };
-      return last;
-    };
-    const ended = ({ visible, sinceMs }: typeof last) => visible >= acknowledged || Date.now() - sinceMs > stillMs;
-    await until('all acknowledged messages are readable', poll, ended, deadline);
   }
 
   /** Waits until the consumer has received these messages or stops making progress, and returns how many are missing. */
@@ -386,8 +371,6 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   }
 }
 
-/** After this long without progress, no more messages are expected. */
-const stillMs = 5_000;
 const givenUpMark = ' (given up)';
 
 function placeOf({ brokerName, topic, queueId, queueOffset, key }: Delivery): string {

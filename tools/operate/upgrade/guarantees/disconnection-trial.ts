@@ -24,6 +24,9 @@ import { keptSettings } from '../../../lab/user-cluster/kept-settings.ts';
 import { withOwnTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
 import { bySettings } from '../../../lab/assertions/messages/message-evidence.ts';
+import { GroupCheck, watchedGroup } from '../../../lab/assertions/group/group-check.ts';
+import { assertNoViolations } from '../../../lab/run/violations.ts';
+import { compareReplicas } from '../../../lab/assertions/replication/replica-comparison.ts';
 
 /** The result of disconnecting a master. These fields appear in the JSON output. */
 export type Disconnection = {
@@ -141,6 +144,8 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
   await producer.pinTo(master);
   await trial.cluster.hit(master, 'disconnected');
   onProgress?.('waiting for an election, while a producer keeps sending to the disconnected master');
+  await trial.with(GroupCheck).outlastFaults();
+  assertNoViolations(trial.with(GroupCheck).timeline(), trial.options.evidenceFolder);
   await until(
     'another replica is master',
     () => trial.master(),
@@ -150,10 +155,12 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
   await meter.measure();
   await (hasOwnTimeouts ? producer.stopAfterRouteRefresh() : producer.stop());
   onProgress?.('reconnecting the old master, and counting the messages');
-  await healEverything(trial);
+  // The rehearsal's verdict takes the violations of these readings from the history.
+  await healEverything(trial).finally(() => trial.with(GroupCheck).timeline());
   await trial.traffic.stopProducing();
   const { lost, violations, overload } = await trial.with(LedgerCheck).checkAll(bySettings);
   if (overload !== undefined) throw overload;
+  if (violations.length === 0) await compareReplicas(watchedGroup(trial), 'master disconnected');
   return {
     acknowledged: trial.traffic.ledger.tally.count('SEND_OK'),
     lost: lost.length,

@@ -2,8 +2,10 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
-import type { Load } from '../../../lab/upgrade/load/load.ts';
 import { nextMaster, processOf, type Site } from '../../../lab/upgrade/site.ts';
+import { TimelineCheck } from '../../../lab/assertions/group/timeline-check.ts';
+import type { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
+import { watchedSiteGroup } from '../../../lab/upgrade/load/watched-site.ts';
 
 /** The result of letting the controllers replace a killed master. These fields appear in the JSON output. */
 export interface Election {
@@ -18,7 +20,7 @@ export interface Election {
  */
 export async function runElectionTrial(
   site: Site,
-  load: Load,
+  load: UpgradeLoad,
   groups: readonly string[],
   profile: Profile,
 ): Promise<Election[]> {
@@ -29,6 +31,12 @@ export async function runElectionTrial(
   const [earlier, killedMs] = [load.attempts.length, Date.now()];
   await Promise.all(masters.map((master) => processOf(master).kill()));
   await load.on();
+  for (const group of groups) {
+    const check = new TimelineCheck(() => watchedSiteGroup(site, group, load, deadlines), { sinceMs: killedMs });
+    await check.outlastFaults();
+    const [violation] = check.timeline();
+    if (violation !== undefined) throw new ConditionFailure(violation.summary ?? violation.text);
+  }
   for (const group of groups)
     await until(
       `another replica of ${group} is master`,

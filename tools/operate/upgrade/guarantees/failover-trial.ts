@@ -11,6 +11,8 @@ import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/sto
 import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
 import type { Disconnection } from './disconnection-trial.ts';
 import type { Election } from './election-trial.ts';
+import { absentKeys } from '../../../lab/judge/account.ts';
+import { judgePresence, keyRows } from '../../../lab/judge/presence.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
 export interface GroupFailover {
@@ -102,7 +104,8 @@ export async function runFailoverTrial(
     const acknowledged = sent.filter(({ outcome }) => outcome === 'SEND_OK');
     const missing = successors[i]!.map((slave) => {
       const kept = keysInCommitLog(commitLogFolders(slave), topic, logEnds.get(slave));
-      return acknowledged.filter(({ key }) => !kept.has(key)).length;
+      // Not recorded, because the master keeps these messages: the loss is what an election would have cost.
+      return absentKeys(judgePresence({ kind: 'message', sent, served: keyRows(kept), wait: 'full' })).size;
     });
     return {
       group,

@@ -41,6 +41,7 @@ import { type FailoverTrial, runFailoverTrial, synchronousGroups } from '../guar
 import { createScratch, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
 import { rehearseRollback, type RollbackResult, seedMessages } from './rollback.ts';
 import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
+import { type RehearsalEvidence, judgeRehearsal, rehearsalHistories } from './history-verdict.ts';
 
 export interface RehearsalOptions {
   readonly servers: readonly DeployedServer[];
@@ -85,6 +86,7 @@ export interface RehearsalResult {
   readonly failover: FailoverTrial | null;
   /** Null if no rollback was requested, or none was possible. */
   readonly wayBack: RollbackResult | null;
+  readonly evidence?: RehearsalEvidence;
 }
 
 const messagesPerSecond = 100;
@@ -215,7 +217,7 @@ export class Rehearsal implements AsyncDisposable {
     onProgress('sending and consuming');
     await this.#comesUp(() => load.awaitFlow(groups, seedMessages));
     const synchronous = synchronousGroups(site);
-    const audit = new UpgradeAudit(site, plan);
+    const audit = new UpgradeAudit(site, plan, load, deadlines);
     await audit.begin();
     const runner = await PlanRunner.prepare({
       site,
@@ -252,7 +254,13 @@ export class Rehearsal implements AsyncDisposable {
     const trial = killed && { restart: killed.restart, electable: cases.flatMap((one) => one.groups) };
     const context = { userSite: this.#userSite, runner, load, profile: readProfile(profile), onProgress, signal };
     const back = goesBack && hasAll ? await rehearseRollback(context, trial) : null;
+    if (back?.result.failure === null) await audit.check();
     await traffic.disposeAsync();
+    const disconnected = killed === null ? [] : await this.#disconnectMasters(cases);
+    const evidence = judgeRehearsal(rehearsalHistories(evidenceFolder));
+    const violations = audit
+      .unexplained(evidence.violations)
+      .map((one) => Object.assign(one, { text: withUserPaths(one.text) }));
     return {
       script: runner.script,
       masters: runner.masters,
@@ -263,9 +271,10 @@ export class Rehearsal implements AsyncDisposable {
       failover: killed && {
         ...killed.trial,
         elections: back?.elections,
-        disconnected: await this.#disconnectMasters(cases),
+        disconnected,
       },
       wayBack: back?.result ?? null,
+      evidence: { ...evidence, violations },
     };
   }
 

@@ -179,6 +179,7 @@ async function runRehearsal(
     advice,
     notes,
     lines,
+    checks: result.evidence?.checked,
     ...resultFields(result),
   });
   writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);

@@ -77,7 +77,7 @@ test('the rollback is reported with its duration and losses, or its failure', ()
     /^Rollback: the original releases and settings were restored in 12\.3 s, and no acknowledged message was lost\.$/m,
   );
   const failure = 'b0 does not serve.';
-  expect({ wayBack: { ...back, failure, messageCheck: null } }, 0, 'No', /^The rollback failed: b0 does not serve\.$/m);
+  expect({ wayBack: { ...back, failure, messageCheck: null } }, 1, 'No', /^The rollback failed: b0 does not serve\.$/m);
 });
 
 test('a message that is lost or overdue after the rollback fails the rehearsal', () => {
@@ -265,4 +265,10 @@ test('a violation in a trial fails the rehearsal, even if nothing was lost', () 
   const violations = [{ check: 'replica-log', text: 'The logs differ.' }] as const;
   const disconnected = [{ groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 1, violations }];
   expect({ failover: { ...whole.failover, disconnected } }, 1, '1 check failed', /disconnected: The logs differ/);
+});
+
+test('a rehearsal without evidence for a required check is unfinished', () => {
+  const evidence = { checked: [], unproved: ['replica-log'], violations: [] } as const;
+  expect({ evidence }, 2, 'No', /^Required checks had no evidence: replica-log\.$/m);
+  assert.equal(rehearsalOutcomeOf({ ...whole, evidence }), 'unfinished');
 });

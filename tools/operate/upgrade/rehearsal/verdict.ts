@@ -11,12 +11,13 @@ import type { RehearsalOutcome } from './conclusion.ts';
 import type { RehearsalResult } from './rehearsal.ts';
 import type { RollbackResult } from './rollback.ts';
 import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
+import type { Violation } from '../../../lab/judge/history/ledger.ts';
 
 export interface RehearsalVerdict {
   /** The first line is the overall result; figures and reasons follow. */
   readonly lines: readonly string[];
-  /** 0 if every step succeeded, writes resumed and nothing was lost; otherwise 1, even if the loss was deliberate. */
-  readonly exitCode: 0 | 1;
+  /** 0 if every step succeeded, writes resumed and nothing was lost; otherwise 1, even if the loss was deliberate. 2 without evidence. */
+  readonly exitCode: 0 | 1 | 2;
 }
 
 /** Shorter write outages are reported only if they were planned, because a normal response can take this long on a busy machine. */
@@ -28,13 +29,15 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const cut = ownLogs.filter(({ kept, bytes, of }) => kept < bytes && !emptied.has(of));
   const afterRollback = wayBack?.messageCheck ?? null;
   const disconnected = failover?.disconnected ?? [];
-  const broken = [
+  const ofChecks = [
     ...(messageCheck?.violations ?? []),
     ...(afterRollback?.violations ?? []).map(({ check, text }) => ({ check: t`${check}, after the rollback`, text })),
     ...disconnected
       .flatMap(({ violations = [] }) => violations)
       .map(({ check, text }) => ({ check: t`${check}, after a master was disconnected`, text })),
   ];
+  const broken = [...ofChecks, ...unreported(result, ofChecks)];
+  const { unproved = [] } = result.evidence ?? {};
   const startsEmpty = new Set(ownLogs.flatMap(({ of, group }) => (emptied.has(of) ? [group] : [])));
   const missing = pending.filter(({ overdue, lost, group }) => overdue + lost > 0 && !startsEmpty.has(group));
   const skipped = Math.max(messageCheck?.skipped ?? 0, afterRollback?.skipped ?? 0);
@@ -86,7 +89,21 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     ...broken.map(({ check, text }) => t`Failed check ${check}: ${text}`),
   ];
   const isGood = run.outcome === 'completed' && run.harms.length + losses.length + weakened.length === 0;
-  return { lines, exitCode: isGood && run.downtimes.every(({ ended }) => ended) ? 0 : 1 };
+  if (!isGood || run.downtimes.some(({ ended }) => !ended) || (wayBack?.failure ?? null) !== null)
+    return { lines, exitCode: 1 };
+  if (unproved.length === 0) return { lines, exitCode: 0 };
+  return { lines: [...lines, t`Required checks had no evidence: ${unproved.join(', ')}.`], exitCode: 2 };
+}
+
+/** The violations in the history that no part of the result has. Lost and skipped messages have sentences of their own. */
+function unreported(
+  { evidence, messageCheck, wayBack }: RehearsalResult,
+  reported: readonly { readonly text: string }[],
+): Violation[] {
+  const hasLoss = [messageCheck, wayBack?.messageCheck ?? null].some((one) => lostCount(one) + (one?.skipped ?? 0) > 0);
+  return (evidence?.violations ?? []).filter(
+    (one) => !(hasLoss && isLoss(one)) && reported.every(({ text }) => text !== one.text),
+  );
 }
 
 export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
@@ -94,7 +111,8 @@ export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
   const isStopped = run.outcome === 'stopped';
   // Stopping is no failure, even while writes are stopped, but a loss up to that point is one.
   const judged = isStopped ? { ...result, run: { ...run, outcome: 'completed' as const, downtimes: [] } } : result;
-  if (rehearsalVerdictOf(judged).exitCode !== 0 || (wayBack !== null && wayBack.failure !== null)) return 'failed';
+  const { exitCode } = rehearsalVerdictOf(judged);
+  if (exitCode === 1) return 'failed';
   const { groups: frozen = [], elections = [], disconnected = [] } = failover ?? {};
   // The trial with frozen slaves elects no master, so it expects no writes.
   const replaced = [...elections, ...disconnected.filter((one) => one.lost !== null)];
@@ -102,7 +120,7 @@ export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
   const trials = [...frozen, ...disconnected];
   const isPartial =
     isStopped || failover === null || (wayBack === null && script.every(({ noReturn }) => noReturn === null));
-  if (isPartial || trials.some(({ lost }) => lost === null) || frozen.some(({ sent }) => sent === 0))
+  if (isPartial || exitCode === 2 || trials.some(({ lost }) => lost === null) || frozen.some(({ sent }) => sent === 0))
     return 'unfinished';
   return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
 }

@@ -104,6 +104,10 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
       : drawSequence(random, moves, layout, bounds, hasAll),
   );
   if (random.int(2) === 0) actions.unshift(...drawLaggingFailover(random, layout, bounds));
+  // Known issues end most clusters early, so a fault that outlasts the deadline of a failover comes first.
+  const lasting = space.cases.filter(({ enumeration }) => enumeration === 'lasting faults');
+  if (layout.roles === 'elected' && lasting.length > 0 && random.int(2) === 0)
+    actions.unshift(...pick(random, lasting).actions);
   const hasClockJump = moves.some((move) => move.kind === 'fault' && move.fault === 'clock-jump');
   const without = [
     ...new Set([

@@ -27,6 +27,7 @@ import {
   snapshotOf,
 } from '../action.ts';
 import { heldThread, largeMessage, outsiderElection, randomHolds, type serverPhrases } from './vocabulary.ts';
+import { lastingFaultsStep } from '../../../lab/actions/faults/recovery-check.ts';
 
 /** How long an action waits for its trigger, its server or its failpoint. It is longer than a failover. */
 const patienceMs = 20_000;
@@ -125,6 +126,7 @@ export class Player {
     const part = storeParts.find((one) => snapshotOf(one) === text);
     if (part !== undefined) this.#snapshot(part);
     else if (text === idle) await this.#group.makeIdle();
+    else if (text === lastingFaultsStep) await this.#group.check.outlastFaults();
     else if (text === randomHolds) this.#group.holdRandomly(8 << cluster.random.int(4));
     else if (text === largeMessage)
       simulation.background(workload.send('ordinary', cluster.random.int(Number(simulatedSizes.maxMessageSize))));

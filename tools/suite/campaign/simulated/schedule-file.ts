@@ -22,6 +22,7 @@ import {
   type SimulatedSchedule,
   serverPhrases,
 } from './vocabulary.ts';
+import { lastingFaultsStep } from '../../../lab/actions/faults/recovery-check.ts';
 
 const points = failpoints.map(({ name }) => name);
 const who = z.enum([...serverPhrases, 'it']);
@@ -66,7 +67,15 @@ const action = z.discriminatedUnion('kind', [
     crossing: z.enum(Object.keys(crossings) as Crossing[]),
   }),
   actionOf('command', {
-    command: z.enum([plannedSwitch, forcedElection, burst, idle, ...simulatedCommands, ...storeParts.map(snapshotOf)]),
+    command: z.enum([
+      plannedSwitch,
+      forcedElection,
+      burst,
+      idle,
+      lastingFaultsStep,
+      ...simulatedCommands,
+      ...storeParts.map(snapshotOf),
+    ]),
   }),
   actionOf('wait', { ms }),
   actionOf('check', { ends: text.optional() }),

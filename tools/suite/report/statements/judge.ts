@@ -1,12 +1,13 @@
 // Gives a statement its verdict. Runs and published results share these rules:
 //
 // - A failure that a known issue explains counts against the statements that the issue contradicts.
-// - Any other failure counts against the statements that have the failed step as a check.
+// - Any other failure counts against the statements that name the violated check of the judge, or the failed step.
 // - A statement holds only if each of its checks passed. A scenario that ended before a check says nothing about it.
 import { namesScenario } from '../../../lab/judge/credit/credit.ts';
 import { isGrave, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { refersTo } from '../../../model/known-issues/signature.ts';
-import { type Check, performs, type Section, type Statement, statementSections } from './sections.ts';
+import { type Check, performs, type Section, type Statement, statementSections, stepsAssertingIt } from './sections.ts';
+import { checkOfFinding, isLossFinding } from '../findings.ts';
 
 export const statementVerdicts = ['holds', 'does not hold', 'not tested'] as const;
 export type StatementVerdict = (typeof statementVerdicts)[number];
@@ -21,7 +22,10 @@ export interface Outcome {
   readonly steps: readonly { readonly text: string; readonly state: 'passed' | 'failed' | 'undecided' }[];
   /** The known issues that showed, in a step or in the final audit. */
   readonly issues: readonly KnownIssue[];
-  readonly hasUnexplainedLoss: boolean;
+  /** The failures that no known issue explains, from `findingsOf`. */
+  readonly findings: readonly string[];
+  /** The judge's checks that had evidence. Old and published results do not list them. */
+  readonly checked?: readonly string[];
   /** Why the scenario did not pass. */
   readonly reason: string;
   readonly command: string;
@@ -59,13 +63,20 @@ function judge(statement: Statement, outcomes: readonly Outcome[], suspected: re
   const contradictions = contradictionsOf(statement, outcomes);
   const [first] = contradictions;
   if (first !== undefined) return { statement, verdict: 'does not hold', contradictions, reason: first.when };
-  const doubt = missingCheck(statement, outcomes) ?? doubtDespiteChecks(statement, outcomes, suspected);
+  const doubt =
+    missingCheck(statement, outcomes) ??
+    missingEvidence(statement, outcomes) ??
+    doubtDespiteChecks(statement, outcomes, suspected);
   return { statement, verdict: doubt === null ? 'holds' : 'not tested', contradictions, reason: doubt ?? '' };
 }
 
 export function contradictionsOf(statement: Statement, outcomes: readonly Outcome[]): Contradiction[] {
-  const { id, checks, counterexample } = statement;
-  const failed = outcomes.filter((one) => checks.some((check) => statesOf(id, check, one).includes('failed')));
+  const { id, checks, invariants, counterexample } = statement;
+  const isViolatedIn = ({ statements, findings }: Outcome) =>
+    statements.includes(id) && findings.some((finding) => invariants.includes(checkOfFinding(finding) ?? ''));
+  const failed = outcomes.filter(
+    (one) => isViolatedIn(one) || checks.some((check) => statesOf(id, check, one).includes('failed')),
+  );
   const example = outcomes.find(
     ({ scenario, steps }) => scenario === counterexample?.scenario && steps[0]?.state === 'passed',
   );
@@ -121,12 +132,20 @@ function missingCheck({ id, checks, none }: Statement, outcomes: readonly Outcom
     : `No scenario with its check "${missing[0]}" has a result.`;
 }
 
+function missingEvidence({ id, invariants }: Statement, outcomes: readonly Outcome[]): string | null {
+  const own = outcomes.filter(({ statements }) => statements.includes(id));
+  const lacking = invariants.find(
+    (name) => name in stepsAssertingIt && own.every(({ checked }) => checked?.includes(name) === false),
+  );
+  return lacking === undefined ? null : `Its check ${lacking} had no evidence in any of its scenarios.`;
+}
+
 function doubtDespiteChecks(
   { id, counterexample, forbidsLoss }: Statement,
   outcomes: readonly Outcome[],
   suspected: readonly KnownIssue[],
 ): string | null {
-  const losing = forbidsLoss && outcomes.find(({ hasUnexplainedLoss }) => hasUnexplainedLoss);
+  const losing = forbidsLoss && outcomes.find(({ findings }) => findings.some(isLossFinding));
   if (losing) return `Its checks passed, but ${losing.scenario} lost messages for an unknown reason.`;
   const isUntried =
     counterexample &&

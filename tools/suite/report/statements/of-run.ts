@@ -2,7 +2,7 @@
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { isExplained } from '../decide.ts';
-import { findingsOf, isLossFinding } from '../findings.ts';
+import { findingsOf } from '../findings.ts';
 import { replayCommand } from '../replay.ts';
 import type { RunReport, ScenarioResult, StepResult } from '../types.ts';
 import { reasonOf } from '../verdict.ts';
@@ -54,7 +54,8 @@ function outcomeOf(report: RunReport, result: ScenarioResult): Outcome {
       .filter(({ kind }) => kind === 'Outcome')
       .map((step) => ({ text: step.text, state: stateOfStep(result, step) })),
     issues: issuesWithIds([...(result.knownIssues ?? (knownIssue ? [knownIssue] : [])), ...noted]),
-    hasUnexplainedLoss: findingsOf(result).some(isLossFinding),
+    findings: findingsOf(result),
+    checked: result.checks,
     reason: result.verdict === 'pass' ? '' : reasonOf(result),
     command: replayCommand(report, result),
   };

@@ -5,6 +5,7 @@ import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { type Requirement, readRequirements } from '../scenarios/requirements.ts';
 import { checksTable, guideTable } from '../tables.ts';
+import { checkClasses } from '../../../lab/judge/checks.ts';
 
 /** Selects the scenarios that decide every statement of the guide. */
 export const guideTag = '@guide';
@@ -14,6 +15,8 @@ export type Check = readonly string[];
 
 export interface Statement extends Requirement {
   readonly checks: readonly Check[];
+  /** The judge's checks that it names. A violation anywhere in one of its scenarios contradicts it. */
+  readonly invariants: readonly string[];
 }
 
 export interface Section<T = Statement> {
@@ -26,6 +29,18 @@ export interface Section<T = Statement> {
 export const isOfGuide = ({ original }: Section<unknown>): boolean => original !== undefined;
 
 export const performs = (step: string, check: Check): boolean => check.some((phrase) => step.includes(phrase));
+
+const isInvariant = (name: string) => name in checkClasses;
+
+/** Older results do not list the checks that had evidence, so a check of the judge also needs one of the steps that assert it. */
+export const stepsAssertingIt: Readonly<Record<string, Check>> = {
+  'no-acknowledged-loss': [
+    'no acknowledged message is lost',
+    'is stored and was delivered',
+    'delivers the direct messages',
+  ],
+  'one-master-per-epoch': ['at most one broker was master', 'has a larger epoch'],
+};
 
 let sections: readonly Section[] | undefined;
 
@@ -41,7 +56,15 @@ function readSections(): Section[] {
     if (requirement === undefined)
       throw new SetupError(`matrix/guide.yaml: ${id} is listed twice, or is not in matrix/requirements.yaml.`);
     left.delete(id);
-    return { ...requirement, checks: (checks[id] ?? []).map((check) => [check].flat()) };
+    const named = (checks[id] ?? []).map((check) => [check].flat());
+    const ofSteps = named.map((names) =>
+      names.flatMap((name) => (isInvariant(name) ? (stepsAssertingIt[name] ?? []) : name)),
+    );
+    return {
+      ...requirement,
+      checks: ofSteps.filter(({ length }) => length > 0),
+      invariants: named.flat().filter(isInvariant),
+    };
   };
   const guide = readYaml(path.join(projectRoot, 'matrix/guide.yaml'), guideTable).map(
     ({ title, original, statements }) => ({ title, original, statements: statements.map(take) }),

@@ -40,6 +40,17 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
   contents: ['messages arrive as they were sent', 'messages are altered'],
   'one-master-per-epoch': ['each epoch has one master', 'an epoch has two masters'],
   'master-epoch-monotone': ['the master epoch never decreases', 'the master epoch decreases'],
+  'clean-election': ['only a member of the SyncStateSet is elected', 'a replica outside the SyncStateSet is elected'],
+  failover: ['a healthy in-sync replica replaces a failed master', 'a failed master is not replaced'],
+  'write-progress': [
+    'a group with enough healthy servers accepts writes',
+    'writes stop although enough servers are healthy',
+  ],
+  'consumer-progress': [
+    'consumers advance while messages are acknowledged',
+    'consumers stop although messages are acknowledged',
+  ],
+  rejoin: ['a healthy replica rejoins the SyncStateSet', 'a healthy replica stays outside the SyncStateSet'],
   'confirm-offset-monotone': ['the confirm offset never decreases', 'the confirm offset decreases'],
   'epochs-equal': ['replicas have the same epochs and log end', 'replicas have different epoch histories'],
   restart: ['messages survive a restart of all servers', 'messages are lost after a restart of all servers'],

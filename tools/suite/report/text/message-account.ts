@@ -39,7 +39,10 @@ export function allowanceTexts({ allowances }: MessageAccount): string[] {
 export function accountRemarks(scenarios: readonly Pick<ScenarioResult, 'messages'>[]): string[] {
   const accounts = scenarios.flatMap(({ messages }) => messages ?? []);
   if (accounts.length === 0) return [];
-  const total = `Messages: ${accountText(...accounts)}.`;
+  const duplicated = accounts.reduce((sum, account) => sum + (account.duplicated ?? 0), 0);
+  const twice =
+    duplicated === 0 ? '' : ` ${counted(duplicated, 'message was', 'messages were')} stored more than once.`;
+  const total = `Messages: ${accountText(...accounts)}.${twice}`;
   if (accounts.length === 1) return [total, ...allowanceTexts(accounts[0]!)];
   const copied = accounts
     .flatMap(({ allowances }) => allowances)

@@ -1,5 +1,5 @@
-import { type Violation, occurrencesOf, violation } from '../judge/history/ledger.ts';
-import type { Timed, RecordEvent } from '../judge/history/events.ts';
+import { type Violation, occurrencesOf, violation } from '../history/ledger.ts';
+import type { Timed, RecordEvent } from '../history/events.ts';
 
 /** The observer sees a change of the SyncStateSet within this time. */
 const heardMs = 5_000;
@@ -83,4 +83,25 @@ export function flappingMaster(history: readonly Timed[], group: string): Violat
   if (fromMs === undefined) return [];
   const found = { atMs: fromMs, withinMs: within(times, fromMs).at(-1)! - fromMs };
   return [violation('election', `1 group elected more than ${electionsMost} masters within seconds`, [found])];
+}
+
+/**
+ * The records of elections whose winner was not in the SyncStateSet. An election changes the set once, so a larger step of its epoch
+ * means that the lab has missed a set, which the winner may have joined.
+ */
+export function uncleanElections(
+  records: readonly Timed<RecordEvent>[],
+  replicas: readonly string[],
+): Timed<RecordEvent>[] {
+  return records.filter(({ master, masterEpoch, syncStateSetEpoch }, i) => {
+    const before = records.slice(0, i).filter((one) => one.syncStateSetEpoch >= syncStateSetEpoch - 1);
+    // A broker that has moved is recorded by its old address instead of its name.
+    const excludesWinner = ({ inSync }: RecordEvent) =>
+      inSync.length > 0 && inSync.every((name) => name !== master && replicas.includes(name));
+    return (
+      replicas.includes(master ?? '') &&
+      before.length > 0 &&
+      before.every((one) => one.masterEpoch < masterEpoch && excludesWinner(one))
+    );
+  });
 }

@@ -1,6 +1,5 @@
-import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
-import type { Timed, RecordEvent } from '../judge/history/events.ts';
+import { type Violation, violationsOf } from '../history/ledger.ts';
+import type { Timed, RecordEvent } from '../history/events.ts';
 
 /**
  * Finds broker ids that the controllers assigned to two brokers of a group. The first broker could return with the same
@@ -22,7 +21,7 @@ export function reusedBrokerIds(
     for (const [broker, id] of Object.entries(ids)) {
       // Skip addresses that no broker has any more. Skip id 0 too: up to 5.1.0, it is reported for whichever broker is
       // master.
-      if (!brokers.includes(broker) || id === MASTER_ID) continue;
+      if (!brokers.includes(broker) || id === 0) continue;
       const owner = owners.get(id);
       if (owner === undefined) owners.set(id, broker);
       else if (owner !== broker) twice.set(`${id} ${broker}`, { id, before: owner, after: broker, atMs });

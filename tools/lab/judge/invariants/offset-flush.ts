@@ -1,4 +1,4 @@
-import type { FaultFreePeriod } from '../judge/invariants/consumer-offsets.ts';
+import type { FaultFreePeriod } from './consumer-offsets.ts';
 
 /** A broker first writes the consumer offsets this long after its start, whatever `flushConsumerOffsetInterval` says. */
 const firstFlushMs = 10_000;

@@ -1,0 +1,66 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Violation } from '../../judge/history/ledger.ts';
+import { type WatchedGroup, progressDeadlineMs, timelineOf } from './watched-group.ts';
+import type { TimelineReading } from '../../judge/history/timeline-reading.ts';
+
+const pollMs = 500;
+
+interface TimelineOptions {
+  /** The group owes no progress before this time. */
+  readonly sinceMs?: number;
+  /** Gets the topics and servers that have yet to make progress, so that a quiet topic can be sent a message. */
+  readonly onAwaited?: (subjects: readonly string[]) => void;
+}
+
+/** Takes the readings from which the judge decides a group's elections, consumer offsets and progress. */
+export class TimelineCheck {
+  readonly #watch: () => WatchedGroup;
+  readonly #options: TimelineOptions;
+  #judgedUntilMs = 0;
+
+  constructor(watch: () => WatchedGroup, options: TimelineOptions = {}) {
+    [this.#watch, this.#options] = [watch, options];
+  }
+
+  /** Judges all elections, epochs and consumer offsets, and the progress that no earlier call has judged. */
+  timeline(): readonly Violation[] {
+    const group = this.#watch();
+    const { violations } = group.history.record(this.#reading(group));
+    this.#judgedUntilMs = Date.now();
+    return violations;
+  }
+
+  /** Like `timeline`, but records a reading only if it shows a violation. */
+  timelineSoFar(): readonly Violation[] {
+    const group = this.#watch();
+    return group.history.preview(this.#reading(group)).violations.length === 0 ? [] : this.timeline();
+  }
+
+  /** Judges only the elections and epochs, as after a failure, which may have stopped the group. */
+  elections(): readonly Violation[] {
+    const group = this.#watch();
+    return group.history.record(timelineOf(group, null)).violations;
+  }
+
+  /**
+   * Leaves the current faults in place until the group has made the progress that it owes, or has missed a deadline. The next call of
+   * `timeline` reports that.
+   */
+  async outlastFaults(): Promise<void> {
+    for (const startedMs = Date.now(); ; await delay(pollMs)) {
+      const group = this.#watch();
+      const reading = this.#reading(group);
+      const { violations, awaited = [] } = group.history.preview(reading);
+      const { flows = [], rejoinMs = 0, stretch = 1 } = reading.progress ?? {};
+      const isIdle = (name: string) =>
+        flows.some(({ topic }) => topic === name) && !group.activities.some(({ sending }) => sending.includes(name));
+      if (violations.length > 0 || awaited.every(isIdle) || Date.now() > startedMs + 2 * rejoinMs * stretch) return;
+      this.#options.onAwaited?.(awaited);
+    }
+  }
+
+  /** A stall can have begun before the last reading, so the next one overlaps it. */
+  #reading(group: WatchedGroup): Omit<TimelineReading, 'atMs'> {
+    return timelineOf(group, Math.max(this.#options.sinceMs ?? 0, this.#judgedUntilMs - 2 * progressDeadlineMs(group)));
+  }
+}

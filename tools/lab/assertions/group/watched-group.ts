@@ -1,0 +1,93 @@
+import { type Activity, flowsOf } from '../../traffic/activity.ts';
+import type { HistoryRecorder } from '../../run/history-recorder.ts';
+import type { Observer } from '../../cluster/observer.ts';
+import type { Profile } from '../../settings/profile.ts';
+import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import type { TimelineServer } from '../../judge/history/steady-periods.ts';
+import { allowsUncleanElections, replicasNeeded } from '../../judge/quorum.ts';
+import { starvation } from '../../../base/waiting/starvation.ts';
+import type { TimelineReading } from '../../judge/history/timeline-reading.ts';
+
+export interface WatchedServer extends Pick<TimelineServer, 'name' | 'process' | 'role'> {
+  /** Those of its file, and then those after each change at run time. */
+  readonly settings: readonly Settings[];
+  /** Where a broker keeps its commit log. */
+  readonly logFolders: readonly string[];
+  /** The lab has deleted its data. */
+  readonly isWiped?: boolean;
+}
+
+/** A running broker group, as the checks that all runners share need it. It describes one moment, so create it for each check. */
+export interface WatchedGroup {
+  readonly name: string;
+  readonly roles: TimelineReading['roles'];
+  readonly observer: Observer;
+  readonly history: HistoryRecorder;
+  /** Its replicas, and every NameServer and controller. */
+  readonly servers: readonly WatchedServer[];
+  readonly activities: readonly Activity[];
+  readonly deadlines: Profile['deadlines'];
+  /** How long its settings let a failover take, if that is known. */
+  readonly failoverMs?: number;
+  /** When its controllers last lost all their data. */
+  readonly epochsSinceMs?: number;
+  /** Its brokers may have deleted the log files below this offset. */
+  readonly expiredBelow?: number;
+}
+
+export function replicasOf({ servers }: WatchedGroup): WatchedServer[] {
+  return servers.filter(({ role }) => role === 'broker');
+}
+
+export function progressDeadlineMs({ deadlines, failoverMs = 0 }: WatchedGroup): number {
+  return Math.max(deadlines.switch, failoverMs);
+}
+
+/** @param sinceMs the time from which the group owes progress. With null, only its elections and epochs are judged. */
+export function timelineOf(group: WatchedGroup, sinceMs: number | null): Omit<TimelineReading, 'atMs'> {
+  const { name, roles, observer, servers, epochsSinceMs = 0 } = group;
+  return {
+    type: 'timeline',
+    group: name,
+    roles,
+    events: [...observer.history],
+    servers: servers.map(timelineServer),
+    epochsSinceMs,
+    allowsUnclean: allowsUncleanElections(servers.flatMap(({ settings }) => settings)),
+    // Controllers that lost their data never elect a master of this group again.
+    ...(sinceMs !== null && epochsSinceMs === 0 && trafficOf(group, sinceMs)),
+  };
+}
+
+export function timelineServer({
+  name,
+  process,
+  role,
+  settings: [own = {}],
+  isWiped = false,
+}: WatchedServer): TimelineServer {
+  const isFixedMaster = role === 'broker' && !isOn(own.enableControllerMode) && own.brokerRole !== 'SLAVE';
+  return { name, process, role, isFixedMaster, isUnreliable: isWiped || isOn(own.asyncLearner) };
+}
+
+function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 'progress' | 'offsets'> {
+  const [{ name, roles, observer, activities, deadlines }, replicas] = [group, replicasOf(group)];
+  const others = new Set(
+    observer.history.flatMap((one) => (one.kind === 'route' && one.group !== name ? one.group : [])),
+  );
+  return {
+    progress: {
+      sinceMs,
+      deadlineMs: progressDeadlineMs(group),
+      rejoinMs: Math.max(deadlines.online, progressDeadlineMs(group)),
+      stretch: starvation.stretchIn(Math.max(sinceMs, observer.history[0]?.atMs ?? 0), Date.now()),
+      replicasNeeded: Math.max(
+        ...replicas.flatMap(({ settings }) => settings.map((own) => replicasNeeded(own, replicas.length))),
+      ),
+      flows: activities.flatMap((activity) => flowsOf(activity, others, sinceMs)),
+    },
+    // With fixed roles, consumers also read from slaves, which promise them no offset.
+    offsets:
+      roles === 'elected' ? activities.flatMap(({ offsets }) => offsets).filter((row) => row.brokerName === name) : [],
+  };
+}

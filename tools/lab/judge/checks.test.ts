@@ -1,0 +1,22 @@
+import { test } from 'node:test';
+import path from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
+import assert from 'node:assert/strict';
+import { type Check, checkClasses } from './checks.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+
+test('only the judge builds violations of safety checks', () => {
+  const exclude = ['tools/lab/judge/**', '**/*.{test,fixture}.ts', '**/fixture/**'];
+  const builds = /(?:\b(?:violation|violationsOf|countedViolation|occurrencesOf)\(\s*|\bcheck: )'([\w-]+)'/g;
+  const named = globSync('{tools,steps}/**/*.ts', { cwd: projectRoot, exclude }).flatMap((file) =>
+    Array.from(readFileSync(path.join(projectRoot, file), 'utf8').matchAll(builds), ([, check]) => ({
+      file,
+      check: check as Check,
+    })),
+  );
+  assert.ok(named.length > 0);
+  assert.deepEqual(
+    named.filter(({ check }) => checkClasses[check] === 'safety'),
+    [],
+  );
+});

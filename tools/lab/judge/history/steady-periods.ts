@@ -1,0 +1,93 @@
+// Divides a timeline into periods in which the lab left the cluster alone.
+import {
+  type FaultEvent,
+  type LinkEvent,
+  type Timed,
+  endsProcess,
+  isProcessFault,
+  type ProcessEvent,
+} from './events.ts';
+
+export interface TimelineServer {
+  readonly name: string;
+  /** A NameServer shares its process with an embedded controller. */
+  readonly process: string;
+  readonly role: 'namesrv' | 'controller' | 'broker';
+  /** Its file makes it the master. */
+  readonly isFixedMaster?: boolean;
+  /** It is a learner, or the lab has deleted its data, so the group cannot rely on it. */
+  readonly isUnreliable?: boolean;
+}
+
+/** `silent`: paused, or cut off from the other servers. `impaired`: starting, stopping, or with a fault that leaves it half working. */
+type Health = 'healthy' | 'stopped' | 'silent' | 'impaired';
+
+export interface SteadyPeriod {
+  readonly fromMs: number;
+  readonly untilMs: number;
+  readonly healthy: readonly TimelineServer[];
+  readonly silent: readonly TimelineServer[];
+}
+
+/**
+ * The periods in which each server was either healthy or wholly unavailable, and the healthy ones could reach each other. RocketMQ
+ * promises no progress with a half-working server, such as a master with a full disk.
+ */
+export function steadyPeriods(
+  events: readonly Timed[],
+  servers: readonly TimelineServer[],
+  endMs: number,
+): SteadyPeriod[] {
+  const processOf = (name: string) => servers.find((server) => server.name === name)?.process ?? name;
+  const processes = new Map<string, readonly ProcessEvent[]>();
+  const faults = new Map<string, FaultEvent>();
+  const links = new Map<string, LinkEvent>();
+  const healthOf = (name: string): Health => {
+    const health = healthOfProcess(processes.get(processOf(name)));
+    const own = [...faults.values()].filter(({ server }) => processOf(server) === processOf(name));
+    if (health !== 'healthy' || own.length === 0) return health;
+    // A disconnection leaves alone the links that another fault has.
+    return own.every(({ fault }) => fault === 'disconnected') ? 'silent' : 'impaired';
+  };
+  const being = (health: Health) => servers.filter(({ name }) => healthOf(name) === health);
+  const actions = events.filter(({ kind }) => kind !== 'record' && kind !== 'claim' && kind !== 'route');
+  return actions.flatMap((event, i) => {
+    if (event.kind === 'process')
+      processes.set(event.process, [...(event.what === 'started' ? [] : (processes.get(event.process) ?? [])), event]);
+    if (event.kind === 'link') setOrDelete(links, event.link.join(), event.what !== 'healed' && event);
+    if (event.kind === 'fault' && !isProcessFault(event) && !endsProcess(event.fault))
+      setOrDelete(faults, `${event.server} ${event.fault}`, event.what === 'begins' && event);
+    const isSplit = [...links.values()].some(({ link }) => link.every((name) => healthOf(name) === 'healthy'));
+    // Healing another server's links can reconnect a disconnected one.
+    const isReconnected = [...faults.values()].some(
+      ({ server, fault }) => fault === 'disconnected' && hasHealedLink(actions.slice(0, i + 1), server),
+    );
+    if (isSplit || isReconnected || being('impaired').length > 0) return [];
+    return {
+      fromMs: event.atMs,
+      untilMs: actions[i + 1]?.atMs ?? endMs,
+      healthy: being('healthy'),
+      silent: being('silent'),
+    };
+  });
+}
+
+/** @param events those since its last start */
+function healthOfProcess(events: readonly ProcessEvent[] = []): Health {
+  if (events.length === 0 || events.some(({ isExit }) => isExit)) return 'stopped';
+  const seen = events.map(({ what }) => what);
+  if (seen.lastIndexOf('SIGSTOP') > seen.lastIndexOf('SIGCONT')) return 'silent';
+  return seen.includes('serves') && !seen.includes('SIGTERM') && !seen.includes('SIGKILL') ? 'healthy' : 'impaired';
+}
+
+function hasHealedLink(events: readonly Timed[], server: string): boolean {
+  const begins = events.findLastIndex(
+    (one) => one.kind === 'fault' && one.server === server && one.fault === 'disconnected',
+  );
+  return events.slice(begins).some((one) => one.kind === 'link' && one.what === 'healed' && one.link.includes(server));
+}
+
+function setOrDelete<Value>(map: Map<string, Value>, key: string, value: Value | false): void {
+  if (value === false) map.delete(key);
+  else map.set(key, value);
+}

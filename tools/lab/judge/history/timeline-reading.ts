@@ -1,0 +1,44 @@
+import type { Timed } from './events.ts';
+import type { ConsumerProgress } from './ledger.ts';
+import type { BaseReading } from './reading.ts';
+import type { TimelineServer } from './steady-periods.ts';
+
+export interface TimelineReading extends BaseReading {
+  readonly type: 'timeline';
+  readonly group: string;
+  readonly roles: 'elected' | 'fixed' | 'dledger';
+  readonly events: readonly Timed[];
+  /** The group's replicas, and every NameServer and controller. */
+  readonly servers: readonly TimelineServer[];
+  /** When the controllers lost all their data, and began to count epochs and ids again. */
+  readonly epochsSinceMs: number;
+  /** Some controller has had `enableElectUncleanMaster=true`. */
+  readonly allowsUnclean: boolean;
+  /** Absent after a failure, of which a stall may be the consequence. */
+  readonly progress?: ProgressEvidence;
+  /** The offsets that consumers committed and found. */
+  readonly offsets?: readonly ConsumerProgress[];
+}
+
+/** The traffic of one topic, as ascending times. Those of sends say when they began. */
+export interface Flow {
+  readonly topic: string;
+  readonly acknowledgedMs: readonly number[];
+  readonly failedMs: readonly number[];
+  /** Absent if no consumer ran throughout, or if brokers hold the topic's messages back. */
+  readonly deliveredMs?: readonly number[];
+}
+
+export interface ProgressEvidence {
+  /** Nothing is owed before this time. */
+  readonly sinceMs: number;
+  /** How long a failover may take, and how long writes or deliveries may stop. */
+  readonly deadlineMs: number;
+  /** How long a healthy replica may stay outside the SyncStateSet. */
+  readonly rejoinMs: number;
+  /** How many times slower than normal the machine was, which extends both deadlines. */
+  readonly stretch: number;
+  /** The number of replicas that the settings require for an acknowledgement. */
+  readonly replicasNeeded: number;
+  readonly flows: readonly Flow[];
+}
