@@ -19,6 +19,7 @@ const wholeLab = [
 
 export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'reference-impl/base': [],
+  'reference-impl/specification': [],
   'reference-impl/config': server('base'),
   'reference-impl/remoting': server('base'),
   'reference-impl/message': server('base'),
@@ -29,7 +30,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'reference-impl/access': server('base config remoting'),
   'reference-impl/dledger': server('base remoting raft'),
   'reference-impl/store': server('base message raft dledger'),
-  'reference-impl/ha': server('base store'),
+  'reference-impl/ha': server('base message store'),
   'reference-impl/client': server('base remoting message'),
   'reference-impl/admin': server('base remoting message tls client'),
   'reference-impl/namesrv': server('base config remoting'),
