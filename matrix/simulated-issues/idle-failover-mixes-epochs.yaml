@@ -9,3 +9,7 @@ signs:
   - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
     log: *unrecorded
     checksBack: 1
+  # As on real processes, that master then reports its predecessor's epoch.
+  - failure: [{ check: [one-master-per-epoch] }]
+    log: *unrecorded
+    checksBack: 1

@@ -1,5 +1,5 @@
 // Named points at which the lab can pause, delay or fail this process. The lab controls them through files: see
-// tools/lab/faults/failpoint-orders.ts.
+// tools/lab/host/real/failpoint-orders.ts.
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -7,7 +7,7 @@ const elected = 'brokers/controller-mode';
 
 /** Maps each `{group}` phrase to its files in `configs/topologies`. */
 export const groups: Readonly<Record<string, readonly string[]>> = {
-  'a group under one controller': ['nameservers/old-and-controller', elected],
+  'a group under one controller': ['nameservers/new-and-controller', elected],
   'a group under three controllers': ['nameservers/three-controllers', elected],
   '2 replicas under an embedded controller': ['nameservers/new-with-controller', elected],
   '3 replicas under an embedded controller': ['nameservers/new-with-controller', 'brokers/controller-mode-three'],

@@ -1,11 +1,13 @@
 import { After, Before, BeforeStep, Status, setDefaultTimeout, setDefinitionFunctionWrapper } from '@cucumber/cucumber';
 import { type Pickle, PickleStepType } from '@cucumber/messages';
 import type { SwitchlabWorld } from './world.ts';
-import { failureDetails } from '../../tools/base/errors.ts';
+import { failureDetails, ProcessExit } from '../../tools/base/errors.ts';
 import { needsFailpoints } from '../../tools/lab/faults/failpoint-faults.ts';
 import { hasDiskFault } from '../../tools/lab/faults/faults.ts';
 import { failureMediaType } from '../../tools/suite/report/types.ts';
 import { scenarioId, scenarioTags } from '../../tools/suite/report/scenarios/scenario-ids.ts';
+import { endSimulation } from './host.ts';
+import { isSafetyFailure } from '../../tools/lab/judge/checks.ts';
 
 // Every wait has its own deadline from the profile. This timeout only catches a step whose deadline fails to fire.
 setDefaultTimeout(60 * 60 * 1000);
@@ -23,6 +25,7 @@ Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
   this.beginEvidence({ uri: pickle.uri, line: pickle.location?.line ?? 0, name: pickle.name });
   this.failpoints = pickle.steps.some(({ text }) => needsFailpoints(text) || hasDiskFault(text));
   await this.assertSupported(scenarioTags(gherkinDocument, pickle));
+  await this.beginHost();
 });
 
 BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
@@ -40,10 +43,16 @@ setDefinitionFunctionWrapper(
     async function (...parameters) {
       if (this.leavesOutStep()) return undefined;
       try {
-        return await step.apply(this, parameters);
+        const result = await step.apply(this, parameters);
+        if (this.failure === undefined && this.simulated?.failure) throw this.simulated.failure;
+        return result;
       } catch (thrown) {
-        if (this.skipsFailedStep(thrown)) return undefined;
-        const failure = this.explainFailure(thrown);
+        const ofHost =
+          isSafetyFailure(failureDetails(thrown)) && !(thrown instanceof ProcessExit)
+            ? undefined
+            : this.simulated?.failure;
+        if (ofHost === undefined && this.skipsFailedStep(thrown)) return undefined;
+        const failure = ofHost ?? this.explainFailure(thrown);
         this.failure ??= failure;
         // Attach the structured details, because Cucumber keeps only the class and message of an error.
         this.attach(JSON.stringify(failureDetails(failure)), failureMediaType);
@@ -58,7 +67,8 @@ After(async function (this: SwitchlabWorld) {
   try {
     await this.end();
   } finally {
-    this.observeStarvation();
+    if (this.simulated === null) this.observeStarvation();
+    else await endSimulation(this.simulated);
   }
 });
 

@@ -16,6 +16,7 @@ import { parseTargets } from '../lab/targets/targets.ts';
 import { assertSettingsApplied } from './applied-settings.ts';
 import type { Operations, StartedCluster, StartRequest } from './operations.ts';
 import { groupNamed, serversNamed } from './server-names.ts';
+import { realHost } from '../lab/host/real/real-host.ts';
 
 interface Parts {
   readonly cluster: Cluster;
@@ -61,7 +62,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
         targets,
         profile,
         seed: 0,
-        toxiproxyUrl,
+        host: realHost(toxiproxyUrl),
         evidenceFolder: logFolder,
         config,
         configOf,

@@ -12,10 +12,10 @@ import { prepareRules } from '../lab/cluster/prepare-rules.ts';
 import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
-import { assertSimulatable, buildSimulator } from '../lab/simulation/build.ts';
-import { preferMemoryForScratch, tunedFor } from '../lab/simulation/simulator.ts';
+import { assertSimulatable, buildSimulator } from '../lab/host/simulated/build.ts';
+import { preferMemoryForScratch, tunedFor } from '../lab/host/simulated/simulator.ts';
 import { type Build, patchedIssues, ruledOutIssues, seriesOf } from '../lab/targets/build-issues.ts';
-import { fixFilesFor, selectFixes } from '../lab/targets/fixes.ts';
+import { selectFixes } from '../lab/targets/fixes.ts';
 import { inheritedRelease, type Target } from '../lab/targets/target.ts';
 import { parseList, parseOneTarget } from '../lab/targets/targets.ts';
 import { readKnownFailing } from '../model/known-issues/known-failing.ts';
@@ -146,11 +146,7 @@ function buildUnderTest(options: CampaignOptions) {
   const target = named.find(({ release }) => release === 'new') ?? named[0]!;
   assertSimulatable(target);
   const fixes = options.fixes === undefined ? [] : selectFixes(options.fixes, [target]);
-  const rules = fixFilesFor(target, fixes).map((file) => path.parse(file).name);
-  if (rules.length > 0)
-    throw new SetupError(
-      `--simulated cannot apply Byteman rules (${rules.join(', ')}). Use --target 5.5.1 --fixes patches.`,
-    );
+  assertSimulatable(target, fixes);
   const knownFailing =
     options.knownFailing === undefined ? undefined : readKnownFailing(path.resolve(userFolder(), options.knownFailing));
   return { target, changes: { fixes, knownFailing } };
@@ -198,7 +194,7 @@ async function replayOne(
   commands: Commands,
 ): Promise<number> {
   await using runner = new Runner(setup);
-  const { run, verdict, cause, error } = await runner.run(schedule, { needsLogs: true });
+  const { run, verdict, cause, error } = await runner.run(schedule);
   const folder = path.join(campaign, `replay-${run?.digest}`);
   if (run !== undefined) writeEvidence(folder, run, commands);
   const result =

@@ -49,6 +49,7 @@ export interface ConformanceOptions extends ProgramOptions {
   readonly shard?: Shard;
   readonly confirm: boolean;
   readonly verbose?: true;
+  readonly simulated?: true;
   readonly endings: boolean;
   readonly ending?: EndingChoice;
   readonly trackRecord?: string | true;
@@ -146,6 +147,21 @@ export const program = createProgram('conformance')
   .option(
     '--known-failing <file>',
     'only the known issues in this file explain failures (default: those of the release)',
+  )
+  .addOption(
+    new Option('--simulated', "run Apache's servers in one JVM with simulated time; needs JDK 25").conflicts([
+      'guest',
+      'namesrvTarget',
+      'controllerTarget',
+      'brokerTarget',
+      'clientTarget',
+      'program',
+      'cluster',
+      'accessControl',
+      'labDefect',
+      'planted',
+      'trackRecord',
+    ]),
   )
   .option('--no-confirm', 'do not run failed and inconclusive scenarios a second time')
   .option('--no-endings', 'skip the restarts and failovers of the final audit')

@@ -11,6 +11,8 @@ import {
 
 export type { StarvationReport as Starved };
 
+/** Load is sampled in real time, also after a simulation has replaced the timers. */
+const { setTimeout } = globalThis;
 const periodMs = 250;
 /** One hour of samples, which is longer than any scenario. */
 const samplesMax = 14_400;
@@ -22,6 +24,7 @@ class Starvation {
   /** How long the most recent process spawns took. */
   readonly #starts: number[] = [];
   #startDelayMs = 0;
+  #isSuspended = false;
   #lastMs = performance.now();
   #computedMs = computedMs();
   #stalled = { cpu: stalledMs('cpu'), io: stalledMs('io') };
@@ -70,7 +73,14 @@ class Starvation {
     this.#startDelayMs = Math.max(this.#startDelayMs, tookMs - usualMs);
   }
 
+  /** Reports an idle machine until the returned function is called. Load has no effect on simulated time. */
+  suspend(): () => void {
+    [this.#isSuspended, this.#samples.length] = [true, 0];
+    return () => void ([this.#isSuspended, this.#lastMs, this.#computedMs] = [false, performance.now(), computedMs()]);
+  }
+
   #sample(): void {
+    if (this.#isSuspended) return;
     const nowMs = performance.now();
     const passedMs = Math.max(1, nowMs - this.#lastMs);
     const computed = computedMs();

@@ -22,6 +22,8 @@ export interface Deadline {
   readonly unseenDeadlineMs?: number;
   /** Default: 50, and up to 150 as the wait goes on. */
   readonly pollMs?: number;
+  /** For an expensive poll: the pause grows to a quarter of the time that has passed. */
+  readonly backsOff?: boolean;
   /** Default: the measured load of this machine. */
   readonly machine?: MachineLoad;
   /** The condition as a clause for reports, if `what` is not a clause or contains addresses. */
@@ -69,7 +71,7 @@ export async function until<T>(
   what: string,
   poll: () => T | Promise<T>,
   accept: (seen: T) => boolean,
-  { deadlineMs, unseenDeadlineMs = deadlineMs, pollMs: fixedPollMs, machine, expected, id }: Deadline,
+  { deadlineMs, unseenDeadlineMs = deadlineMs, pollMs: fixedPollMs, backsOff, machine, expected, id }: Deadline,
   describe?: Describe<NoInfer<T>>,
 ): Promise<T> {
   const deadline = new LoadAwareDeadline(deadlineMs, machine);
@@ -101,7 +103,7 @@ export async function until<T>(
       const wait: FailedWait = { condition: what, deadlineMs: allowedMs, waitedMs: deadline.waitedMs, ...lastPoll };
       throw deadline.failure(text, { kind: 'timeout', id, expected, ...description, wait });
     }
-    await delay(pollMs);
+    await delay(backsOff ? Math.max(pollMs, Math.min(deadline.waitedMs / 4, deadline.leftMs() - pollMs)) : pollMs);
   }
 }
 

@@ -10,11 +10,11 @@ const operate = within('tools/operate');
 const base = ['tools/base', ...server('base')];
 /** The lab and the operator's commands use the server's wire formats and clients, never its roles. */
 const clients = server('config remoting message client');
-const belowCluster = lab('judge run settings machine network targets access faults');
+const belowCluster = lab('judge run settings machine network targets access faults host');
 const belowTrial = [...base, ...clients, ...model('cluster known-issues'), ...belowCluster, ...lab('cluster traffic')];
 const wholeLab = [
   ...belowTrial,
-  ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients simulation'),
+  ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients'),
 ];
 
 export const mayImport: Readonly<Record<string, readonly string[]>> = {
@@ -55,6 +55,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/access': [...base, ...server('remoting tls'), ...model('deployment'), ...lab('settings targets')],
   'tools/lab/user-cluster': [...base, ...model('deployment'), ...lab('settings')],
   'tools/lab/faults': [...base, ...lab('settings machine network targets')],
+  'tools/lab/host': [...base, ...lab('judge settings machine network targets faults')],
   'tools/lab/cluster': [...base, ...clients, ...model('cluster'), ...belowCluster],
   'tools/lab/local-cluster': [...base, ...clients, ...model('cluster'), ...belowCluster, ...lab('cluster')],
   'tools/lab/traffic': [...base, ...clients, ...model('known-issues'), ...lab('judge machine')],
@@ -62,7 +63,6 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],
   'tools/lab/actions': [...belowTrial, ...server('store'), ...lab('trial assertions')],
-  'tools/lab/simulation': [...belowTrial, ...lab('assertions')],
   'tools/lab/upgrade': [...belowTrial, ...lab('trial assertions audit')],
   'tools/lab/stock-clients': [...belowTrial, ...server('filter store'), ...lab('trial assertions audit')],
 

@@ -19,7 +19,7 @@ const data = [
   'docs/report.schema.json',
   'tools/lab/stock-clients/{java,features,go,proxy/java,probes/java,probes/grpc}/**',
   'tools/suite/bench/java/**',
-  'tools/lab/simulation/java/**',
+  'tools/lab/host/simulated/java/**',
 ];
 
 export function compile(dist: string): void {

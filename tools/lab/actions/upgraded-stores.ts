@@ -51,7 +51,7 @@ async function writeOldStore(trial: Trial): Promise<void> {
     folder: `${first.folder}-old`,
     config: settingsForFile('broker', ['old', target.rocketmq ?? 'old'], settings),
     serves: [{ role: 'broker', listens }],
-    failpoints: undefined,
+    launcher: undefined,
     note: () => undefined,
   });
   const process = faultyProcess(old.process, profile.deadlines);

@@ -1,5 +1,5 @@
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
-import { clockJumpMs } from '../faults/faults.ts';
+import { clockJumpMs } from '../faults/internals.ts';
 import { until } from '../../base/waiting/until.ts';
 import { timedDeliveryOf } from '../traffic/deliveries.ts';
 import { drainAs } from '../traffic/drain.ts';

@@ -24,8 +24,11 @@ type BrokerInterval =
  */
 const earliestPart = 0.8;
 
+let brokerDefaults: ReturnType<typeof brokerConfig> | undefined;
+
 export function brokerIntervalMs({ cluster, replicas }: Trial, key: BrokerInterval): number {
-  return Number(cluster.configOf(replicas[0]!)[key] ?? brokerConfig('new', {})[key]);
+  brokerDefaults ??= brokerConfig('new', {});
+  return Number(cluster.configOf(replicas[0]!)[key] ?? brokerDefaults[key]);
 }
 
 /**

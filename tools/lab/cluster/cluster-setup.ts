@@ -6,14 +6,15 @@ import type { Topology } from '../settings/topology.ts';
 import type { Target } from '../targets/target.ts';
 import type { Targets } from '../targets/targets.ts';
 import type { ClusterPlan } from './plan.ts';
+import type { Host } from '../host/host.ts';
 
 export interface ClusterOptions {
   /** Prepared targets. */
   readonly targets: Targets;
   readonly profile: Profile;
   readonly seed: number;
-  /** The API address of the run's link server. With null, connections are direct and cannot be cut. */
-  readonly toxiproxyUrl: string | null;
+  /** Default: real processes with direct connections, which cannot be cut. */
+  readonly host?: Host;
   /** Receives configuration files, logs and the timeline. It is created if missing. */
   readonly evidenceFolder: string;
   /** Settings by role, which override the profile and the topology. A key is omitted for a release that lacks it. */

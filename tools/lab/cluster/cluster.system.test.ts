@@ -9,6 +9,7 @@ import { readProfile } from '../settings/profile.ts';
 import { parseOneTarget, parseTargets } from '../targets/targets.ts';
 import type { Topology } from '../settings/topology.ts';
 import { type LinkServer, startLinkServer } from '../network/link-server.ts';
+import { realHost } from '../host/real/real-host.ts';
 
 let folder: Folder;
 let toxiproxy: LinkServer;
@@ -26,7 +27,7 @@ async function start(target: string, topology: Topology) {
   await prepareTargets(targets.all);
   const evidenceFolder = path.join(folder.path, target.replace(':', '-'));
   const options = { targets, profile: readProfile(targets.defaultProfile), seed: 1, evidenceFolder };
-  return { evidenceFolder, cluster: await Cluster.start(topology, { ...options, toxiproxyUrl: toxiproxy.url }) };
+  return { evidenceFolder, cluster: await Cluster.start(topology, { ...options, host: realHost(toxiproxy.url) }) };
 }
 
 const lonelyNamesrv = (release: 'old' | 'new'): Topology => ({
@@ -60,7 +61,6 @@ test('beginsOn sets the initial target of new-release servers, and does not affe
       profile: readProfile('compressed'),
       seed: 1,
       evidenceFolder: path.join(folder.path, 'begins-on'),
-      toxiproxyUrl: null,
       beginsOn,
     },
   );

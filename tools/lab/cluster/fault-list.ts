@@ -56,6 +56,10 @@ export class FaultList {
     return [...new Set(this.#faults.filter(({ isCleared }) => !isCleared).map(({ server }) => server))];
   }
 
+  has(server: PlannedServer, name: FaultName): boolean {
+    return this.#faults.some((one) => one.server === server && one.name === name && !one.isCleared);
+  }
+
   of(server: PlannedServer): InjectedFault {
     const fault = this.#faults.findLast((one) => one.server === server);
     if (fault === undefined)

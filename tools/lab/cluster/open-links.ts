@@ -1,12 +1,13 @@
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { type ConnectionKind, createLink, type Link, type LinkedProxy } from '../network/link.ts';
-import { createProxy, type Proxy } from '../network/proxy.ts';
+import type { Proxy } from '../network/proxy.ts';
 import { openRelayOnThread } from '../network/relay-thread.ts';
 import type { TimelineRecorder } from '../run/timeline.ts';
 import type { Role } from '../settings/role.ts';
 import type { PlannedClientLink, PlannedLink } from './plan-links.ts';
 import { probeRequests } from './prepared-process.ts';
+import type { Host } from '../host/host.ts';
 
 /** What a broker uses each port of a server for. A broker's ports are the main, HA, fast and DLedger ports. */
 const brokerConnections: Readonly<Record<Role, readonly ConnectionKind[]>> = {
@@ -18,7 +19,7 @@ const brokerConnections: Readonly<Record<Role, readonly ConnectionKind[]>> = {
 /** Creates the proxies and relays of the planned links. They are removed when `resources` is disposed. */
 export async function openLinks(
   planned: readonly (PlannedLink | PlannedClientLink)[],
-  toxiproxyUrl: string | null,
+  { createProxy }: Host,
   resources: AsyncDisposableStack,
   note: TimelineRecorder,
 ): Promise<Link[]> {
@@ -31,17 +32,10 @@ export async function openLinks(
     planned.map(async ({ from, to, proxies, unbreakable }) => {
       const linked: LinkedProxy[] = [];
       for (const [i, { proxy: listen, listens, relay }] of proxies.entries()) {
-        assert(toxiproxyUrl !== null, 'a proxy was planned without a server');
+        assert(createProxy !== null, 'a proxy was planned without a server');
         if (relay !== null) relays.use(await openRelayOnThread({ ...relay, listen: relay.listens, upstream: listens }));
         const upstream = relay?.listens ?? listens;
-        // The name includes the address, which is unique on this machine, because many clusters can share the link
-        // server.
-        const proxy = await createProxy(
-          toxiproxyUrl,
-          `${from.name}_${to.name}_${listen.replace(':', '_')}`,
-          listen,
-          upstream,
-        );
+        const proxy = await createProxy({ from: 'process' in from ? from.process : from.name, listen, upstream });
         opened.push(proxy);
         // Only the main port can be probed with a request: the HA port does not answer, and not every broker has a fast
         // port.

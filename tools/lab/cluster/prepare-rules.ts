@@ -1,5 +1,5 @@
 import { SetupError } from '../../base/errors.ts';
-import { bytemanJar } from '../faults/install-failpoints.ts';
+import { bytemanJar } from '../host/real/install-failpoints.ts';
 import { assertRulesMatch, rolesOfRules, setRunRules } from '../faults/rule-files.ts';
 import { roles } from '../settings/role.ts';
 import { type Build, ruledOutIssues } from '../targets/build-issues.ts';

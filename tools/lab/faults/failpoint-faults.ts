@@ -1,6 +1,8 @@
-import { awaitReached, failpointDelayMs, giveOrder, type FailpointOrder, withdrawOrder } from './failpoint-orders.ts';
 import { type Failpoint, failpoints } from './failpoint.ts';
-import type { Fault } from './faulty-server.ts';
+import type { Fault, FaultyServer } from './faulty-server.ts';
+import { failpointDelayMs, type FailpointOrder } from './internals.ts';
+import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
+import { until } from '../../base/waiting/until.ts';
 
 /**
  * A placeholder type for names such as `held@append-copied`. The failpoints are loaded at run time, so they cannot be
@@ -17,6 +19,27 @@ const actions: Readonly<
   killed: { what: 'is killed', how: 'SIGKILL while it waits at the failpoint', order: 'hold' },
 };
 
+/** RocketMQ's slowest periodic task with a failpoint runs every two minutes. */
+const reachMs = 150_000;
+
+/** Throws `Inconclusive`, and withdraws the order, if the server does not reach the point. */
+export async function awaitReached(
+  { name, internals }: Pick<FaultyServer, 'name' | 'internals'>,
+  point: Failpoint,
+  order: FailpointOrder,
+): Promise<void> {
+  try {
+    await until('the failpoint is reached', () => internals.hasReached(point), Boolean, {
+      deadlineMs: reachMs,
+      pollMs: 10,
+    });
+  } catch (thrown) {
+    internals.withdrawOrder(point, order);
+    if (!(thrown instanceof ConditionFailure)) throw thrown;
+    throw new Inconclusive(`${name} did not reach the failpoint "${point.text}" within ${reachMs / 1000} s.`);
+  }
+}
+
 function faultAt(point: Failpoint, action: string): Fault {
   const { what, how, order } = actions[action]!;
   return {
@@ -24,16 +47,16 @@ function faultAt(point: Failpoint, action: string): Fault {
     how: `${point.text}: ${how}`,
     isInternal: true,
     endsProcess: action === 'killed',
-    arm: (server) => giveOrder(server, point, order),
+    arm: ({ internals }) => internals.giveOrder(point, order),
     async inject(server) {
-      giveOrder(server, point, order);
+      server.internals.giveOrder(point, order);
       await awaitReached(server, point, order);
       if (action !== 'killed') return;
       await server.process.kill();
-      withdrawOrder(server, point.name, order);
+      server.internals.withdrawOrder(point, order);
     },
     async mend(server) {
-      withdrawOrder(server, point.name, order);
+      server.internals.withdrawOrder(point, order);
       if (action === 'killed') await server.process.start();
     },
   };
@@ -46,6 +69,8 @@ export const failpointFaults = Object.fromEntries(
 ) as Record<FailpointFaultName, Fault>;
 
 export const failpointFaultNames = Object.keys(failpointFaults) as FailpointFaultName[];
+
+export const heldAt = (point: string) => `held@${point}` as FailpointFaultName;
 
 export function needsFailpoints(stepText: string): boolean {
   return failpoints.some(({ text }) => stepText.includes(text));

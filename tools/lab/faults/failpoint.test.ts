@@ -10,7 +10,8 @@ import { needsFailpoints } from './failpoint-faults.ts';
 import { failpoints } from './failpoint.ts';
 import { faultNamed, faults } from './faults.ts';
 import type { FaultyServer } from './faulty-server.ts';
-import { instrumentProcess } from './install-failpoints.ts';
+import { instrumentProcess } from '../host/real/install-failpoints.ts';
+import { realInternals } from '../host/real/internals.ts';
 
 test("the failpoints marked as reference are exactly those in the source of Switchlab's own server", () => {
   const sources = globSync('reference-impl/**/!(*.test).ts', { cwd: projectRoot });
@@ -32,7 +33,7 @@ test('a failpoint fault is unsupported if the server has no failpoints, or lacks
   const folder = await dir({ unsafeCleanup: true });
   t.after(() => folder.cleanup());
   const arm = (env: Record<string, string>) => () =>
-    faults[faultNamed('held@append-copied')].arm!({ name: 'one', env } as FaultyServer);
+    faults[faultNamed('held@append-copied')].arm!({ internals: realInternals({ name: 'one', env }) } as FaultyServer);
   const install = (role: 'namesrv' | 'broker') =>
     instrumentProcess({ agent: null }, parseOneTarget('reference:new'), [role], path.join(folder.path, role));
   assert.throws(arm({}), /cluster up --failpoints/);

@@ -1,21 +1,14 @@
 import { Inconclusive, SetupError, Unsupported } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import type { ConnectionKind } from '../network/link.ts';
-import { fileTriggeredFault, fullDisk, powerLoss, slowDisk, stalledDisk } from './disk-faults.ts';
 import { type FailpointFaultName, failpointFaultNames, failpointFaults } from './failpoint-faults.ts';
-import { failpointDelayMs, withdrawAllOrders } from './failpoint-orders.ts';
 import type { Fault, FaultyLink, FaultyServer } from './faulty-server.ts';
+import { failpoints } from './failpoint.ts';
+import { clockJumpMs, failpointDelayMs, failpointOrders, slowFlushMs } from './internals.ts';
 
 export const latencyMs = 200;
 /** The range of each packet's delay under jitter. */
 export const jitterMs = { least: 50, most: 350 };
-/**
- * The added time per flush on a slow disk. A new master flushes twice, and must send its next heartbeat within
- * `controllerHeartBeatTimeoutMills`.
- */
-export const slowFlushMs = 200;
-/** Longer than any timeout between servers. */
-export const clockJumpMs = 60_000;
 
 /** Each kind of connection: its name in steps, and what it carries. */
 const connections: Readonly<Record<ConnectionKind, { readonly name: string; readonly traffic: string }>> = {
@@ -35,6 +28,9 @@ const connectionFaults = {
   'half-open-heartbeats': halfOpen('heartbeats'),
   'half-open-registration': halfOpen('registration'),
 };
+
+/** The faults of a disk or clock that last until they are cleared. Each host has a mechanism for them. */
+export type Malfunction = 'slow-disk' | 'stalled-disk' | 'full-disk' | 'clock-jump';
 
 /** Every fault that a server can have. Steps, upgrade plans, the API, `cluster` and reports all use this table. */
 const table = {
@@ -119,29 +115,31 @@ const table = {
   'slow-disk': {
     what: 'has a slow disk',
     how: `each flush takes ${slowFlushMs} ms longer, or ${failpointDelayMs} ms in a Java server`,
-    ...slowDisk(slowFlushMs),
+    ...during('slow-disk'),
   },
   'full-disk': {
     what: 'has a full disk',
     how: 'its disk appears full, so a broker refuses messages',
-    ...fullDisk,
+    ...during('full-disk'),
   },
   'clock-jump': {
     what: 'has a clock that jumps',
-    how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back when the fault ends; only for Switchlab's own server`,
+    how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back when the fault ends; only for Switchlab's own server, or in simulation`,
     isOwn: true,
-    ...fileTriggeredFault('clock', clockJumpMs),
+    ...during('clock-jump'),
   },
   'power-loss': {
     what: 'loses power',
-    how: 'it is killed, and unflushed data is lost',
+    how: 'it falls silent without closing its connections, and unflushed data is lost',
     endsProcess: true,
-    ...powerLoss,
+    isInternal: true,
+    inject: ({ process, internals }) => internals.losePower(process),
+    mend: ({ process }) => process.start(),
   },
   'stalled-disk': {
     what: 'has a stalled disk',
     how: 'no flush of a log completes',
-    ...stalledDisk,
+    ...during('stalled-disk'),
   },
   ...connectionFaults,
 } satisfies Record<string, Fault>;
@@ -160,7 +158,7 @@ export function hasDiskFault(stepText: string): boolean {
 }
 
 export async function clearAllFaults(server: FaultyServer): Promise<void> {
-  withdrawAllOrders(server);
+  for (const point of failpoints) for (const order of failpointOrders) server.internals.withdrawOrder(point, order);
   for (const name of faultNames) await faults[name].mend(server);
 }
 
@@ -171,6 +169,14 @@ export function faultNamed(name: string, offered: readonly FaultName[] = faultNa
   throw new SetupError(
     `There is no fault "${name}".${didYouMean(name, allFaultNames) || ` Use one of ${offered.join(', ')}, or a fault at a failpoint.`}`,
   );
+}
+
+function during(malfunction: Malfunction): Pick<Fault, 'isInternal' | 'inject' | 'mend'> {
+  return {
+    isInternal: true,
+    inject: ({ internals }) => internals.begin(malfunction),
+    mend: ({ internals }) => internals.end(malfunction),
+  };
 }
 
 function stalled(kind: ConnectionKind): Fault {

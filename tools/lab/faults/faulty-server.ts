@@ -2,6 +2,7 @@ import type { LabProcess } from '../machine/processes.ts';
 import type { Link } from '../network/link.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Role } from '../settings/role.ts';
+import type { Internals } from './internals.ts';
 
 export interface Fault {
   /** The phrase in steps and reports, such as "is killed". */
@@ -26,8 +27,7 @@ export interface Fault {
 export interface FaultyServer {
   readonly name: string;
   readonly process: FaultyProcess;
-  /** The process's environment, which names the folders where the lab leaves fault files and failpoint orders. */
-  readonly env: Readonly<Record<string, string>>;
+  readonly internals: Internals;
   /** All links between this server and others. Empty if connections are direct. */
   readonly links: readonly FaultyLink[];
 }
@@ -35,6 +35,8 @@ export interface FaultyServer {
 export interface FaultyProcess {
   /** Kills the process, and resolves when it has exited. */
   kill(): Promise<void>;
+  /** Ends the process without closing its connections. */
+  silence(): Promise<void>;
   /** Shuts the process down gracefully. */
   stop(): Promise<void>;
   /** Suspends the process. Its sockets stay open and silent. */
@@ -55,6 +57,7 @@ export interface FaultyLink {
 export function faultyProcess(process: LabProcess, deadlines: Profile['deadlines']): FaultyProcess {
   return {
     kill: () => process.kill(),
+    silence: () => process.silence(),
     stop: () => process.stop(deadlines.stop),
     pause: () => process.pause(),
     resume() {

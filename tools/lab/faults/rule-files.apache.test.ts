@@ -8,7 +8,7 @@ import { apacheTarget } from '../targets/apache.ts';
 import { installApache } from '../targets/apache-installation.ts';
 import { fixFile, ruleIds, selectFixes } from '../targets/fixes.ts';
 import { apacheDefectFile, apacheDefectNames } from '../targets/lab-defects.ts';
-import { bytemanJar } from './install-failpoints.ts';
+import { bytemanJar } from '../host/real/install-failpoints.ts';
 import { assertRulesMatch } from './rule-files.ts';
 
 const skip = await skipWithout('java', 'mvn');

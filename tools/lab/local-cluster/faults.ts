@@ -19,6 +19,7 @@ import {
   writeLocalCluster,
 } from './state.ts';
 import { groupsOf, serversOf } from './status.ts';
+import { realInternals } from '../host/real/internals.ts';
 
 /**
  * Injects a fault into a server of a local cluster. Throws `SetupError` if it is not running, and `Unsupported` if it
@@ -39,15 +40,18 @@ export async function clearServerFaults(name: ClusterName, server: string, deadl
 /** A local cluster's connections are direct, so the server has no links to break. */
 function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): FaultyServer {
   const { stopMs } = readLocalCluster(name)!;
+  const kill = async () => {
+    signalGroup(process.pid, 'SIGKILL');
+    await awaitGroupExit(process.pid);
+  };
   return {
     name: process.name,
-    env: process.launch?.env ?? {},
+    internals: realInternals({ name: process.name, env: process.launch?.env ?? {} }),
     links: [],
     process: {
-      async kill() {
-        signalGroup(process.pid, 'SIGKILL');
-        await awaitGroupExit(process.pid);
-      },
+      kill,
+      // A later command could not tell a silenced process from a paused one, and would resume it.
+      silence: kill,
       stop: async () => void (await stopProcesses([process], stopMs)),
       pause: () => signalGroup(process.pid, 'SIGSTOP'),
       resume: () => signalGroup(process.pid, 'SIGCONT'),

@@ -30,8 +30,9 @@ import { type InstalledProxy, proxyName } from '../cluster/apache-proxy.ts';
 import { launchProxy } from './proxy.ts';
 import { groupsOf, serversOf } from './status.ts';
 import { isComplete } from '../cluster/group-state.ts';
-import type { FailpointSupport } from '../faults/install-failpoints.ts';
+import type { FailpointSupport } from '../host/real/install-failpoints.ts';
 import { claimClusterFolder } from './claim.ts';
+import { realLauncher } from '../host/real/real-host.ts';
 
 export interface UpOptions {
   /** A named cluster gets free ports. The unnamed one gets Apache RocketMQ's default ports. */
@@ -172,7 +173,7 @@ function prepare(planned: PlannedProcess, folder: string, { profile, failpoints 
     serves: planned.servers.map(({ role, ports: [{ listens }] }) => ({ role, listens })),
     evidenceFolder: path.join(folder, 'logs'),
     environment: profile.environment,
-    failpoints,
+    launcher: realLauncher(failpoints),
     note: () => undefined,
   });
 }

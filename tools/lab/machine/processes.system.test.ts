@@ -5,6 +5,8 @@ import { after, before, test } from 'node:test';
 import { execa } from 'execa';
 import { cacheFolder, type Folder, temporaryFolder } from './folders.ts';
 import { Inconclusive, ProcessExit } from '../../base/errors.ts';
+import { reservePort } from './ports.ts';
+import { probe } from './probe.ts';
 import { reapOrphans } from './process-registry.ts';
 import { createProcess } from './processes.ts';
 import type { TimelineRecorder } from '../run/timeline.ts';
@@ -48,6 +50,30 @@ test('a process can be stopped and restarted, and appends to the same log', asyn
   );
   assert.equal(child.unexpectedExit, null);
   assert.deepEqual(child.events.slice(0, 4), ['started', 'serves', 'SIGTERM', 'ended, SIGTERM']);
+});
+
+test('a silenced process has ended, but closes no connection until it starts again', async () => {
+  const port = await reservePort();
+  await using child = nodeProcess(
+    'silent',
+    `require('net').createServer((one) => one.pipe(one)).listen(${port}, '127.0.0.1', () => console.log('ready'))`,
+  );
+  const ask = async (waitMs: number) =>
+    (await probe({ address: `127.0.0.1:${port}`, question: Buffer.from('?'), waitMs })).outcome;
+  await child.start();
+  await child.waitReady(5000);
+  await child.silence();
+  assert.deepEqual([child.state, await ask(200)], ['ended', 'silent']);
+  await child.start();
+  await until(
+    'it answers',
+    () => ask(1000),
+    (outcome) => outcome === 'answered',
+    { deadlineMs: 5000 },
+  );
+  await child.silence();
+  await child[Symbol.asyncDispose]();
+  assert.deepEqual([gone(child.pid), child.unexpectedExit], [true, null]);
 });
 
 test('a process can be paused and resumed', async () => {

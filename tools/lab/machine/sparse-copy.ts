@@ -1,7 +1,7 @@
 import { constants } from 'node:fs';
 import { copyFile, type FileHandle, mkdir, open, readdir, realpath, stat, utimes } from 'node:fs/promises';
 import path from 'node:path';
-import { execa } from 'execa';
+import { execa, execaSync } from 'execa';
 
 export interface TreeFile {
   /** The path relative to the folder. */
@@ -16,6 +16,8 @@ export interface CopyOptions {
   readonly onBytes?: (bytes: number) => void;
   /** Aborts the copy. Data that was already copied is not removed. */
   readonly signal?: AbortSignal;
+  /** Blocks the thread while `cp` runs, so that no simulated time passes meanwhile. */
+  readonly blocks?: boolean;
 }
 
 const partBytes = 1024 * 1024;
@@ -50,7 +52,7 @@ export async function filesOfTree(folder: string, name = '', around: readonly st
  */
 export async function copyTree(
   files: readonly (readonly [source: string, target: string])[],
-  { onBytes = () => undefined, signal }: CopyOptions = {},
+  { onBytes = () => undefined, signal, blocks }: CopyOptions = {},
 ): Promise<void> {
   const part = Buffer.allocUnsafe(partBytes);
   let shares = true;
@@ -58,7 +60,7 @@ export async function copyTree(
     signal?.throwIfAborted();
     await mkdir(path.dirname(target), { recursive: true });
     shares &&= await clone(source, target);
-    if (shares || (await copyPastHoles(source, target, signal))) onBytes((await stat(source)).size);
+    if (shares || (await copyPastHoles(source, target, { signal, blocks }))) onBytes((await stat(source)).size);
     else await copyData(source, target, part, onBytes, signal);
     const { atime, mtime } = await stat(source);
     await utimes(target, atime, mtime);
@@ -78,12 +80,13 @@ async function clone(source: string, target: string): Promise<boolean> {
  * Copies a large sparse file with GNU `cp`. Node cannot locate holes and would read a gigabyte of zeros per commit log
  * file. Returns false if nothing was copied.
  */
-async function copyPastHoles(source: string, target: string, signal: AbortSignal | undefined): Promise<boolean> {
-  const { size, blocks } = await stat(source);
-  if (size - blocks * statBlockBytes < holesLeast) return false;
+async function copyPastHoles(source: string, target: string, { signal, blocks }: CopyOptions): Promise<boolean> {
+  const stats = await stat(source);
+  if (stats.size - stats.blocks * statBlockBytes < holesLeast) return false;
   const options = { reject: false, ...(signal === undefined ? {} : { cancelSignal: signal }) };
+  const args = ['--sparse=always', '--', source, target];
   // This fails if `cp` is missing or not GNU's. Any other error is reported by the fallback copy.
-  return !(await execa('cp', ['--sparse=always', '--', source, target], options)).failed;
+  return !(blocks ? execaSync('cp', args, { reject: false }) : await execa('cp', args, options)).failed;
 }
 
 async function copyData(

@@ -1,12 +1,45 @@
 import { closeSync, openSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
 import { isMainThread } from 'node:worker_threads';
 import { execa } from 'execa';
 import { Inconclusive } from '../../base/errors.ts';
 import { type SpawnedProcess, type SpawnRequest, Spawner } from './spawner.ts';
+import { starvation } from '../../base/waiting/starvation.ts';
+import { awaitGroupExit, signalGroup } from './process-group.ts';
+import { processRegistry } from './process-registry.ts';
 
 let spawner: Spawner | undefined;
 
-export async function spawnServer(request: SpawnRequest): Promise<SpawnedProcess> {
+/** One start of a server. If it leads a process group, it has exited once the whole group has. */
+export interface StartedServer extends Omit<SpawnedProcess, 'kill'> {
+  signal(name: NodeJS.Signals, whom: 'first' | 'all'): void;
+  /** Stops it for good, without closing its connections. It must still be killed before its ports are used again. */
+  silence(): Promise<void>;
+}
+
+/** SIGSTOP reaches each thread a moment after it was sent, and lets a system call finish. */
+const freezeMs = 50;
+
+export async function spawnServer(request: SpawnRequest): Promise<StartedServer> {
+  const [registry, startMs] = [await processRegistry(), performance.now()];
+  const child = await spawn(request);
+  const [{ pid }, hasGroup] = [child, request.detached];
+  starvation.started(performance.now() - startMs);
+  registry.add(pid, hasGroup);
+  const signal: StartedServer['signal'] = (name, whom) =>
+    hasGroup && whom === 'all' ? signalGroup(pid, name) : child.kill(name);
+  return {
+    pid,
+    exited: hasGroup ? child.exited.then((exit) => awaitGroupExit(pid).then(() => exit)) : child.exited,
+    signal,
+    async silence() {
+      signal('SIGSTOP', 'all');
+      await delay(freezeMs * starvation.stretch());
+    },
+  };
+}
+
+async function spawn(request: SpawnRequest): Promise<SpawnedProcess> {
   if (isMainThread) return await spawnDirectly(request);
   if (spawner?.isRunning !== true) spawner = new Spawner();
   return await spawner.spawn(request);

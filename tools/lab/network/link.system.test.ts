@@ -66,6 +66,17 @@ onBothServers('links', (url) => {
     return { socket, received: () => received, closed: () => closed };
   }
 
+  test('the faults of two layers end separately', async () => {
+    const client = await openClient();
+    for (const name of ['one', 'other']) await link.layer(name).freeze();
+    client.socket.write('!');
+    await link.layer('other').heal();
+    await throughout('nothing arrives', client.received, (text) => text === 'hello', { deadlineMs: 300 });
+    await link.layer('one').heal();
+    await until('the echo comes', client.received, (text) => text === 'hello!', deadline);
+    client.socket.destroy();
+  });
+
   test('createProxy retries a port that is in use, and eventually gives up', async () => {
     // Use a reserved port: a stray connection would keep `holder` open and prevent this process from exiting.
     const port = await reservePort();

@@ -26,6 +26,8 @@ const staleMs = 5_000;
 
 /** Writes the history of a running scenario or rehearsal, and has each reading judged as it is added. */
 export class HistoryRecorder {
+  /** Is told the judgement of each recorded reading. */
+  onJudgement?: (judgement: Judgement) => void;
   readonly #judge = new Judge();
   readonly #writer: HistoryWriter;
   readonly #folder: string;
@@ -42,7 +44,9 @@ export class HistoryRecorder {
   record(untimed: Untimed): Judgement {
     const reading = { atMs: Date.now(), ...untimed };
     this.#writer.append(reading);
-    return this.#judge.next(reading);
+    const judgement = this.#judge.next(reading);
+    this.onJudgement?.(judgement);
+    return judgement;
   }
 
   /** Makes the result inconclusive unless each of these checks gets evidence. */

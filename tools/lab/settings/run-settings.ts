@@ -18,6 +18,10 @@ export interface RunSettings {
   readonly runFolder: string;
   /** The API address of the run's link server. If null, steps that need a link are inconclusive. */
   readonly toxiproxyUrl: string | null;
+  /** The servers run in the simulator. */
+  readonly isSimulated?: true;
+  /** For how long each worker is expected to run. */
+  readonly workerSeconds?: number;
   /** The lab defect to enable in the reference processes, or null. */
   readonly labDefect: string | null;
   /**

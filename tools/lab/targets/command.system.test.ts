@@ -50,7 +50,7 @@ async function start(program: string, more = '', topology = lonelyNamesrv, profi
   const target = yamlFile(`name: liar\nrelease: new\ncommands: { namesrv: ${command} }\n${more}`);
   const targets = parseTargets(target);
   const evidenceFolder = path.join(folder.path, `evidence-${files++}`);
-  return await Cluster.start(topology, { targets, profile, seed: 1, evidenceFolder, toxiproxyUrl: null });
+  return await Cluster.start(topology, { targets, profile, seed: 1, evidenceFolder });
 }
 
 /** Source of an echo server. An echo is enough to pass the readiness probe. */
@@ -82,7 +82,7 @@ writeFileSync(home + '/logs/rocketmqlogs/namesrv.log', 'a line');`;
   writeFileSync(java, `#!${process.execPath}\nimport(${JSON.stringify(program)});\n`, { mode: 0o755 });
   const target = yamlFile(`name: x\nrelease: new\ncommands: { namesrv: [${java}, -c, '{config}'] }`);
   const evidenceFolder = path.join(folder.path, `evidence-${files++}`);
-  const options = { targets: parseTargets(target), profile: compressed, seed: 1, evidenceFolder, toxiproxyUrl: null };
+  const options = { targets: parseTargets(target), profile: compressed, seed: 1, evidenceFolder };
   await (await Cluster.start(lonelyNamesrv, options))[Symbol.asyncDispose]();
   assert.equal(readFileSync(path.join(evidenceFolder, 'namesrv-0-logs/rocketmqlogs/namesrv.log'), 'utf8'), 'a line');
   const silent = await start(serve);
@@ -146,7 +146,7 @@ test('a server that ignores its stop signal is killed, and stop() fails', async 
 test('the error for a missing command names the command', async () => {
   const target = yamlFile('name: x\nrelease: new\ncommands: { namesrv: [no-such-program] }');
   const evidenceFolder = path.join(folder.path, `evidence-${files++}`);
-  const options = { targets: parseTargets(target), profile: impatient, seed: 1, evidenceFolder, toxiproxyUrl: null };
+  const options = { targets: parseTargets(target), profile: impatient, seed: 1, evidenceFolder };
   await assert.rejects(Cluster.start(lonelyNamesrv, options), /namesrv-0:.*no-such-program/);
 });
 

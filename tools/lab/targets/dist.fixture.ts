@@ -57,7 +57,6 @@ export async function startDistribution(home: string, topology = singleNamesrvTo
     profile: readProfile(targets.defaultProfile),
     seed: 1,
     evidenceFolder,
-    toxiproxyUrl: null,
   });
 }
 

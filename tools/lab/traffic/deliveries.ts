@@ -1,4 +1,5 @@
-import type { StoredMessage } from '../../../reference-impl/message/types.ts';
+import { inflateSync } from 'node:zlib';
+import { type StoredMessage, SysFlag } from '../../../reference-impl/message/types.ts';
 import { alterationOf, keyOf } from '../judge/history/contents.ts';
 import type { Delivery } from '../judge/history/ledger.ts';
 import type { TimedDelivery } from '../judge/invariants/timers.ts';
@@ -27,8 +28,18 @@ export function deliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
     queueOffset: message.queueOffset,
     physicalOffset: message.physicalOffset,
     readMs: Date.now(),
-    ...alterationOf(key, message),
+    ...alterationOf(key, inflated(message)),
   };
+}
+
+/** The message with its body as the application sent it. One that cannot be decompressed becomes empty, which counts as altered. */
+export function inflated(message: StoredMessage): StoredMessage {
+  if ((message.sysFlag & SysFlag.COMPRESSED) === 0) return message;
+  try {
+    return { ...message, body: inflateSync(message.body, { chunkSize: 256 }) };
+  } catch {
+    return { ...message, body: Buffer.alloc(0) };
+  }
 }
 
 export function bornDeliveryOf(message: StoredMessage, from: ReadFrom): BornDelivery {

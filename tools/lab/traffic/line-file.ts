@@ -1,19 +1,17 @@
-import { createWriteStream, type WriteStream } from 'node:fs';
-import { finished } from 'node:stream/promises';
+import { appendFileSync, closeSync, openSync } from 'node:fs';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { Inconclusive } from '../../base/errors.ts';
 
 /** Appends one JSON line per row. Rows from the same turn of the event loop are batched into one write. */
 export class LineFile {
   readonly #file: string;
-  readonly #stream: WriteStream;
+  #descriptor: number | undefined;
   #text = '';
   #failure: Error | null = null;
 
   constructor(file: string) {
     this.#file = file;
-    // Without an error listener, a full disk would crash the whole run instead of failing this scenario.
-    this.#stream = createWriteStream(file).on('error', (error) => (this.#failure ??= error));
+    this.#attempt(() => (this.#descriptor = openSync(file, 'w')));
   }
 
   append(row: object): void {
@@ -29,13 +27,23 @@ export class LineFile {
 
   async close(): Promise<void> {
     this.#write();
-    this.#stream.end();
-    await finished(this.#stream).catch((error: Error) => (this.#failure ??= error));
+    if (this.#descriptor !== undefined) closeSync(this.#descriptor);
+    this.#descriptor = undefined;
     this.assertWritten();
   }
 
   #write(): void {
-    if (this.#text !== '' && this.#failure === null) this.#stream.write(this.#text);
+    if (this.#text !== '' && this.#descriptor !== undefined)
+      this.#attempt(() => appendFileSync(this.#descriptor!, this.#text));
     this.#text = '';
+  }
+
+  /** A full disk must fail this scenario, and not crash the whole run. */
+  #attempt(work: () => unknown): void {
+    try {
+      if (this.#failure === null) work();
+    } catch (thrown) {
+      this.#failure = thrown as Error;
+    }
   }
 }

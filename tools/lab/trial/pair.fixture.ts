@@ -21,7 +21,6 @@ export async function startPair(
       targets: parseTargets('reference'),
       profile: readProfile('compressed'),
       seed: 1,
-      toxiproxyUrl: null,
       evidenceFolder: resources.use(await temporaryFolder()).path,
       config: { broker: { allAckInSyncStateSet: true, ...broker } },
       observe: (name, value) => void observed.set(name, value),

@@ -19,7 +19,7 @@ const targets = parseTargets('reference', null);
 async function startTrial(plan: string, groups: number, folder: string, showTheLoss = false): Promise<UpgradeTrial> {
   await prepareTargets(targets.all);
   const shape = { namesrvs: 2, controllers: 1, groups, replicas: Math.max(2, readPlan(plan).start.replicasLeast) };
-  const lab = { targets, profile: readProfile(targets.defaultProfile), seed: 1, toxiproxyUrl: null };
+  const lab = { targets, profile: readProfile(targets.defaultProfile), seed: 1 };
   const evidenceFolder = path.join(folder, 'evidence');
   return await UpgradeTrial.start({ ...lab, plan, shape, evidenceFolder, observe() {} }, showTheLoss);
 }

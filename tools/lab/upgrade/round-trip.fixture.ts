@@ -37,7 +37,7 @@ export async function makeRoundTrip(plan: UpgradePlan, from: Target, to: Target)
     replicas: start.roles === 'dledger' ? 3 : 2,
   };
   const config = { broker: { mappedFileSizeCommitLog, allAckInSyncStateSet: true } };
-  const cluster = { profile, seed: 1, toxiproxyUrl: null, evidenceFolder: folder.path, config };
+  const cluster = { profile, seed: 1, evidenceFolder: folder.path, config };
   await using started = await startClusterSite({ plan, shape, from, to, cluster });
   const { site } = started;
   const groups = site.groups(false);

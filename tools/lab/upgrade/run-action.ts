@@ -141,8 +141,8 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
 
 /** A member's connections do not go through the lab's proxies, so link faults are unavailable. */
 function faultyMember({ name, prepared }: SiteMember, deadlines: Profile['deadlines']): FaultyServer {
-  const { process, spec } = prepared;
-  return { name, env: spec.env, links: [], process: faultyProcess(process, deadlines) };
+  const { process, internals } = prepared;
+  return { name, internals, links: [], process: faultyProcess(process, deadlines) };
 }
 
 /** Sets the permission on the running broker and in the file for its next start, where a broker would also save it. */

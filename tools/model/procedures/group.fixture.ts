@@ -94,7 +94,6 @@ export class FilledGroup implements AsyncDisposable {
       targets,
       profile: { ...profile, environment },
       seed: 0,
-      toxiproxyUrl: null,
       evidenceFolder,
       heldBack,
     };

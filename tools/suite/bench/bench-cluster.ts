@@ -43,7 +43,6 @@ export async function startBenchCluster(
     targets,
     profile: readProfile(targets.defaultProfile),
     seed: 1,
-    toxiproxyUrl: null,
     evidenceFolder: folder.path,
     config: { broker: { allAckInSyncStateSet: true, flushDiskType: 'ASYNC_FLUSH', ...broker } },
     observe: () => undefined,

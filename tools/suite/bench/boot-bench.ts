@@ -58,5 +58,5 @@ async function bootPair(targets: Targets, note: (what: string, ms: number) => vo
 
 function optionsIn(folder: string, targets: Targets): ClusterOptions {
   const profile = readProfile(targets.defaultProfile);
-  return { targets, profile, seed: 1, toxiproxyUrl: null, evidenceFolder: folder };
+  return { targets, profile, seed: 1, evidenceFolder: folder };
 }

@@ -68,7 +68,6 @@ async function measure(targets: Targets, profile: string, runs: number, { who, f
     targets,
     profile: readProfile(profile),
     seed: 1,
-    toxiproxyUrl: null,
     evidenceFolder: folder.path,
     config: { broker: { allAckInSyncStateSet: true } },
     observe: () => undefined,

@@ -38,9 +38,18 @@ export function described(
       ({ plan, clusterFiles }) => (plan && planOf(plan)) ?? (clusterFiles && filesOf(clusterFiles)),
     );
     const tags = scenario.tags.filter((tag) => decidingTag.test(tag));
-    const hash = hashOf([JSON.stringify([steps, tags, topology, named.filter(Boolean), profile])]).slice(0, 12);
+    const hash = hashOf([
+      JSON.stringify([steps, tags, hashedTopology(scenario, topology), named.filter(Boolean), profile]),
+    ]).slice(0, 12);
     return { ...scenario, traits: own, topology, hash };
   });
+}
+
+/** Published results of this group had a NameServer of the old release. No scenario with it is about its NameServer, so they stay current. */
+function hashedTopology({ steps }: DefinedScenario, topology: Topology | undefined): Topology | undefined {
+  if (topology === undefined || !steps.some(({ text }) => text.includes('a group under one controller')))
+    return topology;
+  return { ...topology, namesrvs: topology.namesrvs.map((one) => Object.assign({}, one, { release: 'old' as const })) };
 }
 
 /** Caches a reader of files. An invalid file reads as undefined, and is reported by the step that names it. */

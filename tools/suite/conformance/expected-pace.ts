@@ -2,9 +2,13 @@ import { mostlyWaits } from '../../lab/settings/waiting.ts';
 import type { NamedScenario } from '../report/scenarios/scenario-names.ts';
 import { readDurations, timeEach } from '../report/scenarios/shards.ts';
 import type { ExpectedScenario } from './progress.ts';
+import type { ConformanceRequest } from './request.ts';
 
 /** A scenario that does not mostly wait uses about half a core for its recorded duration. */
 const scenariosPerCore = 2;
+
+/** Simulated seconds per second. */
+const simulatedSpeed = 8;
 
 /** The recorded seconds that a run is expected to complete per second. More parallelism than the cores can serve adds nothing. */
 export function expectedPace(
@@ -23,10 +27,12 @@ export function expectedPace(
 export function expectedOn<Scenario extends NamedScenario & ExpectedScenario>(
   scenarios: readonly Scenario[],
   defaultProfile: string,
-  secondsEach?: number,
+  { secondsEach, isSimulated }: Pick<ConformanceRequest, 'secondsEach' | 'isSimulated'> = {},
 ): Scenario[] {
   const usual = new Map(timeEach(scenarios, readDurations(defaultProfile)).map((one) => [one.scenario, one.seconds]));
   return scenarios.map((one) =>
-    Object.assign({}, one, { seconds: secondsEach ?? Math.max(one.seconds, usual.get(one)!) }),
+    Object.assign({}, one, {
+      seconds: secondsEach ?? Math.max(one.seconds, usual.get(one)!) / (isSimulated ? simulatedSpeed : 1),
+    }),
   );
 }

@@ -33,6 +33,7 @@ export interface ConformanceRequest {
   readonly knownFailing?: KnownFailing;
   /** Run each failed scenario again, alone. */
   readonly confirm: boolean;
+  readonly isSimulated?: true;
   readonly skipsEndings?: boolean;
   /** Replaces the planned ending of every scenario. */
   readonly ending?: EndingChoice;

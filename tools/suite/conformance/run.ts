@@ -47,6 +47,7 @@ import { renderUnmatchedStep } from './wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { assertSimulatable, buildSimulator } from '../../lab/host/simulated/build.ts';
 
 interface Surroundings {
   readonly stop: AbortSignal;
@@ -75,6 +76,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const startedMs = Date.now();
   const { features, target, guest, roles, client, seed, shard, labDefect, fixes } = request;
   const targets = parseTargets(target, guest ?? undefined, roles);
+  if (request.isSimulated) assertSimulatable(targets.new, fixes);
   const profile = request.profile ?? targets.defaultProfile;
   const intervals = new Set(Object.values(readProfile(profile).keys).flatMap((keys) => Object.keys(keys)));
   const tags = tagsOf(request, targets);
@@ -102,6 +104,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     toxiproxyUrl: null,
     labDefect,
     computing,
+    isSimulated: request.isSimulated,
     skipsEndings: request.skipsEndings,
     cutOffMs: surroundings.cutOffMs,
   };
@@ -175,6 +178,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       ...(request.baseline && { baseline: request.baseline }),
       ...(request.ending && { ending: request.ending }),
       ...(request.skipsEndings && { skipsEndings: true }),
+      ...(request.isSimulated && { simulated: true }),
       profile,
       seed,
       selection: { features, tags: request.tags },
@@ -199,15 +203,15 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));
     const lacking = await unmetPrerequisitesText(asked, targets);
     if (lacking !== null) screen.say(lacking);
-    await using linkServer = await startLinkServer({ runFolder, stop });
-    screen.say(linkServer.text);
-    if (linkServer.name !== null) versions.links = linkServer.name;
-    await untilAborted(prepareTargets(targets.all), stop);
-    const settings: RunSettings = { ...planned, runFolder, endings, toxiproxyUrl: linkServer.url };
+    await using linkServer = request.isSimulated ? null : await startLinkServer({ runFolder, stop });
+    screen.say(linkServer?.text ?? 'Servers, network, disks and time are simulated.');
+    if (linkServer?.name) versions.links = linkServer.name;
+    await untilAborted<unknown>(request.isSimulated ? buildSimulator(targets.new) : prepareTargets(targets.all), stop);
+    const settings: RunSettings = { ...planned, runFolder, endings, toxiproxyUrl: linkServer?.url ?? null };
     const shown = { ...settings, client: client && quotableCommand(client) };
     writeFileSync(path.join(runFolder, 'settings.json'), `${JSON.stringify(shown, null, 1)}\n`);
     if (unfinished().length > 0) {
-      await runBatch(settings, expectedOn(unfinished(), targets.defaultProfile, request.secondsEach));
+      await runBatch(settings, expectedOn(unfinished(), targets.defaultProfile, request));
       // A runner that fails early leaves scenarios that never ended. They are reported as inconclusive, and are not in
       // the journal, so a resumed run tries them again.
       const all = readScenarioResults(path.join(runFolder, messagesFile));
@@ -241,7 +245,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       selected: { paths: pathsOf(some) },
       // Start no more threads than scenarios: each takes a second or two to load the steps.
       parallel: Math.min(places, some.length),
-      settings,
+      settings: { ...settings, workerSeconds: progress.secondsLeft() },
       messages: path.join(runFolder, isRerun ? messagesAgainFile : messagesFile),
     };
     await runner.run(order, (event) => {
@@ -272,8 +276,14 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
 }
 
 /** Throws `SetupError` if `--fail-on new` has nothing to compare with. */
-function baselineOf({ baseline, failOn, target }: ConformanceRequest, targets: Targets): Baseline | undefined {
-  const found = baseline === undefined ? publishedBaseline(targets) : baselineOfRun(readReport(baseline).report);
+function baselineOf(
+  { baseline, failOn, target, isSimulated }: ConformanceRequest,
+  targets: Targets,
+): Baseline | undefined {
+  const earlier = baseline === undefined ? undefined : readReport(baseline).report;
+  if (earlier?.simulated && !isSimulated)
+    throw new SetupError(`--baseline: ${earlier.run} was simulated. Name a run on real processes, or add --simulated.`);
+  const found = earlier === undefined ? publishedBaseline(targets) : baselineOfRun(earlier);
   if (found === undefined && failOn?.includes('new'))
     throw new SetupError(`--fail-on new: ${target} has no published results. Name an earlier run with --baseline.`);
   return found;

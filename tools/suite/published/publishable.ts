@@ -87,7 +87,9 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
 }
 
 type Named = Pick<RunReport, 'run'>;
-type Tested = Named & RunOrigin & Partial<Pick<RunReport, 'guest' | 'roles' | 'labDefect' | 'knownFailing'>>;
+type Tested = Named &
+  RunOrigin &
+  Partial<Pick<RunReport, 'guest' | 'roles' | 'labDefect' | 'knownFailing' | 'simulated'>>;
 
 export const refusal = ({ run }: Named, why: string) => new SetupError(`${run} cannot be published: ${why}.`);
 
@@ -102,6 +104,7 @@ export function testedBuild(
   if (release === undefined || guest !== null || Object.keys(roles).length > 0)
     throw refusal(report, 'it must test only Apache releases, from Maven or a distribution, named with --target');
   if (labDefect !== undefined) throw refusal(report, 'it ran with --lab-defect');
+  if (report.simulated) throw refusal(report, 'it ran with --simulated');
   if (report.knownFailing !== undefined) throw refusal(report, 'it ran with --known-failing');
   const build = { release, fixes: fixes && [...fixes], patches: patches && [...patches], series };
   if (isSuperseded(build)) throw refusal(report, 'its patches are not the whole current series');

@@ -15,6 +15,7 @@ const shared = [
   'target',
   'guest',
   'roles',
+  'simulated',
   'labDefect',
   'fixes',
   'patches',

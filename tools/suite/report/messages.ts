@@ -179,10 +179,12 @@ export class MessageStream {
     for (const { atMs, details } of this.#setAside.get(started.id) ?? [])
       steps.push(failedWith(auditStep(atMs), details, 'fail'));
     const failed = failedSteps(steps);
-    const startedMs = toMs(started.timestamp);
+    const realStartMs = toMs(started.timestamp);
+    // The first hook of a simulated scenario sets the clock back. Its evidence has simulated times, and only its duration is real.
+    const startedMs = Math.min(realStartMs, steps[0]?.endedMs ?? Infinity);
     const endedMs = this.#finishedMs.get(started.id);
     const { failureDetails: _notRun, ...scenario } = this.#notRun(testCase);
-    const result = { ...scenario, startedMs, durationMs: (endedMs ?? startedMs) - startedMs, steps, observations };
+    const result = { ...scenario, startedMs, durationMs: (endedMs ?? realStartMs) - realStartMs, steps, observations };
     if (failed.length > 0) return { ...result, verdict: worstVerdict(failed), ...failureFieldsOf(failed[0]!) };
     if (endedMs === undefined) return { ...result, ...labFailure(`never finished${this.#because()}`) };
     return { ...result, verdict: 'pass', failure: null };

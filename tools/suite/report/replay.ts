@@ -6,13 +6,16 @@ import { featureFileText } from './text/feature-file.ts';
 /** The command names the scenario's ending, because the plan of endings depends on what else is selected. */
 export function replayCommand(
   report: RunReport,
-  { id, uri, line, plannedEnding }: Pick<ScenarioResult, 'id' | 'uri' | 'line' | 'plannedEnding'>,
+  scenario: Pick<ScenarioResult, 'id' | 'uri' | 'line' | 'plannedEnding'>,
 ): string {
-  const isBuiltIn = id !== undefined && uri.startsWith('features/');
   return switchlabCommand(
     'conformance',
-    `${options({ ...report, ending: plannedEnding })} ${shellQuoted(isBuiltIn ? id : `${featureFileText(uri)}:${line}`)}`,
+    `${options({ ...report, ending: scenario.plannedEnding })} ${argumentOf(scenario)}`,
   );
+}
+
+function argumentOf({ id, uri, line }: Pick<ScenarioResult, 'id' | 'uri' | 'line'>): string {
+  return shellQuoted(id !== undefined && uri.startsWith('features/') ? id : `${featureFileText(uri)}:${line}`);
 }
 
 export function replayRunCommand(report: RunReport): string {
@@ -23,6 +26,14 @@ export function replayRunCommand(report: RunReport): string {
   const part = shard === null ? '' : ` --shard ${shard.index}/${shard.of}`;
   const features = selection.features.map(featureFileText).map(shellQuoted).join(' ');
   return switchlabCommand('conformance', `${options(report)}${gate}${compared}${tags}${part} ${features}`);
+}
+
+/** Runs some scenarios of a simulated run on real processes. */
+export function realCommand(report: RunReport, scenarios: readonly ScenarioResult[]): string {
+  return switchlabCommand(
+    'conformance',
+    `${options({ ...report, simulated: undefined })} ${scenarios.map(argumentOf).join(' ')}`,
+  );
 }
 
 function options(report: RunReport): string {
@@ -38,5 +49,5 @@ function options(report: RunReport): string {
   const fixed = fixes === undefined ? '' : ` --fixes ${fixes.join(',')}`;
   const expected = knownFailing === undefined ? '' : ` --known-failing ${shellQuoted(knownFailing.file)}`;
   const ends = skipsEndings ? ' --no-endings' : ending === undefined ? '' : ` --ending ${ending}`;
-  return `--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect}${fixed}${expected}${ends} --profile ${shellQuoted(profile)} --seed ${seed}`;
+  return `${report.simulated ? '--simulated ' : ''}--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect}${fixed}${expected}${ends} --profile ${shellQuoted(profile)} --seed ${seed}`;
 }

@@ -273,6 +273,7 @@ export const report = z
       .record(z.string(), z.string())
       .optional()
       .describe('Name and version of each target file, by its path in target, guest and roles.'),
+    simulated: z.literal(true).optional().describe('The servers ran in the simulator. Absent for real processes.'),
     labDefect: z.string().optional().describe('Defect that was injected into the servers. Absent if there is none.'),
     fixes: z
       .array(z.string())

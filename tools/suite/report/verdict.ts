@@ -10,8 +10,9 @@ import { failedStep, severityRank, reasonFor, stepsToFailure } from './text/reas
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
 import { leftUncheckedText, outrankedStepText } from './text/left-unchecked.ts';
+import { realOnly, realOnlyText } from './text/real-only.ts';
 
-type Results = Pick<RunReport, 'scenarios' | 'left' | 'selected'>;
+type Results = Pick<RunReport, 'simulated' | 'scenarios' | 'left' | 'selected'>;
 
 /** The number of selected scenarios that have no result. */
 export function countUnfinished({ scenarios, left = 0, selected = [] }: Results): number {
@@ -30,7 +31,9 @@ export function overallVerdict(results: Results): Verdict {
 /** The one-line result: `2 of 226 scenarios failed: acknowledged messages are lost when the master is killed.` */
 export function runSummary(results: Results): string {
   const [{ scenarios }, left] = [results, countUnfinished(results)];
-  const answer = [answerOf(scenarios), ...lossesOf(scenarios)].join(' ');
+  const answer = [...(results.simulated ? ['In simulation:'] : []), answerOf(scenarios), ...lossesOf(scenarios)].join(
+    ' ',
+  );
   if (left === 0) return answer;
   return `Incomplete: ${scenarios.length} of ${counted(scenarios.length + left, 'scenario')} finished. ${answer}`;
 }
@@ -87,13 +90,16 @@ export function runRemarks({
   // Older reports do not record their faults.
   const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection?.tags?.includes(gateTag);
   const cut = scenarios.filter((one) => one.verdict === 'deviates' && leftUncheckedText(one).length > 0).length;
-  const flaky = scenarios.filter(isFlaky).length;
-  const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
+  const [flaky, unsimulated] = [scenarios.filter(isFlaky).length, realOnly(scenarios).length];
+  const [inconclusive, unsupported = 0] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
     ...accountRemarks(scenarios),
     inconclusive === 0 ? '' : `${inconclusive} inconclusive: the test could not be carried out, so there is no result.`,
     flaky === 0 ? '' : `${flaky} of them flaky: failed once, but not when rerun alone.`,
-    unsupported === 0 ? '' : `${unsupported} not supported: the tested release or this machine lacks what they need.`,
+    unsimulated === 0 ? '' : realOnlyText(unsimulated),
+    unsupported === unsimulated
+      ? ''
+      : `${unsupported - unsimulated} not supported: the tested release or this machine lacks what they need.`,
     cut === 0 ? '' : `Known issues left steps or the final audit unfinished in ${counted(cut, 'scenario')}.`,
     ...auditRemarks(scenarios),
     without === null ? '' : `Left out of the final audit: all restarts and failovers, because of ${without}.`,

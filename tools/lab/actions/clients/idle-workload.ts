@@ -1,6 +1,8 @@
 import { until } from '../../../base/waiting/until.ts';
 import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { watchedGroup } from '../../assertions/group/group-check.ts';
+import { logEndOf } from '../../assertions/group/watched-group.ts';
 
 /** Begins an idle period, and waits until the messages that were held back have stopped growing the log. */
 export async function makeWorkloadIdle(trial: Trial): Promise<void> {
@@ -8,7 +10,7 @@ export async function makeWorkloadIdle(trial: Trial): Promise<void> {
   const { name } = await trial.listedMaster();
   const ends: number[] = [];
   const isStill = async () => {
-    ends.push((await trial.cluster.observer.epochs(name)).maxOffset);
+    ends.push(await logEndOf(watchedGroup(trial), name));
     return ends.at(-1) === ends.at(-4);
   };
   await until('the log is idle', isStill, Boolean, { deadlineMs: trial.options.profile.deadlines.switch, pollMs: 400 });

@@ -1,8 +1,6 @@
 import { addressBook } from '../../../../reference-impl/base/address.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
-import { reservePort } from '../../machine/ports.ts';
 import { createLink } from '../../network/link.ts';
-import { createProxy } from '../../network/proxy.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { discardEvent } from '../../run/timeline.ts';
@@ -32,16 +30,17 @@ export async function sendInPieces(trial: Trial): Promise<void> {
 
 /** Returns the address of a proxy for the announced address of each NameServer and broker. */
 async function openSlicingProxies(
-  { cluster, options: { toxiproxyUrl } }: Trial,
+  { cluster }: Trial,
   resources: AsyncDisposableStack,
 ): Promise<Record<string, string>> {
-  if (toxiproxyUrl === null)
+  const { host } = cluster;
+  if (host.createProxy === null)
     throw new Inconclusive('The connections of a producer cannot be sliced, because no link server could be started.');
   const proxies: Record<string, string> = {};
   for (const server of [...cluster.running('namesrv'), ...cluster.running('broker')]) {
     const [{ announced, listens }] = server.ports;
-    const port = await reservePort();
-    const proxy = await createProxy(toxiproxyUrl, `producer_${server.name}_${port}`, `127.0.0.1:${port}`, listens);
+    const port = await host.createPorts().reserve();
+    const proxy = await host.createProxy({ from: 'producer', listen: `127.0.0.1:${port}`, upstream: listens });
     resources.defer(() => proxy.remove());
     const ends = { from: 'producer', to: server.name };
     await createLink({ ...ends, proxies: [{ proxy, question: null }], unbreakable: null, note: discardEvent }).slice();

@@ -1,5 +1,4 @@
 // Brings a server to a failpoint, holds it there, and lets a second event happen meanwhile.
-import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -7,7 +6,6 @@ import { deadDetectionRangeMs } from '../../assertions/intervals.ts';
 import { electMaster } from '../../assertions/roles/elect-master.ts';
 import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import { failpointsVariable, reachedFile } from '../../faults/failpoint-orders.ts';
 import type { Failpoint } from '../../faults/failpoint.ts';
 import { faultNamed } from '../../faults/faults.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -72,9 +70,12 @@ export async function holdAt(trial: Trial, situation: Situation, point: Failpoin
   // These fail if the held server is killed. A server that exits by itself is reported by the next step.
   const provoked = (restartsSlave ? cluster.mend(roles.slave) : provoke?.(trial, roles))?.catch(() => undefined);
   try {
-    const file = reachedFile(cluster.prepared(server.name).spec.env[failpointsVariable]!, point.name);
+    const { internals } = cluster.prepared(server.name);
     const deadlineMs = trial.options.profile.deadlines[restartsSlave ? 'switch' : 'quiet'];
-    await until(`${server.name} reaches the failpoint`, () => existsSync(file), Boolean, { deadlineMs, pollMs: 20 });
+    await until(`${server.name} reaches the failpoint`, () => internals.hasReached(point), Boolean, {
+      deadlineMs,
+      pollMs: 20,
+    });
     await injectFault(trial, server, fault);
     if (crossing === 'kill') return await injectFault(trial, server, 'killed');
     const heldMs = Date.now();

@@ -17,6 +17,7 @@ export class LateProposal {
   /** Closes the broker's open connections to the controllers, so a running master would be replaced. */
   async arm(broker: PlannedServer): Promise<void> {
     const { cluster } = this.#trial;
+    cluster.host.requireReal('a late connection');
     for (const controller of cluster.running('controller')) {
       const link = cluster.link(broker.name, controller.name);
       this.#delayed.push({

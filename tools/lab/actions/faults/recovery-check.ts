@@ -2,7 +2,6 @@ import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
 import { WrittenDeliveries } from '../../assertions/messages/written-deliveries.ts';
 import { LogExpiry } from '../../assertions/replication/log-expiry.ts';
 import { assertReplicasAgree } from '../../assertions/replication/replica-comparison.ts';
-import { ScenarioError } from '../../../base/errors.ts';
 import { roleAndFault } from '../../cluster/fault-list.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { healEverything } from './heal-everything.ts';
@@ -19,6 +18,10 @@ export const cutOffNote = 'cut off';
 
 /** The check between two faults of a long-lived cluster. The workload continues during and after it. */
 export class RecoveryCheck {
+  /** The faults that preceded the latest check. */
+  after = '';
+  /** The offset up to which the last passed check found the logs equal. */
+  logEnd = 0;
   readonly #trial: Trial;
   #checkedFaults = 0;
   #checkedDamages = 0;
@@ -29,10 +32,10 @@ export class RecoveryCheck {
 
   async run(): Promise<void> {
     const trial = this.#trial;
-    if (!trial.isElected) throw new ScenarioError('This step needs a group in controller mode.');
     const messages = trial.with(WorkloadCheck);
     const { workload } = messages;
     const after = this.#takeFaults().join(', ');
+    this.after = after;
     trial.with(WrittenDeliveries).scan();
     // Healing would hide that the group made no progress while the faults lasted.
     assertNoViolations(trial.with(GroupCheck).timelineSoFar(), trial.options.evidenceFolder);
@@ -44,6 +47,7 @@ export class RecoveryCheck {
     await workload.awaitAcknowledged();
     await messages.assertKeptSoFar({ after });
     assertNoViolations(trial.with(GroupCheck).timeline(), trial.options.evidenceFolder);
+    this.logEnd = logEnd;
     trial.with(WrittenDeliveries).noteReplicated(logEnd);
     trial.with(LogExpiry).noteChecked(atMs, logEnd);
   }

@@ -10,7 +10,6 @@ import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
 import { awaitInSync, awaitListed } from '../../assertions/roles/sync-state-set.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
-import { reserveBrokerPort } from '../../machine/ports.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { followingControllers, serversOf } from '../../trial/who.ts';
 import { addEmptyLogFile, addUnwrittenQueueFile, raiseTopicVersion } from './damaged-store.ts';
@@ -105,7 +104,7 @@ async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: numb
 
 async function move({ cluster, observe }: Trial, { name }: PlannedServer): Promise<void> {
   const prepared = cluster.prepared(name);
-  const port = await reserveBrokerPort();
+  const port = await cluster.host.createPorts().reserveBroker();
   const address = `127.0.0.1:${port}`;
   // Announce 127.0.0.1, because the lab's host name would lead others to a proxy for the old port.
   const config = { ...prepared.config, listenPort: port, brokerIP1: '127.0.0.1' };

@@ -63,6 +63,8 @@ export function isArtificial(damages: readonly StoreDamage[]): boolean {
 
 export class StoreDamages {
   readonly applied: StoreDamage[] = [];
+  /** Called between the damage and the restart. */
+  onDamage?: (server: PlannedServer, damages: readonly StoreDamage[]) => void;
   readonly #trial: Trial;
   readonly #saved = new Set<StorePart>();
 
@@ -100,6 +102,7 @@ export class StoreDamages {
     const absent = damages.find(({ part }) => globSync(storePatterns[part], { cwd: store }).length === 0);
     if (absent !== undefined) throw new ScenarioError(`The store of ${server.name} has no ${absent.part} to damage.`);
     for (const { part, how } of damages) await replace(part, store, how === 'older' ? snapshot : null);
+    this.onDamage?.(server, damages);
     this.applied.push(...damages);
     this.#trial.wiped.add(server.name);
     this.#trial.observe('damaged', server.name, `${server.name} starts with ${damageText(damages)}`);
@@ -122,5 +125,8 @@ async function replace(part: StorePart, target: string, source: string | null): 
     { cwd: source },
   );
   const files = names.filter((name) => statSync(path.join(source, name)).isFile()).sort();
-  await copyTree(files.map((name) => [path.join(source, name), path.join(target, name)]));
+  await copyTree(
+    files.map((name) => [path.join(source, name), path.join(target, name)]),
+    { blocks: true },
+  );
 }

@@ -39,6 +39,12 @@ export function replicasOf({ servers }: WatchedGroup): WatchedServer[] {
   return servers.filter(({ role }) => role === 'broker');
 }
 
+export async function logEndOf({ name, roles, observer }: WatchedGroup, replica: string): Promise<number> {
+  if (roles === 'elected') return (await observer.epochs(replica)).maxOffset;
+  const { address } = observer.members(name).find((member) => member.name === replica)!;
+  return Number((await observer.operator.brokerRuntimeInfo(address)).commitLogMaxOffset);
+}
+
 export function progressDeadlineMs({ deadlines, failoverMs = 0 }: WatchedGroup): number {
   return Math.max(deadlines.switch, failoverMs);
 }

@@ -1,7 +1,7 @@
 import type { SendAttempt, OutcomeKind } from '../../judge/history/ledger.ts';
 import { allEndWith, conclusiveStreak, sentSince } from '../../judge/invariants/sends.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
-import { jitterMs, slowFlushMs } from '../../faults/faults.ts';
+import { jitterMs } from '../../faults/faults.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { tooEarlyFailure } from '../../../base/waiting/too-early.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
@@ -10,6 +10,7 @@ import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { syncRemovalRangeMs } from '../intervals.ts';
 import { syncStateSetNames } from '../roles/sync-state-set.ts';
+import { slowFlushMs } from '../../faults/internals.ts';
 
 /** Tolerance for rounding: client and broker each measure in whole ms, with separate clocks. */
 const roundingMs = 5;

@@ -11,7 +11,7 @@ import type { Trial } from '../../trial/trial.ts';
 import { partsFor, type WorkloadPart } from '../../traffic/workload/kinds.ts';
 import { readQueues } from '../../traffic/workload/served-queues.ts';
 import type { WorkloadReading, WorkloadSend } from '../../judge/workload.ts';
-import { Workload } from '../../traffic/workload/workload.ts';
+import { Workload, type WorkloadOptions } from '../../traffic/workload/workload.ts';
 import { transactionRoundMs } from '../intervals.ts';
 import { LogExpiry } from '../replication/log-expiry.ts';
 import { newestMaster, standingOf } from './master-read.ts';
@@ -19,15 +19,19 @@ import { groupEvidence } from './message-evidence.ts';
 import { WrittenDeliveries } from './written-deliveries.ts';
 import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
 import { isGrave } from '../../judge/checks.ts';
+import type { Judgement } from '../../judge/account.ts';
 
 /** The production workload on the group of a trial, and the checks of its messages. */
 export class WorkloadCheck implements MessageSource, AsyncDisposable {
   /** What was sent to the stores before they were upgraded. */
   earlierSends: readonly WorkloadSend[] = [];
   hasUnchecked = false;
+  /** Reads more evidence from the log files, for a reading in which something is missing. */
+  readLogs?: (master: PlannedServer, sends: readonly WorkloadSend[]) => Partial<WorkloadReading>;
   readonly #trial: Trial;
   #workload: Workload | null = null;
   #startedMs = 0;
+  #lastMaster = '';
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -44,7 +48,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   }
 
   /** Resolves when a message of each kind has been acknowledged. */
-  async start(without: readonly WorkloadPart[]): Promise<void> {
+  async start(without: readonly WorkloadPart[], create?: (options: WorkloadOptions) => Workload): Promise<void> {
     if (this.#workload !== null)
       throw new ScenarioError('An earlier step has started the production workload already.');
     const {
@@ -56,21 +60,24 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     const release = brokers.some(({ target }) => target.release === 'old') ? 'old' : 'new';
     const parts = partsFor(release, without);
     this.#startedMs = Date.now();
-    const workload = await Workload.start({
-      client: clientOptions(cluster, cluster.addresses('namesrv'), release),
-      brokers: [...neighbours(this.#trial), ...brokers].map((server) => cluster.addressOf(server)),
-      parts,
-      seed,
-      name: 'workload',
-      evidenceFolder,
-      deadline: this.#trial.within('switch'),
-    });
+    const workload = await Workload.start(
+      {
+        client: clientOptions(cluster, cluster.addresses('namesrv'), release),
+        brokers: [...neighbours(this.#trial), ...brokers].map((server) => cluster.addressOf(server)),
+        parts,
+        seed,
+        name: 'workload',
+        evidenceFolder,
+        deadline: this.#trial.within('switch'),
+      },
+      create,
+    );
     [this.#workload, this.hasUnchecked] = [workload, true];
     this.#trial.addClients(workload);
     this.#trial.history.require('nothing-invented', 'contents');
     const { beforeFault } = cluster;
     cluster.beforeFault = async () => void (await Promise.all([beforeFault?.(), workload.burst()]));
-    this.#trial.with(WrittenDeliveries).watch();
+    if (this.readLogs === undefined) this.#trial.with(WrittenDeliveries).watch();
     observe('workload', parts.join(), `the production workload: ${parts.join(', ')}`);
     await workload.awaitAcknowledged(workload.kinds);
   }
@@ -103,7 +110,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     await this.workload.pause();
     const reading = await this.#reader(Date.now())().catch(ignoreUnlessLabBug);
     if (reading === null) return [];
-    return this.#trial.history.record({ ...reading, wait: 'none' }).violations.filter(isGrave);
+    return this.#record({ ...reading, wait: 'none' }).violations.filter(isGrave);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -120,15 +127,29 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
 
   async #check(untilMs: number, fields?: FailureFields) {
     const { history, options } = this.#trial;
-    const deadline = { deadlineMs: options.profile.deadlines.switch + transactionRoundMs(this.#trial), pollMs: 400 };
+    const deadline = {
+      deadlineMs: options.profile.deadlines.switch + transactionRoundMs(this.#trial),
+      pollMs: 400,
+      backsOff: true,
+    };
     const { reading, failure, overload } = await history.poll(
       'the messages of the workload have arrived',
       this.#reader(untilMs, fields),
       deadline,
     );
-    const { violations } = history.record(reading);
+    const { violations } = this.#record(reading);
     if (failure !== undefined && violations.length === 0) throw failure;
     return { violations, overload };
+  }
+
+  #record(reading: Omit<WorkloadReading, 'atMs'>): Judgement {
+    const { history, cluster } = this.#trial;
+    if (this.readLogs === undefined) return history.record(reading);
+    const { violations, settles = [] } = history.preview(reading);
+    const isClean = violations.length + settles.length === 0;
+    return history.record(
+      isClean ? reading : { ...reading, ...this.readLogs(cluster.server(this.#lastMaster), reading.sends) },
+    );
   }
 
   /** The returned function reads everything from a master once, and then only its new messages. */
@@ -145,7 +166,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         last?.name === name ? last.queues : [],
       );
       if ((await standingOf(trial, name)) !== 'confirmed') throw new NotYet(`${name} is not confirmed as master.`);
-      last = { name, queues };
+      [last, this.#lastMaster] = [{ name, queues }, name];
       const others = await Promise.all(
         neighbours(trial).map((server) =>
           readQueues(
@@ -166,6 +187,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         consumedSinceMs: this.#startedMs,
         fields,
         deliveries: workload.deliveries,
+        failed: [...workload.failed.values()],
         served: queues.concat(...others).flatMap(({ messages }) => messages),
         expiredBelow: trial.with(LogExpiry).expiredBelow,
         truncated: trial.with(WrittenDeliveries).truncatedFor(trial.cluster.server(name)),

@@ -1,5 +1,5 @@
-import { utimesSync } from 'node:fs';
-import { type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
+import { existsSync, utimesSync } from 'node:fs';
+import { segmentFiles } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { logFolder } from './replica-logs.ts';
 import { longTimerMs } from '../../traffic/workload/draw.ts';
@@ -11,14 +11,25 @@ export const everyHour = Array.from({ length: 24 }, (_, hour) => String(hour).pa
 const keptMs = 3 * longTimerMs;
 const longAgo = new Date('2020-01-01');
 
-/** Lets commit log files expire within minutes. `fileReservedTime` counts hours, so the lab changes the files' times instead. */
-export class ExpiringLogs {
+/** Lets commit log files expire within minutes, if the brokers delete files at any hour. `fileReservedTime` counts hours, so the lab changes the files' times instead. */
+export class LogExpiry {
   /** The brokers may have deleted everything below this offset. */
   expiredBelow = 0;
   readonly #checked: { readonly atMs: number; readonly logEnd: number }[] = [];
+  readonly #trial: Trial;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
 
   /** Call this when the messages that were due at `atMs` have been checked, and every replica has the log up to `logEnd`. */
-  noteChecked(atMs: number, logEnd: number, files: readonly SegmentFile[]): void {
+  noteChecked(atMs: number, logEnd: number): void {
+    const { cluster, replicas } = this.#trial;
+    if (replicas.some((server) => cluster.configOf(server).deleteWhen !== everyHour)) return;
+    const files = replicas
+      .map((server) => logFolder(this.#trial, server))
+      .filter(existsSync)
+      .flatMap((folder) => segmentFiles(folder));
     this.#checked.push({ atMs, logEnd });
     const oldEnd = this.#checked.findLast((check) => check.atMs + keptMs < atMs)?.logEnd ?? 0;
     const old = files.filter(
@@ -28,25 +39,5 @@ export class ExpiringLogs {
       this.expiredBelow = Math.max(this.expiredBelow, startOffset + size);
       utimesSync(file, longAgo, longAgo);
     }
-  }
-}
-
-/** The expiry of a trial's logs, if its brokers delete files at any hour. */
-export class LogExpiry extends ExpiringLogs {
-  readonly #trial: Trial;
-
-  constructor(trial: Trial) {
-    super();
-    this.#trial = trial;
-  }
-
-  override noteChecked(atMs: number, logEnd: number): void {
-    const { cluster, replicas } = this.#trial;
-    if (replicas.some((server) => cluster.configOf(server).deleteWhen !== everyHour)) return;
-    super.noteChecked(
-      atMs,
-      logEnd,
-      replicas.flatMap((server) => segmentFiles(logFolder(this.#trial, server))),
-    );
   }
 }

@@ -18,7 +18,7 @@ import { WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
 import { judgeReplicas, type SlaveReading, type ReplicasReading } from '../../judge/replicas.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
-import { type WatchedGroup, type WatchedServer, replicasOf } from '../group/watched-group.ts';
+import { logEndOf, type WatchedGroup, type WatchedServer, replicasOf } from '../group/watched-group.ts';
 import { faultFreePeriods } from '../../judge/history/fault-free-periods.ts';
 import { mayLackLogStart } from './log-files.ts';
 import { stateOf } from '../../cluster/group-state.ts';
@@ -28,7 +28,7 @@ import { watchedGroup } from '../group/group-check.ts';
 const confirmations = 4;
 
 /**
- * Asserts that every slave in the SyncStateSet has the master's log, and the queues and topics of the workload and the traffic.
+ * Asserts that every slave has the master's log, and the queues and topics of the workload and the traffic.
  * Consumers would notice such damage only if that slave happened to be elected.
  * @param after the faults that preceded the comparison
  * @returns the offset up to which the logs are equal
@@ -36,6 +36,7 @@ const confirmations = 4;
 export async function assertReplicasAgree(trial: Trial, after: string): Promise<number> {
   const topics = trial.with(WorkloadCheck).workload.topics.concat(trial.hasTraffic ? trial.traffic.topic : []);
   const comparison = new ReplicaComparison(watchedGroup(trial), topics, after);
+  comparison.includesOutsiders = true;
   const first = comparison.wait();
   let overload = await overloadOf(first);
   if (comparison.reading === null) {
@@ -90,12 +91,13 @@ async function isComparable(group: WatchedGroup): Promise<boolean> {
 class ReplicaComparison {
   /** Null if the last comparison could not be made. */
   reading: Omit<ReplicasReading, 'atMs'> | null = null;
+  /** Also compares learners, and the slaves of a group that has no SyncStateSet. */
+  includesOutsiders = false;
   readonly #after: string;
   readonly #group: WatchedGroup;
   readonly #topics: readonly string[];
   /** What the master had at first. Under traffic, a slave would never catch up with a new read. */
-  #wanted: { readonly masterEpoch: number; readonly log: StoredLog; readonly queues: readonly ServedQueue[] } | null =
-    null;
+  #wanted: { readonly term: string; readonly log: StoredLog; readonly queues: readonly ServedQueue[] } | null = null;
   readonly #queues = new Map<WatchedServer, readonly ServedQueue[]>();
   #confirmed = 0;
   #lastSeen = '';
@@ -111,7 +113,7 @@ class ReplicaComparison {
 
   /** Compares until the replicas are equal, or certainly differ. */
   async wait(): Promise<void> {
-    const deadline = { deadlineMs: this.#group.deadlines.switch, id: 'replicas-compared', pollMs: 300 };
+    const deadline = { deadlineMs: this.#group.deadlines.switch, id: 'replicas-compared', pollMs: 300, backsOff: true };
     await until('the replicas that are in sync can be compared', () => this.#isDecided(), Boolean, deadline);
   }
 
@@ -134,16 +136,16 @@ class ReplicaComparison {
   }
 
   async #compare(): Promise<Omit<ReplicasReading, 'atMs'>> {
-    const { master, slaves, masterEpoch } = await this.#roles();
-    if (this.#wanted?.masterEpoch !== masterEpoch) {
+    const { master, slaves, term } = await this.#roles();
+    if (this.#wanted?.term !== term) {
       this.#queues.clear();
-      this.#wanted = { masterEpoch, log: await this.#logOf(master), queues: await this.#queuesOf(master) };
+      this.#wanted = { term, log: await this.#logOf(master), queues: await this.#queuesOf(master) };
     }
-    const [{ log, queues }, { expiredBelow = 0, observer }] = [this.#wanted, this.#group];
+    const [{ log, queues }, { expiredBelow = 0 }] = [this.#wanted, this.#group];
     const read: SlaveReading[] = [];
     for (const slave of slaves) {
       const compared = compareLogBytes(log, await this.#logOf(slave));
-      const { maxOffset: laterEnd } = await observer.epochs(master.name);
+      const laterEnd = await logEndOf(this.#group, master.name);
       const difference = logDifference(compared, laterEnd, expiredBelow);
       read.push({
         name: slave.name,
@@ -154,23 +156,24 @@ class ReplicaComparison {
       // The master's own file may have been read before its last bytes were written.
       if (difference?.id === 'differs') this.#wanted = null;
     }
-    if ((await this.#roles()).masterEpoch !== masterEpoch)
-      throw new NotYet('The master changed during the comparison.');
+    if ((await this.#roles()).term !== term) throw new NotYet('The master changed during the comparison.');
     return { type: 'replicas', after: this.#after, expiredBelow, master: { name: master.name, queues }, slaves: read };
   }
 
   async #roles() {
-    const { observer, name: group, servers } = this.#group;
-    const { master, syncStateSet, masterEpoch, missing, lacks } = await stateOf(observer, group);
+    const { observer, name: group, roles, servers } = this.#group;
+    const { master, slaves: listed, syncStateSet, masterEpoch, missing, lacks } = await stateOf(observer, group);
     this.#hasLeft ||= lacks === 'sync-state-set';
-    if (missing.length > 0 || master === null || syncStateSet === null)
+    if (missing.length > 0 || master === null || (roles === 'elected' && syncStateSet === null))
       throw new NotYet(missing[0] ?? 'The group has no elected master.');
-    const slaves = servers.filter(({ name }) => name !== master && syncStateSet.includes(name));
-    return { master: servers.find(({ name }) => name === master)!, slaves, masterEpoch: masterEpoch! };
+    const slaves = servers.filter(
+      ({ name }) => name !== master && (this.includesOutsiders ? listed : syncStateSet!).includes(name),
+    );
+    return { master: servers.find(({ name }) => name === master)!, slaves, term: `${master} ${masterEpoch}` };
   }
 
   async #logOf({ name, logFolders }: WatchedServer): Promise<StoredLog> {
-    const { maxOffset } = await this.#group.observer.epochs(name);
+    const maxOffset = await logEndOf(this.#group, name);
     return {
       maxOffset,
       segments: logFolders.filter(existsSync).flatMap((folder) => Array.from(segmentsUpTo(folder, maxOffset))),

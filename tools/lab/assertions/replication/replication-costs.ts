@@ -12,6 +12,7 @@ import { createSingleQueue, sendToSingleQueue } from './copied-queue.ts';
 const connections = 100;
 
 export async function assertNoHaThreadLeak(trial: Trial, master: PlannedServer): Promise<void> {
+  trial.cluster.host.requireReal('a count of threads');
   const tasks = `/proc/${trial.cluster.process(master.name).pid}/task`;
   if (!existsSync(tasks)) throw new Unsupported('Threads are counted in /proc, which this system does not have.');
   const before = readdirSync(tasks).length;

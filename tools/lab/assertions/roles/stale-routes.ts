@@ -50,12 +50,17 @@ async function staleNow(trial: Trial, deletedTopics: readonly string[]): Promise
   });
 }
 
-/** Over a broken link a NameServer learns neither of a new id nor of a closed connection. */
+/** Over a broken link a NameServer learns neither of a new id nor of a closed connection, and a host without power closes none. */
 function expectedOf({ cluster }: Trial, server: PlannedServer, namesrv: string, id: number | null): ExpectedBroker {
   const { name } = server;
   const isLinked = cluster.links.every(({ from, to, fault }) => from !== name || to !== namesrv || fault === 'none');
   const isAlive = ['running', 'paused'].includes(cluster.process(name).state);
-  return { name, address: cluster.addressOf(server), isGone: isLinked && !isAlive, brokerId: isLinked ? id : null };
+  return {
+    name,
+    address: cluster.addressOf(server),
+    isGone: isLinked && !isAlive && !cluster.faults.has(server, 'power-loss'),
+    brokerId: isLinked ? id : null,
+  };
 }
 
 /** Only a broker in controller mode reports its id, and only once it has a role. */

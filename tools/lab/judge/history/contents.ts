@@ -34,6 +34,9 @@ const orders = 50;
 /** The default body length is at least `least` bytes and less than `least + more`. */
 const lengths = { least: 64, more: 128 };
 
+/** Stands for the born timestamp of a message whose client sets that itself. */
+export const bornInClient = -1;
+
 export function derivedContents(key: string, bornTimestamp: number, length?: number): Contents {
   const number = numberOf(key);
   const bytes = Math.max(length ?? lengths.least + (number % lengths.more), key.length);
@@ -86,7 +89,9 @@ export function alterationOf(key: string, message: Stored): Alteration {
     length === undefined || born === undefined ? 'without their properties' : null,
     difference('properties', colourOf(key), colour),
     difference('properties', String(rankOf(key)), rank),
-    born === undefined || born === String(bornTimestamp) ? null : 'with a different born timestamp',
+    born === undefined || [bornInClient, bornTimestamp].map(String).includes(born)
+      ? null
+      : 'with a different born timestamp',
     Number(length ?? body.length) === body.length && bodyOf(key, body.length).equals(body)
       ? null
       : 'with a different body',

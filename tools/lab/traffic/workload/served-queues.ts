@@ -40,7 +40,7 @@ export async function readQueues(
         toOffset: maxOffset,
       };
       try {
-        for await (const some of operator.readQueue(broker.address, range))
+        for await (const some of readWithoutSkips(operator, broker.address, range))
           messages.push(...some.map((message) => entryOf(message, broker)));
       } catch (thrown) {
         if (!(await isDamage(thrown, operator, broker.address, range))) throw thrown;
@@ -75,22 +75,40 @@ async function spansOf(operator: Operator, address: string, topic: string): Retu
   });
 }
 
+/** From a message that has just expired, a broker skips to the queue's next file, and so over messages that it still has. */
+async function* readWithoutSkips(
+  operator: Operator,
+  address: string,
+  range: QueueRange,
+): ReturnType<Operator['readQueue']> {
+  for (let { fromOffset } = range, hasSkipped = true; hasSkipped; ) {
+    hasSkipped = false;
+    for await (const some of operator.readQueue(address, { ...range, fromOffset })) {
+      fromOffset = Math.max(fromOffset, some.at(-1)?.queueOffset ?? 0) + 1;
+      hasSkipped = some.length === 0;
+      if (hasSkipped) break;
+      yield some;
+    }
+  }
+}
+
 function entryOf(message: StoredMessage, broker: ServingBroker): QueueEntry {
   const { readMs: _readMs, ...entry } = timedDeliveryOf(message, { ...broker, consumer: 'verdict' });
   return entry;
 }
 
-/** Apache's broker may never answer a pull of an entry that points into other data, although it answers a pull at the queue's end. */
+/** Apache's broker may fail or never answer a pull of an entry that points into other data, although it answers a pull at the queue's end. */
 async function isDamage(thrown: unknown, operator: Operator, address: string, range: QueueRange): Promise<boolean> {
-  const codeOf = (error: unknown) => (error instanceof SwitchlabError ? error.code : '');
-  if (codeOf(thrown) !== 'REMOTING_TIMEOUT') return codeOf(thrown).endsWith('_MALFORMED');
+  const codeOf = (error: unknown) =>
+    refusalCode(error) === ResponseCode.SYSTEM_ERROR ? 'failed' : error instanceof SwitchlabError ? error.code : '';
+  if (!['REMOTING_TIMEOUT', 'failed'].includes(codeOf(thrown))) return codeOf(thrown).endsWith('_MALFORMED');
   const readAll = async (own: QueueRange) => {
-    for await (const _messages of operator.readQueue(address, own));
+    for await (const _messages of readWithoutSkips(operator, address, own));
   };
   const read = (own: QueueRange) => readAll(own).then(() => 'answered', codeOf);
   const [again, atEnd] = await Promise.all([
     read(range),
     read({ ...range, fromOffset: range.toOffset, toOffset: range.toOffset + 1 }),
   ]);
-  return again === 'REMOTING_TIMEOUT' && atEnd === 'answered';
+  return again === codeOf(thrown) && atEnd === 'answered';
 }

@@ -3,30 +3,26 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
 import { type BaseClientOptions, createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { type Deadline, until } from '../../../base/waiting/until.ts';
+import { until } from '../../../base/waiting/until.ts';
 import type { Delivery } from '../../judge/history/ledger.ts';
 import { type BackgroundConsumerOptions, startBackgroundConsumer } from '../background-consumer.ts';
 import { describeSends } from '../descriptions.ts';
 import { createLedger, type Ledger } from '../ledger-files.ts';
 import { atFixedRate } from '../loops.ts';
-import { provideTopic } from '../provide-topic.ts';
-import { consumerNameFor, type MessageKind, messageKinds, type WorkloadPart, promptTopics } from './kinds.ts';
-import { popRetryTopic, startPopConsumer } from './pop-consumer.ts';
+import { consumerNameFor, type MessageKind, messageKinds, promptTopics } from './kinds.ts';
+import { startPopConsumer } from './pop-consumer.ts';
 import type { WorkloadSend } from '../../judge/workload.ts';
 import { Sender } from '../sender.ts';
 import { burstOf, drawSend, inRandomOrder, kindsOfTick } from './draw.ts';
 import type { Activity } from '../activity.ts';
+import { createTopics, type WorkloadTopics } from './topics.ts';
 
-export interface WorkloadOptions {
+export interface WorkloadOptions extends WorkloadTopics {
   readonly client: BaseClientOptions;
-  /** The addresses of the brokers that get the topics, masters first. */
-  readonly brokers: readonly string[];
-  readonly parts: readonly WorkloadPart[];
   readonly seed: number;
   /** The prefix of the message keys, and the folder of the ledger within `evidenceFolder`. */
   readonly name: string;
   readonly evidenceFolder: string;
-  readonly deadline: Deadline;
   /** Sends no long timers and leaves no transaction undecided, so that a check need not wait for them. */
   readonly isBrief?: boolean;
   /** How the pull consumers keep their offsets. By default, the last messages before an idle period can stay uncommitted. */
@@ -34,15 +30,15 @@ export interface WorkloadOptions {
 }
 
 const ticksPerSecond = 5;
-/** After this time, the first messages of a burst have reached the master but few are replicated. */
-const inFlightMs = 2;
 
 /** The producers and consumers of the production workload. They keep running during faults. */
 export class Workload implements AsyncDisposable {
   readonly kinds: readonly MessageKind[];
-  readonly #options: WorkloadOptions;
-  readonly #random: Random;
-  readonly #ledger: Ledger;
+  /** The first deliveries that a consumer has failed and sent back, by key. */
+  readonly failed = new Map<string, Delivery>();
+  protected readonly options: WorkloadOptions;
+  protected readonly random: Random;
+  protected readonly ledger: Ledger;
   readonly #resources = new AsyncDisposableStack();
   readonly #inFlight = new Set<Promise<void>>();
   readonly #sender: Sender;
@@ -50,20 +46,23 @@ export class Workload implements AsyncDisposable {
   #isOrderedInFlight = false;
   #isIdle = false;
 
-  private constructor(options: WorkloadOptions) {
+  constructor(options: WorkloadOptions) {
     this.kinds = options.parts.filter((part) => part !== 'typed-topics');
-    this.#options = options;
-    this.#random = seededRandom(options.seed + 1);
-    this.#ledger = this.#resources.use(createLedger(path.join(options.evidenceFolder, options.name)));
+    this.options = options;
+    this.random = seededRandom(options.seed + 1);
+    this.ledger = this.#resources.use(createLedger(path.join(options.evidenceFolder, options.name)));
     this.#sender = this.#resources.use(
       new Sender({ client: options.client, name: options.name, pollNameServerInterval: 500 }),
     );
   }
 
   /** Creates the topics, and starts the clients. */
-  static async start(options: WorkloadOptions): Promise<Workload> {
+  static async start(
+    options: WorkloadOptions,
+    create = (own: WorkloadOptions) => new Workload(own),
+  ): Promise<Workload> {
     await using untilStarted = new AsyncDisposableStack();
-    const workload = untilStarted.use(new Workload(options));
+    const workload = untilStarted.use(create(options));
     await workload.#start();
     untilStarted.move();
     return workload;
@@ -75,18 +74,18 @@ export class Workload implements AsyncDisposable {
 
   /** Every send that has ended, in that order. Throws `Inconclusive` if the ledger could not be written. */
   get sends(): readonly WorkloadSend[] {
-    this.#ledger.assertWritten();
-    return this.#ledger.attempts as readonly WorkloadSend[];
+    this.ledger.assertWritten();
+    return this.ledger.attempts as readonly WorkloadSend[];
   }
 
   get deliveries(): readonly Delivery[] {
-    return this.#ledger.deliveries;
+    return this.ledger.deliveries;
   }
 
   get activity(): Activity {
     const { sends, deliveries, kinds, topics } = this;
     const consumed = promptTopics(kinds);
-    return { sends, deliveries, offsets: this.#ledger.progress, consumed, sending: this.#isIdle ? [] : topics };
+    return { sends, deliveries, offsets: this.ledger.progress, consumed, sending: this.#isIdle ? [] : topics };
   }
 
   /** Sends a message to each of these topics that belongs to the workload. Does nothing in an idle period. */
@@ -107,11 +106,14 @@ export class Workload implements AsyncDisposable {
   /** Sends messages of every kind at once, so that some are in flight when it resolves. Does nothing in an idle period. */
   async burst(): Promise<void> {
     this.#send(burstOf(this.kinds));
-    await delay(inFlightMs);
+    await delay(this.inFlightMs);
   }
 
   /** Resolves when a message of each of these kinds has been sent from now on, and acknowledged. */
-  async awaitAcknowledged(kinds: readonly MessageKind[] = ['ordinary']): Promise<void> {
+  async awaitAcknowledged(
+    kinds: readonly MessageKind[] = ['ordinary'],
+    deadlineMs = this.options.deadline.deadlineMs,
+  ): Promise<void> {
     const [from, sinceMs] = [this.sends.length, Date.now()];
     const lacking = () => {
       const done = this.sends.slice(from).filter(({ outcome, sentMs }) => outcome === 'SEND_OK' && sentMs >= sinceMs);
@@ -123,7 +125,7 @@ export class Workload implements AsyncDisposable {
       'messages of the workload are acknowledged',
       lacking,
       (left) => left.length === 0,
-      { ...this.#options.deadline, id: 'workload-acknowledged', pollMs: 200 },
+      { ...this.options.deadline, deadlineMs, id: 'workload-acknowledged', pollMs: 200 },
       ([kind]) =>
         `${kind} messages were not: ${describeSends(this.sends.filter((send) => send.kind === kind).slice(-5))}`,
     );
@@ -135,15 +137,33 @@ export class Workload implements AsyncDisposable {
   }
 
   async #start(): Promise<void> {
-    const [{ client }, ledger, resources, { kinds }] = [this.#options, this.#ledger, this.#resources, this];
-    const operator = resources.use(createOperator(client));
-    await this.#createTopics(operator);
+    const operator = this.#resources.use(createOperator(this.options.client));
+    await createTopics(operator, this.options);
+    await this.startConsumers(operator);
+    const ticking = atFixedRate(ticksPerSecond, async () =>
+      this.#send(kindsOfTick(this.kinds, this.random, (this.pace * 1000) / ticksPerSecond)),
+    );
+    this.#resources.defer(() => ticking.stop());
+  }
+
+  /** After this time, the first messages of a burst have reached the master but few are replicated. */
+  protected get inFlightMs(): number {
+    return 2;
+  }
+
+  /** The share of the usual rate at which it sends now. */
+  protected get pace(): number {
+    return 1;
+  }
+
+  protected async startConsumers(operator: Operator): Promise<void> {
+    const [{ client }, resources, { kinds, ledger }] = [this.options, this.#resources, this];
     for (const kind of kinds) {
       const { topic, queues } = messageKinds[kind];
       const pace = {
         pollNameServerInterval: 1_000,
         commitInterval: 2_000,
-        ...this.#options.offsets,
+        ...this.options.offsets,
         pauseMs: 400 * queues,
       };
       const consumer =
@@ -152,38 +172,11 @@ export class Workload implements AsyncDisposable {
           : await startBackgroundConsumer({ client, ledger, topic, name: consumerNameFor(kind), brokerId: 0, ...pace });
       resources.defer(() => consumer.stop());
     }
-    const ticking = atFixedRate(ticksPerSecond, async () =>
-      this.#send(kindsOfTick(kinds, this.#random, 1000 / ticksPerSecond)),
-    );
-    resources.defer(() => ticking.stop());
-  }
-
-  async #createTopics(operator: Operator): Promise<void> {
-    const { brokers, parts, deadline } = this.#options;
-    const configOf = (topicName: string, queues: number) => ({
-      topicName,
-      readQueueNums: queues,
-      writeQueueNums: queues,
-      perm: 6,
-    });
-    const configs = this.kinds.map((kind) => {
-      const { topic, queues, type } = messageKinds[kind];
-      return Object.assign(
-        configOf(topic, queues),
-        parts.includes('typed-topics') ? { attributes: `+message.type=${type}` } : {},
-      );
-    });
-    // In a cluster with a history, the retry topic is old, so every replica has it.
-    if (parts.includes('pop')) configs.push(configOf(popRetryTopic, 1));
-    for (const address of brokers)
-      for (const config of configs) await provideTopic(operator, address, config, deadline);
-    const routes = () => Promise.all(this.topics.map((topic) => operator.topicRoute(topic)));
-    await until('the topics of the workload have routes', routes, () => true, deadline);
   }
 
   #send(kinds: readonly MessageKind[]): void {
     if (this.#isIdle) return;
-    for (const kind of inRandomOrder(kinds, this.#random)) {
+    for (const kind of inRandomOrder(kinds, this.random)) {
       const sending = this.#sendOne(kind).finally(() => this.#inFlight.delete(sending));
       this.#inFlight.add(sending);
     }
@@ -193,10 +186,20 @@ export class Workload implements AsyncDisposable {
   async #sendOne(kind: MessageKind): Promise<void> {
     if (kind === 'ordered' && this.#isOrderedInFlight) return;
     if (kind === 'ordered') this.#isOrderedInFlight = true;
-    const [{ name, isBrief }, random, isBatch] = [this.#options, this.#random, kind === 'batch'];
+    await this.send(kind);
+    if (kind === 'ordered') this.#isOrderedInFlight = false;
+  }
+
+  protected nextKeys(kind: MessageKind, length: number): string[] {
+    return Array.from({ length }, () => `${this.options.name}-${kind}-${this.#count++}`);
+  }
+
+  /** Sends one message or batch, and adds it to the ledger. */
+  protected async send(kind: MessageKind): Promise<void> {
+    const [{ isBrief }, random, isBatch] = [this.options, this.random, kind === 'batch'];
     const queues = await this.#sender.queuesOf(messageKinds[kind].topic);
     const { count, hold, decision, awaitsCheck } = drawSend(kind, random, Date.now(), isBrief);
-    const keys = Array.from({ length: count }, () => `${name}-${kind}-${this.#count++}`);
+    const keys = this.nextKeys(kind, count);
     const { dueMs, properties } = hold ?? {};
     const { rows, end } = await this.#sender.send({
       to: queues[random.int(queues.length)]!,
@@ -205,8 +208,7 @@ export class Workload implements AsyncDisposable {
       properties,
       decision,
     });
-    if (kind === 'ordered') this.#isOrderedInFlight = false;
-    for (const row of rows) this.#ledger.attempted(Object.assign(row, { kind, dueMs, decision }));
+    for (const row of rows) this.ledger.attempted(Object.assign(row, { kind, dueMs, decision }));
     if (end !== undefined && !awaitsCheck) end().catch(() => undefined);
   }
 }

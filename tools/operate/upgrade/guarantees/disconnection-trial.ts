@@ -27,6 +27,7 @@ import { bySettings } from '../../../lab/assertions/messages/message-evidence.ts
 import { GroupCheck, watchedGroup } from '../../../lab/assertions/group/group-check.ts';
 import { assertNoViolations } from '../../../lab/run/violations.ts';
 import { compareReplicas } from '../../../lab/assertions/replication/replica-comparison.ts';
+import { realHost } from '../../../lab/host/real/real-host.ts';
 
 /** The result of disconnecting a master. These fields appear in the JSON output. */
 export type Disconnection = {
@@ -127,7 +128,15 @@ export async function runDisconnectionTrial(
   try {
     mkdirSync(evidenceFolder, { recursive: true });
     const { url: toxiproxyUrl } = own.use(await startLinkServer({ runFolder: evidenceFolder }));
-    const options = { topology, targets, profile, seed, evidenceFolder, toxiproxyUrl, observe: () => undefined };
+    const options = {
+      topology,
+      targets,
+      profile,
+      seed,
+      evidenceFolder,
+      host: realHost(toxiproxyUrl),
+      observe: () => undefined,
+    };
     return { ...subject, ...(await disconnectMaster(own.use(await Trial.start(options)), hasOwnTimeouts, onProgress)) };
   } catch (thrown) {
     if (isLabBug(thrown)) throw thrown;

@@ -28,6 +28,7 @@ import { type PrintedCheck, printedChecks, checkedReleases } from './testing/pri
 import { type StockMqadmin, stockMqadmin } from './testing/stock-mqadmin.fixture.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 import { senderIntervals } from '../../../lab/traffic/sender.ts';
+import { realHost } from '../../../lab/host/real/real-host.ts';
 
 const skip = await skipWithout('java', 'javac', 'mvn');
 const printed = skip ? [] : await printedChecks();
@@ -95,7 +96,7 @@ async function prepareCluster(
       targets,
       profile,
       seed: 1,
-      toxiproxyUrl: links,
+      host: realHost(links),
       evidenceFolder: path.join(folder, 'evidence'),
       configOf: { [stray]: { dLegerGroup: 'other' } },
     },

@@ -34,7 +34,6 @@ export async function prepareBroker(targets: Targets): Promise<OneBroker> {
     targets,
     profile,
     seed: 1,
-    toxiproxyUrl: null,
     evidenceFolder: folder.path,
     config: { broker: { registerNameServerPeriod: 10_000 } },
     heldBack: [name],

@@ -2,8 +2,8 @@
 import { copyFileSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { displayPath } from '../../../base/paths/user-folder.ts';
-import { HistoryWriter, historyFile } from '../../../lab/run/history-file.ts';
-import { simulatedSizes } from '../../../lab/simulation/layout.ts';
+import { historyFile } from '../../../lab/run/history-file.ts';
+import { simulatedSizes } from './layout.ts';
 import { scenarioOf } from '../schedule.ts';
 import { playedPart, type SimulatedRun } from './simulate.ts';
 import { storyOf } from './story.ts';
@@ -27,9 +27,8 @@ export function writeEvidence(folder: string, run: SimulatedRun, commands: Comma
   const missing = missingSteps(schedule);
   mkdirSync(folder, { recursive: true });
   for (const name of globSync([serverFiles, historyFile, files.feature], { cwd: folder })) rmSync(place(name));
-  for (const name of globSync(serverFiles, { cwd: run.folder })) copyFileSync(path.join(run.folder, name), place(name));
-  const history = new HistoryWriter(folder);
-  for (const reading of run.readings) history.append(reading);
+  for (const name of globSync([serverFiles, historyFile], { cwd: run.folder }))
+    copyFileSync(path.join(run.folder, name), place(name));
   writeFileSync(place('attempts.jsonl'), lines(run.sends));
   writeFileSync(place('timeline.ndjson'), lines(run.timeline));
   writeFileSync(place(files.schedule), `${JSON.stringify(schedule, null, 1)}\n`);

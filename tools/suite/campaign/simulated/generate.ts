@@ -3,9 +3,8 @@ import { type Random, seededRandom } from '../../../../reference-impl/base/rando
 import { failpoints } from '../../../lab/faults/failpoint.ts';
 import { type FaultName, faultNames } from '../../../lab/faults/faults.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import type { SimulatorBuild } from '../../../lab/simulation/build.ts';
-import { heldAt } from '../../../lab/simulation/faults.ts';
-import type { Layout } from '../../../lab/simulation/layout.ts';
+import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
+import { heldAt } from '../../../lab/faults/failpoint-faults.ts';
 import { chooseParts } from '../../../lab/traffic/workload/choose-parts.ts';
 import { dependOnClocks, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
 import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
@@ -17,6 +16,7 @@ import {
   type FaultSet,
   heldThread,
   largeMessage,
+  type Layout,
   layouts,
   outsiderElection,
   randomHolds,
@@ -121,7 +121,6 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
     ...cluster,
     settings: { ...cluster.settings, ...(layout.roles === 'elected' && space.settings) },
     workload: { without, isAlone: true },
-    ...(!hasAll && random.int(2) === 0 && { hasOwnHosts: true }),
     actions,
   };
 }

@@ -1,7 +1,10 @@
-import type { SimulatorBuild } from '../../../lab/simulation/build.ts';
-import { Simulator, SimulatorError } from '../../../lab/simulation/simulator.ts';
+import { once } from 'node:events';
+import path from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { moduleExtension } from '../../../base/paths/project-root.ts';
+import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
 import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
-import { type SimulatedRun, simulate } from './simulate.ts';
+import type { SimulatedRun } from './simulate.ts';
 import { type SimulatedVerdict, verdictOf } from './verdict.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
 
@@ -22,33 +25,46 @@ export interface JudgedRun extends SimulatedVerdict {
   readonly run?: SimulatedRun;
 }
 
-/** Runs and judges one schedule at a time, and replaces its simulator after an error. */
+/** Runs and judges one schedule at a time, and replaces its simulator after an error. A simulation needs a thread of its own, whose clock it replaces. */
 export class Runner implements AsyncDisposable {
   readonly #setup: SimulatedSetup;
-  #simulator: Simulator | undefined;
+  #thread: { readonly worker: Worker; readonly exited: Promise<unknown> } | undefined;
 
   constructor(setup: SimulatedSetup) {
     this.#setup = setup;
   }
 
   /** Throws the reason of `stop`. */
-  async run(schedule: SimulatedSchedule, { needsLogs = false } = {}): Promise<JudgedRun> {
+  async run(schedule: SimulatedSchedule): Promise<JudgedRun> {
     const { build, issues, ruledOut, stop, interrupted } = this.#setup;
     stop.throwIfAborted();
-    this.#simulator ??= await Simulator.start(build);
-    try {
-      const run = await simulate(this.#simulator, schedule, { stop: interrupted, needsLogs });
-      return { ...verdictOf(run, issues, ruledOut), run };
-    } catch (thrown) {
-      await this[Symbol.asyncDispose]();
+    this.#thread ??= startThread(build);
+    const { worker } = this.#thread;
+    worker.postMessage(schedule, []);
+    const [run] = (await once(worker, 'message', { signal: interrupted }).catch((thrown: unknown) => {
       if (interrupted?.aborted) stop.throwIfAborted();
-      if (!(thrown instanceof SimulatorError)) throw thrown;
-      return { verdict: 'inconclusive', cause: null, error: thrown.message };
-    }
+      throw thrown;
+    })) as [SimulatedRun | string];
+    if (typeof run !== 'string') return { ...verdictOf(run, issues, ruledOut), run };
+    await this[Symbol.asyncDispose]();
+    return { verdict: 'inconclusive', cause: null, error: run };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#simulator?.[Symbol.asyncDispose]();
-    this.#simulator = undefined;
+    this.#thread?.worker.postMessage(null, []);
+    await this.#thread?.exited;
+    this.#thread = undefined;
   }
+}
+
+function startThread(workerData: SimulatorBuild) {
+  const program = path.join(import.meta.dirname, `runner-program${moduleExtension}`);
+  const worker = new Worker(program, {
+    workerData,
+    resourceLimits: { maxYoungGenerationSizeMb: 192 },
+    execArgv: ['--disable-warning=ExperimentalWarning'],
+  });
+  // An error during a run rejects that run. One after an interruption comes from the deleted files.
+  worker.on('error', () => undefined);
+  return { worker, exited: new Promise((resolve) => worker.once('exit', resolve)) };
 }

@@ -9,7 +9,7 @@ import { faultNames } from '../../../lab/faults/faults.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import { settingsSchemaOf } from '../../../lab/settings/server-keys.ts';
 import { isSimulatedSetting } from './settings.ts';
-import { heldAt } from '../../../lab/simulation/faults.ts';
+import { heldAt } from '../../../lab/faults/failpoint-faults.ts';
 import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
 import { allFaultedServers, burst, forcedElection, idle, plannedSwitch, snapshotOf } from '../action.ts';
 import {

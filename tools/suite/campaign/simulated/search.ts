@@ -4,7 +4,7 @@ import { counted } from '../../../base/text/units.ts';
 import { isDivergence, isLoss } from '../../../lab/judge/checks.ts';
 import type { Screen } from '../../conformance/screen.ts';
 import type { CampaignFinding, CampaignJournal, SimulatedOrigin } from '../journal.ts';
-import type { SimulatorBuild } from '../../../lab/simulation/build.ts';
+import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
 import { failsOnBaseline } from './baseline.ts';
 import { type Commands, writeEvidence } from './evidence.ts';
 import { type JudgedRun, Runner, type SimulatedSetup } from './runner.ts';

@@ -3,8 +3,9 @@ import { brokerFileKeys } from '../../../../reference-impl/config/broker.ts';
 import { controllerFileKeys } from '../../../../reference-impl/config/controller.ts';
 import type { KeyTable } from '../../../../reference-impl/config/key-table.ts';
 import { recoveryMs } from '../../../lab/judge/recovery.ts';
-import { simulatedSizes } from '../../../lab/simulation/layout.ts';
+import { simulatedSizes } from './layout.ts';
 import { isHarmlessKey } from '../../../lab/user-cluster/kept-settings.ts';
+import { unsimulatedPart } from '../../../lab/host/simulated/targets.ts';
 
 const keys: KeyTable = { ...controllerFileKeys, ...brokerFileKeys };
 
@@ -14,9 +15,7 @@ const unsuitable =
 const duration = /(Interval|Period|Timeout)(Ms|Mills|Millis)?$|NotCatchup$/i;
 
 export function needsRocksDb(key: string, value: string): boolean {
-  return /^(storeType=.*rocksdb|configManagerVersion=v2|\w*(rocksdb\w*enable|enable\w*rocksdb|KVService)\w*=true)/i.test(
-    `${key}=${value}`,
-  );
+  return unsimulatedPart(key, value) === 'RocksDB';
 }
 
 export function isSimulatedSetting(key: string, value: string): boolean {
@@ -28,6 +27,6 @@ export function isSimulatedSetting(key: string, value: string): boolean {
     isHarmlessKey(key, keys[key]?.kind) &&
     !unsuitable.test(key) &&
     !(key in simulatedSizes) &&
-    !needsRocksDb(key, value)
+    unsimulatedPart(key, value) === undefined
   );
 }

@@ -1,17 +1,17 @@
 import { isLoss } from '../../../lab/judge/checks.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
-import type { Reading } from '../../../lab/judge/judge.ts';
 import type { WorkloadSend } from '../../../lab/judge/workload.ts';
-import { readProfile } from '../../../lab/settings/profile.ts';
-import { type GroupPlan, SimulatedGroup } from '../../../lab/simulation/group.ts';
-import { Simulation } from '../../../lab/simulation/simulation.ts';
-import type { Simulator } from '../../../lab/simulation/simulator.ts';
-import { partsFor } from '../../../lab/traffic/workload/kinds.ts';
+import { type Simulator, SimulatorError } from '../../../lab/host/simulated/simulator.ts';
 import { type Action, faultKind, isFault } from '../action.ts';
 import { type AllowedCounts, allowedCounts } from '../allowed-losses.ts';
-import { Player } from './player.ts';
-import { layouts, retries, type SimulatedSchedule } from './vocabulary.ts';
+import { Player } from './play/player.ts';
+import type { SimulatedSchedule } from './vocabulary.ts';
+import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
+import { ignoreUnlessLabBug } from '../../../base/errors.ts';
+import { type Hardware, SimulatedHost } from '../../../lab/host/simulated/simulated-host.ts';
+import { SearchedGroup } from './play/searched-group.ts';
 
 export interface PlayedAction {
   readonly action: Action;
@@ -28,7 +28,6 @@ export interface SimulatedRun {
   readonly violations: readonly Violation[];
   readonly played: readonly PlayedAction[];
   readonly timeline: readonly Timed[];
-  readonly readings: readonly Reading[];
   readonly sends: readonly WorkloadSend[];
   /** The number of acknowledged messages on which no check has decided. */
   readonly unchecked: number;
@@ -37,44 +36,60 @@ export interface SimulatedRun {
   readonly allowedAfter: AllowedCounts;
   readonly endMs: number;
   readonly digest: string;
-  /** Has the servers' files, and after a failure their logs, until the simulator's next run. */
+  /** Has the servers' files and logs, and the history, until the simulator's next run. */
   readonly folder: string;
 }
 
-/** Runs one schedule. Throws `SimulatorError`, or the reason of `stop`; the simulator cannot be used afterwards. */
-export async function simulate(
-  simulator: Simulator,
+const hardware: Hardware = {
+  survivesOneIn: 3,
+  // A little more than the workload writes, so that a slave behind such a link takes seconds to catch up.
+  slicedBytesPerSecond: 20_000,
+  // The lab's polls share the ticks of the workload.
+  timerGrid: (delayMs) => (delayMs < 20 ? 1 : 200),
+};
+
+/** Runs one schedule, and simulates this thread's time meanwhile. Throws `SimulatorError`; the simulator cannot be used afterwards. */
+export async function simulate(simulator: Simulator, schedule: SimulatedSchedule): Promise<SimulatedRun> {
+  await using host = new SimulatedHost(simulator, schedule.seed, hardware);
+  const outcome = await runOn(host, simulator.build.release, schedule);
+  const { digest, folder } = host.simulation;
+  if (host.failure !== undefined) throw new SimulatorError(host.failure.message);
+  return { ...outcome, schedule, digest, folder };
+}
+
+async function runOn(
+  host: SimulatedHost,
+  release: string,
   schedule: SimulatedSchedule,
-  { stop, needsLogs }: { readonly stop?: AbortSignal; readonly needsLogs?: boolean } = {},
-): Promise<SimulatedRun> {
-  const simulation = new Simulation(simulator, schedule.seed);
-  const group = new SimulatedGroup(simulation, planOf(schedule));
+): Promise<Omit<SimulatedRun, 'schedule' | 'digest' | 'folder'>> {
+  await using resources = new AsyncDisposableStack();
+  let group: SearchedGroup;
+  try {
+    group = resources.use(await SearchedGroup.start(host, release, schedule));
+    await group.startWorkload(schedule);
+  } catch (thrown) {
+    ignoreUnlessLabBug(thrown);
+    const nothing = { violations: [], played: [], timeline: [], sends: [], unchecked: 0, allowed: 0, allowedAfter: {} };
+    return { ...nothing, startFailure: errorText(thrown).split('\n')[0], endMs: Date.now() };
+  }
   const played: PlayedAction[] = [];
-  const result = await simulation.run(async () => {
-    const startFailure = await group.start();
-    const violations = startFailure === undefined ? await playAll(group, schedule, played) : [];
-    if (needsLogs || startFailure !== undefined || violations.length > 0) group.cluster.writeLogs();
-    return { startFailure, violations };
-  }, stop);
-  const { digest, folder, nowMs: endMs } = simulation;
+  const violations = await playAll(group, schedule, played);
+  const [{ fates, trial }, sends] = [group, [...group.workload.sends]];
+  const allowed = [...fates.values()].flatMap((fate) => (fate.class === 'allowed' ? fate.by : []));
   return {
-    ...result,
-    schedule,
+    violations,
     played,
-    timeline: group.cluster.timeline,
-    readings: group.check.readings,
-    sends: group.workload.sends,
-    unchecked: group.check.unchecked,
-    allowed: group.check.allowed.size,
-    allowedAfter: allowedCounts(group.check.allowed.values()),
-    endMs,
-    digest,
-    folder,
+    timeline: [...trial.cluster.timeline.events],
+    sends,
+    unchecked: sends.filter(({ key, outcome }) => outcome === 'SEND_OK' && !fates.has(key)).length,
+    allowed: allowed.length,
+    allowedAfter: allowedCounts(allowed),
+    endMs: Date.now(),
   };
 }
 
 async function playAll(
-  group: SimulatedGroup,
+  group: SearchedGroup,
   { actions, outlastsDamage }: SimulatedSchedule,
   played: PlayedAction[],
 ): Promise<Violation[]> {
@@ -84,7 +99,7 @@ async function playAll(
   for (const action of [...actions, ...lastCheck]) {
     played.push({
       action,
-      atMs: group.simulation.nowMs,
+      atMs: Date.now(),
       isDone: action.kind === 'check' || (await player.play(action)),
     });
     const violations = action.kind === 'check' ? await group.recover() : [];
@@ -92,7 +107,7 @@ async function playAll(
       return [...damage, ...violations];
     damage.push(...violations.filter(({ check, id }) => !damage.some((one) => one.check === check && one.id === id)));
   }
-  return [...damage, ...(await group.check.final())];
+  return [...damage, ...(await group.audit())];
 }
 
 /** The schedule without the actions after its failure. */
@@ -107,29 +122,4 @@ export function injectedIn(played: readonly PlayedAction[]): string[][] {
     if (action.kind === 'check') kinds.push([]);
     else if (isDone && isFault(action)) kinds.at(-1)!.push(faultKind(action));
   return kinds.filter(({ length }) => length > 0);
-}
-
-function planOf({
-  seed,
-  group,
-  hasLearner,
-  hasOwnHosts,
-  profile,
-  settings,
-  controllers,
-  workload,
-  pending,
-  actions,
-}: SimulatedSchedule): GroupPlan {
-  const { keys } = readProfile(profile);
-  const layout = layouts[group]!;
-  return {
-    seed,
-    layout: { ...layout, hasLearner: hasLearner && layout.replicas > 2 },
-    keys: { ...keys, broker: { ...keys.broker, ...settings }, controller: { ...keys.controller, ...controllers } },
-    parts: partsFor('new', workload?.without),
-    hasOwnHosts: hasOwnHosts === true,
-    hasRetries: pending === retries,
-    hasPowerLoss: actions.some((action) => action.kind === 'fault' && action.fault === 'power-loss'),
-  };
 }

@@ -18,7 +18,6 @@ export function drawSingleFaults(random: Random, cluster: ClusterFactors): Omit<
   return {
     ...cluster,
     outlastsDamage: true,
-    hasOwnHosts: true,
     workload: { without: [...new Set([...cluster.workload!.without, ...untyped])], isAlone: true },
     actions: times(rounds, random).flatMap(drawRound),
   };

@@ -1,5 +1,4 @@
 // What a simulated schedule can say beyond one for real processes.
-import type { Layout } from '../../../lab/simulation/layout.ts';
 import type { Action } from '../action.ts';
 import type { Schedule } from '../schedule.ts';
 
@@ -9,7 +8,7 @@ export interface SimulatedSchedule extends Schedule {
   readonly profile: string;
   /** The run continues after replicas have diverged, to see whether messages are then lost. */
   readonly outlastsDamage?: true;
-  /** Each server has a host of its own, which falls silent when it loses power. Otherwise its connections close. */
+  /** Older schedules have it. It has no effect, because every host falls silent when it loses power. */
   readonly hasOwnHosts?: true;
 }
 
@@ -50,6 +49,12 @@ export const retries = 'a consumer that fails at times';
 
 export const fixedRoles = 'a master and a slave with fixed roles';
 export const dledger = 'three brokers in a DLedger group';
+
+export interface Layout {
+  readonly roles: 'elected' | 'fixed' | 'dledger';
+  readonly replicas: number;
+  readonly controllers: number | 'embedded';
+}
 
 export const layouts: Readonly<Record<string, Layout>> = {
   '2 replicas under an embedded controller': { roles: 'elected', replicas: 2, controllers: 'embedded' },

@@ -1,4 +1,4 @@
-import { replayCommand } from '../replay.ts';
+import { realCommand, replayCommand } from '../replay.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { reasonWithClues, stepsHeading, verdictLabel } from '../verdict.ts';
@@ -6,16 +6,23 @@ import { stepsToFailure } from '../text/reason.ts';
 import { counted } from '../../../base/text/units.ts';
 import { scenarioAnchor, badge, copyableCommand } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
+import { realOnly, realOnlyText } from '../text/real-only.ts';
 
 export function renderAttention(report: RunReport): string {
   const of = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict);
-  const [failed, open, known, lacking] = [of('fail'), of('inconclusive'), of('deviates'), of('unsupported')];
+  const [failed, open, known, left] = [of('fail'), of('inconclusive'), of('deviates'), realOnly(report.scenarios)];
+  const lacking = of('unsupported').filter((one) => !left.includes(one));
   return [
     renderChanges(report),
     section('failed', 'What failed', failed, (one) => renderCard(report, one)),
     section('incomplete', 'What could not be completed', open, (one) => renderCard(report, one)),
     folded(counted(known.length, 'known issue'), known),
     folded(`${counted(lacking.length, 'scenario')} not supported by this release or machine`, lacking),
+    folded(
+      realOnlyText(left.length),
+      left,
+      `<p class="again">Run them: ${copyableCommand(realCommand(report, left))}</p>`,
+    ),
   ].join('');
 }
 
@@ -43,9 +50,9 @@ function renderCard(report: RunReport, scenario: ScenarioResult): string {
   return `<article class="card ${verdict}"><h3>${badge(verdict, verdictLabel(scenario))} <a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> <small>${escape(requirements.join(' '))}</small></h3><p>${escape(reasonWithClues(scenario))}</p>${steps}<p class="again">Run it again: ${copyableCommand(replayCommand(report, scenario))}</p></article>`;
 }
 
-function folded(title: string, scenarios: readonly ScenarioResult[]): string {
+function folded(title: string, scenarios: readonly ScenarioResult[], footer = ''): string {
   if (scenarios.length === 0) return '';
-  return `<details class="fold"><summary>${title}</summary>${listOf(scenarios)}</details>`;
+  return `<details class="fold"><summary>${title}</summary>${listOf(scenarios)}${footer}</details>`;
 }
 
 function listOf(scenarios: readonly ScenarioResult[]): string {

@@ -1,6 +1,6 @@
 import { readEvidence } from '../evidence.ts';
 import { isNarrated, narrativeOf } from '../text/narrative.ts';
-import { replayCommand } from '../replay.ts';
+import { realCommand, replayCommand } from '../replay.ts';
 import { guideSummary } from '../statements/summary.ts';
 import { tableLines } from '../../../base/text/table.ts';
 import { featureFileText } from '../text/feature-file.ts';
@@ -12,6 +12,7 @@ import { counted, secondsText } from '../../../base/text/units.ts';
 import { wrapForTerminal } from '../../../base/text/wrap.ts';
 import { renderCompatibilityTable } from './console-table.ts';
 import { leftUncheckedText } from '../text/left-unchecked.ts';
+import { realOnly } from '../text/real-only.ts';
 
 /** The most scenarios listed per verdict. The HTML report has all of them. */
 const listedMax = 30;
@@ -110,10 +111,20 @@ function titleOf({ name, requirements, uri, line }: ScenarioResult): string {
 }
 
 /** Groups unsupported scenarios by reason, since many lack the same thing. */
-function unsupported({ scenarios }: RunReport): string[] {
-  const own = scenarios.filter(({ verdict }) => verdict === 'unsupported');
+function unsupported(report: RunReport): string[] {
+  const left = realOnly(report.scenarios);
+  const others = report.scenarios.filter((one) => one.verdict === 'unsupported' && !left.includes(one));
+  return [
+    ...byReason('NOT SUPPORTED', others),
+    ...byReason('NOT SIMULATED', left).map(
+      (text) => `${text}\n  run them on real processes: ${realCommand(report, left)}`,
+    ),
+  ];
+}
+
+function byReason(title: string, own: readonly ScenarioResult[]): string[] {
   const lines = [...Map.groupBy(own, reasonOf)].map(
     ([reason, some]) => `  ${counted(some.length, 'scenario')}: ${reason}`,
   );
-  return lines.length === 0 ? [] : [['NOT SUPPORTED', ...lines.slice(0, listedMax)].join('\n')];
+  return lines.length === 0 ? [] : [[title, ...lines.slice(0, listedMax)].join('\n')];
 }

@@ -60,14 +60,18 @@ function parseReport(file: string): RunReport | null {
 
 /**
  * Finds earlier runs to compare with: for each other target, the run that tested the most cells of the compatibility
- * table, preferring the newest. Shards and runs with an injected defect are skipped.
+ * table, preferring the newest. Shards, simulations and runs with an injected defect are skipped.
  */
 export function readOtherReports(folder: string, report: RunReport): RunReport[] {
   const best = new Map<string, { readonly other: RunReport; readonly cells: number }>();
   for (const file of globSync('*/report.json', { cwd: folder })) {
     if (path.dirname(file) === report.run) continue;
     const other = parseReport(path.join(folder, file));
-    if (other?.schema !== reportSchema || other.shard !== null || (other.labDefect ?? other.fixes) !== undefined)
+    if (
+      other?.schema !== reportSchema ||
+      other.shard !== null ||
+      (other.simulated ?? other.labDefect ?? other.fixes) !== undefined
+    )
       continue;
     const name = reportName(other);
     const cells = readCompatibilityTable().cells.filter((cell) => observeCell(cell, other).verdict !== null).length;

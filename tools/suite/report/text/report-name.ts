@@ -1,27 +1,34 @@
 import type { RunReport } from '../types.ts';
 
-type Tested = Pick<RunReport, 'target' | 'roles' | 'guest' | 'labDefect' | 'fixes' | 'titles'>;
+type Tested = Pick<RunReport, 'target' | 'roles' | 'guest' | 'labDefect' | 'fixes' | 'titles' | 'simulated'>;
 
 /** A title is also used as a column heading, so above this number it gives a count instead of the fixes' names. */
 const namedFixesMax = 2;
 
 /** A unique name for the combination that a run tested: `apache:5.3.3, broker reference, beside apache:4.9.7`. */
-export function reportName({ target, roles, guest, labDefect, fixes, titles }: Tested): string {
+export function reportName({ target, roles, guest, labDefect, fixes, titles, simulated }: Tested): string {
   const named = (list: string) => withTitles(list, titles).join(',');
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => `${role} ${named(list)}`);
   const beside = guest === null ? [] : [`beside ${named(guest)}`];
   const broken = labDefect === undefined ? [] : [`broken on purpose by ${labDefect}`];
-  return [named(target), ...ofRoles, ...beside, ...broken, ...fixesText(fixes)].join(', ');
+  return [
+    named(target),
+    ...ofRoles,
+    ...beside,
+    ...broken,
+    ...fixesText(fixes),
+    ...(simulated ? ['simulated'] : []),
+  ].join(', ');
 }
 
 /** The display title of what a run tested: `Apache RocketMQ 5.3.3 and 4.9.7`. */
-export function reportTitle({ target, roles, guest, labDefect, fixes, titles }: Tested): string {
+export function reportTitle({ target, roles, guest, labDefect, fixes, titles, simulated }: Tested): string {
   const named = (list: string) => listTitle(withTitles(list, titles));
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => `${roleTitles[role] ?? role} ${named(list)}`);
   const beside = guest === null ? [] : [`together with ${named(guest)}`];
   const broken = labDefect === undefined ? [] : [`with the injected defect ${labDefect}`];
   const fixed = fixes !== undefined && fixes.length > namedFixesMax ? [`with ${fixes.length} fixes`] : fixesText(fixes);
-  return [named(target), ...ofRoles, ...beside, ...broken, ...fixed].join(', ');
+  return [named(target), ...ofRoles, ...beside, ...broken, ...fixed, ...(simulated ? ['simulated'] : [])].join(', ');
 }
 
 const fixesText = (fixes: Tested['fixes']) => (fixes === undefined ? [] : [`with fixes for ${fixes.join(', ')}`]);

@@ -75,7 +75,7 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
     shape: { namesrvs: 2, controllers: hasThree ? 3 : 2, groups: 1, replicas: Math.max(2, plan.start.replicasLeast) },
     from: withoutLaunching(apacheTarget(from)),
     to: withoutLaunching(apacheTarget(to)),
-    cluster: { profile: readProfile('tuned'), seed: 0, toxiproxyUrl: null, evidenceFolder: folder.path },
+    cluster: { profile: readProfile('tuned'), seed: 0, evidenceFolder: folder.path },
   });
   const { site } = prepared;
   const { members } = site;

@@ -1,0 +1,29 @@
+import { AfterAll } from '@cucumber/cucumber';
+import { SimulatedHost } from '../../tools/lab/host/simulated/simulated-host.ts';
+import { buildSimulator } from '../../tools/lab/host/simulated/build.ts';
+import { Simulator, tunedFor } from '../../tools/lab/host/simulated/simulator.ts';
+import type { Target } from '../../tools/lab/targets/target.ts';
+import type { RunSettings } from '../../tools/lab/settings/run-settings.ts';
+
+/** The scenarios of a worker share one JVM, which gets faster as it compiles the servers' code. */
+let simulator: Simulator | undefined;
+
+export async function beginSimulation(
+  target: Target,
+  { seed, workerSeconds = 0 }: RunSettings,
+): Promise<SimulatedHost> {
+  simulator ??= await Simulator.start(tunedFor(workerSeconds, await buildSimulator(target)));
+  return new SimulatedHost(simulator, seed);
+}
+
+export async function endSimulation(host: SimulatedHost): Promise<void> {
+  await host[Symbol.asyncDispose]();
+  if (host.simulation.failure !== undefined) await stopSimulator();
+}
+
+async function stopSimulator(): Promise<void> {
+  await simulator?.[Symbol.asyncDispose]();
+  simulator = undefined;
+}
+
+AfterAll(stopSimulator);

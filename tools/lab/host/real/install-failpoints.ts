@@ -1,0 +1,80 @@
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { SetupError, Unsupported } from '../../../base/errors.ts';
+import type { Role } from '../../settings/role.ts';
+import { jarsOfArtifact } from '../../targets/apache-library.ts';
+import { inheritedRelease, type Target } from '../../targets/target.ts';
+import { bytemanScript } from './byteman-script.ts';
+import { declarePoints, failpointsVariable } from './failpoint-orders.ts';
+import { failpoints, locationsIn } from '../../faults/failpoint.ts';
+import { runRules } from '../../faults/rule-files.ts';
+
+const byteman = { group: 'org.jboss.byteman', artifact: 'byteman', version: '4.0.26' };
+
+/** No rule applies to subclasses, so Byteman need not read the superclasses of every class that a server loads. */
+const exactClassesOnly = 'prop:org.jboss.byteman.skip.overriding.rules=true';
+
+export interface FailpointSupport {
+  /** Byteman's jar; null if no target runs RocketMQ's classes. */
+  readonly agent: string | null;
+}
+
+/** Fetches Byteman once. Throws `SetupError`. */
+export async function bytemanJar(): Promise<string> {
+  return path.join(await jarsOfArtifact(byteman), `${byteman.artifact}-${byteman.version}.jar`);
+}
+
+/** Throws `Unsupported` if Byteman is needed and cannot be fetched. */
+export async function failpointSupport(targets: readonly Target[]): Promise<FailpointSupport> {
+  if (targets.every((target) => inheritedRelease(target) === null)) return { agent: null };
+  try {
+    return { agent: await bytemanJar() };
+  } catch (thrown) {
+    if (!(thrown instanceof SetupError)) throw thrown;
+    throw new Unsupported(`Failpoints and disk faults in a Java server need Byteman. ${thrown.message}`);
+  }
+}
+
+/**
+ * Writes one process's failpoint files, and returns the environment variables that enable its failpoints and the rules
+ * of the run. Every JVM reads `JAVA_TOOL_OPTIONS`, whatever script starts it, and can load Byteman only once.
+ * @param support undefined if the process runs without failpoints
+ * @param roles the roles of the servers in the process
+ */
+export function instrumentProcess(
+  support: FailpointSupport | undefined,
+  target: Target,
+  roles: readonly Role[],
+  folder: string,
+): Record<string, string> {
+  const rules = runRules();
+  const scripts = new Set([
+    ...roles.flatMap((role) => rules?.files[target.name]?.[role] ?? []),
+    ...(support === undefined ? [] : writeFailpoints(support, target, roles, folder)),
+  ]);
+  const env: Record<string, string> = support === undefined ? {} : { [failpointsVariable]: folder };
+  if (scripts.size === 0) return env;
+  const options = [...Array.from(scripts, (script) => `script:${script}`), 'listener:false', exactClassesOnly];
+  const agent = `"-javaagent:${rules?.agent ?? support?.agent}=${options.join(',')}"`;
+  return { ...env, JAVA_TOOL_OPTIONS: `${process.env.JAVA_TOOL_OPTIONS ?? ''} ${agent}`.trim() };
+}
+
+/** Returns the path of the Byteman script, if the process needs one. */
+function writeFailpoints(
+  { agent }: FailpointSupport,
+  target: Target,
+  roles: readonly Role[],
+  folder: string,
+): string[] {
+  const release = agent === null ? null : inheritedRelease(target);
+  const points = failpoints.filter(
+    (point) =>
+      roles.includes(point.role) &&
+      (release === null ? target.isReference && point.reference : locationsIn(release, point).length > 0),
+  );
+  declarePoints(folder, points);
+  if (release === null || points.length === 0) return [];
+  const script = path.join(folder, 'rules.btm');
+  writeFileSync(script, bytemanScript(release, folder, points));
+  return [script];
+}

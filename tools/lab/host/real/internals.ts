@@ -1,0 +1,90 @@
+// Switchlab's own server reacts to files in its folder (`reference-impl/base/lab-faults.ts`), and a JVM to failpoint orders.
+import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { Unsupported } from '../../../base/errors.ts';
+import { awaitReached } from '../../faults/failpoint-faults.ts';
+import { type Failpoint, failpoints } from '../../faults/failpoint.ts';
+import type { FaultyProcess } from '../../faults/faulty-server.ts';
+import { clockJumpMs, type FailpointOrder, type Internals, slowFlushMs } from '../../faults/internals.ts';
+import {
+  failpointsVariable,
+  giveOrder,
+  orderFile,
+  reachedFile,
+  type RealServer,
+  withdrawOrder,
+} from './failpoint-orders.ts';
+import { discardUnflushed, flushPoints, journalIn } from './flush-journal.ts';
+import { losePower } from './power-loss.ts';
+import { syncRewrites } from './rewrite-journal.ts';
+import type { Malfunction } from '../../faults/faults.ts';
+
+const ownVariable = 'SWITCHLAB_FAULTS';
+
+interface Mechanism {
+  /** Switchlab's own server has the malfunction while this file exists. It contains `value`. */
+  readonly file: string;
+  readonly value: number;
+  /** `isAwaited`: the malfunction takes effect only when the JVM reaches the first point. */
+  readonly java?: { readonly points: readonly string[]; readonly order: FailpointOrder; readonly isAwaited?: true };
+}
+
+const mechanisms: Readonly<Record<Malfunction, Mechanism>> = {
+  'slow-disk': { file: 'slow-disk', value: slowFlushMs, java: { points: flushPoints, order: 'delay' } },
+  'stalled-disk': { file: 'stalled-disk', value: 1, java: { points: flushPoints, order: 'hold' } },
+  'full-disk': { file: 'full-disk', value: 100, java: { points: ['disk-usage'], order: 'fail', isAwaited: true } },
+  'clock-jump': { file: 'clock', value: clockJumpMs },
+};
+
+export function realInternals(server: RealServer): Internals {
+  const { name, env } = server;
+  const [own, orders] = [env[ownVariable], env[failpointsVariable]];
+  const internals: Internals = {
+    giveOrder: (point, order) => giveOrder(server, point, order),
+    withdrawOrder: (point, order) => withdrawOrder(server, point.name, order),
+    hasReached: (point) => existsSync(reachedFile(orders!, point.name)),
+    async begin(malfunction: Malfunction) {
+      const { file, value, java } = mechanisms[malfunction];
+      if (own !== undefined) return writeFileSync(path.join(own, file), String(value));
+      if (java === undefined)
+        throw new Unsupported(
+          `Only Switchlab's own server supports this fault, and ${name} runs another implementation.`,
+        );
+      const points = pointsOf(server, java.points);
+      for (const point of points) giveOrder(server, point, java.order);
+      if (java.isAwaited) await awaitReached({ name, internals }, points[0]!, java.order);
+    },
+    end(malfunction: Malfunction) {
+      const { file, java } = mechanisms[malfunction];
+      if (own !== undefined) rmSync(path.join(own, file), { force: true });
+      else if (java !== undefined) for (const point of java.points) withdrawOrder(server, point, java.order);
+    },
+    losePower: (process) => (own === undefined ? loseJvmPower(server, process) : losePower(process, own)),
+    syncSetup() {
+      if (orders !== undefined) syncRewrites(orders);
+    },
+  };
+  return internals;
+}
+
+async function loseJvmPower(server: RealServer, process: Pick<FaultyProcess, 'silence'>): Promise<void> {
+  pointsOf(server, flushPoints);
+  const folder = server.env[failpointsVariable]!;
+  // The kernel cannot write back to a stalled disk.
+  const stalls = flushPoints.map((point) => statSync(orderFile(folder, point, 'hold'), { throwIfNoEntry: false }));
+  await process.silence();
+  discardUnflushed(folder, Math.min(...stalls.map((stall) => stall?.mtimeMs ?? Date.now())));
+}
+
+/** The named failpoints that a JVM has. Throws `Unsupported` if the lab cannot control its disk. */
+function pointsOf({ name, env }: RealServer, names: readonly string[]): Failpoint[] {
+  const folder = env[failpointsVariable];
+  if (folder === undefined) throw new Unsupported(`${name} runs without failpoints, which disk faults need.`);
+  const points = failpoints.filter((point) => names.includes(point.name) && existsSync(path.join(folder, point.name)));
+  if (points.length === 0) throw new Unsupported(`${name} does not support this disk fault.`);
+  if (!existsSync(journalIn(folder)))
+    throw new Unsupported(
+      `${name} has written no file through RocketMQ's classes, so the lab cannot control its disk.`,
+    );
+  return points;
+}

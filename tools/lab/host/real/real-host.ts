@@ -1,0 +1,33 @@
+import { temporaryFolder } from '../../machine/folders.ts';
+import { clusterPorts } from '../../machine/ports.ts';
+import { createProcess } from '../../machine/processes.ts';
+import { createProxy } from '../../network/proxy.ts';
+import type { Host, Launcher } from '../host.ts';
+import { type FailpointSupport, failpointSupport, instrumentProcess } from './install-failpoints.ts';
+import { realInternals } from './internals.ts';
+
+/** @param toxiproxyUrl the API address of the link server. With null, connections are direct. */
+export function realHost(toxiproxyUrl: string | null = null): Host {
+  return {
+    // A proxy's name includes its address, which is unique on this machine, because many clusters can share the link server.
+    createProxy:
+      toxiproxyUrl === null
+        ? null
+        : ({ from, listen, upstream }) =>
+            createProxy(toxiproxyUrl, `${from}_${listen.replace(':', '_')}`, listen, upstream),
+    createFolder: temporaryFolder,
+    createPorts: clusterPorts,
+    adapt: (targets) => targets,
+    launcher: async ({ all }, hasFailpoints) => realLauncher(hasFailpoints ? await failpointSupport(all) : undefined),
+    requireReal: () => undefined,
+  };
+}
+
+/** @param support undefined if the processes run without failpoints */
+export function realLauncher(support?: FailpointSupport): Launcher {
+  return {
+    instrument: (target, roles, folder) => instrumentProcess(support, target, roles, folder),
+    createProcess,
+    internalsOf: realInternals,
+  };
+}

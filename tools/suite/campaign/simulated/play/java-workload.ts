@@ -1,0 +1,154 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Operator } from '../../../../../reference-impl/client/operator.ts';
+import { PropertyName } from '../../../../../reference-impl/message/properties.ts';
+import type { SimulatorEvent } from '../../../../lab/host/simulated/protocol.ts';
+import type { Simulation } from '../../../../lab/host/simulated/simulation.ts';
+import { alterationOf, bornInClient, derivedContents, keyOf } from '../../../../lab/judge/history/contents.ts';
+import type { WorkloadSend } from '../../../../lab/judge/workload.ts';
+import { senderIntervals } from '../../../../lab/traffic/sender.ts';
+import { drawSend } from '../../../../lab/traffic/workload/draw.ts';
+import { consumerGroupFor, type MessageKind, messageKinds } from '../../../../lab/traffic/workload/kinds.ts';
+import { popPace } from '../../../../lab/traffic/workload/pop-consumer.ts';
+import { Workload, type WorkloadOptions } from '../../../../lab/traffic/workload/workload.ts';
+import { subscriptionGroupDefaults } from '../../../../../tools/lab/assertions/metadata/copied-tables.ts';
+
+const pushGroup = consumerGroupFor('ordinary');
+const compressedEvery = 9;
+/** A client that outwaits its broker's own timeouts sees responses that others miss. */
+const patientMs = 30_000;
+/** This long after the last fault's burst, the lab only waits for a deadline, and a tenth of the messages is enough. */
+const fullRateMs = 30_000;
+const clientStartMs = 200;
+
+interface JavaOptions {
+  readonly simulation: Simulation;
+  readonly brokerName: string;
+  /** The push consumer fails some messages, and sends them back. */
+  readonly hasRetries: boolean;
+}
+
+/** The production workload, sent and consumed by the Java client of the simulated build. */
+export class JavaWorkload extends Workload {
+  readonly #java: JavaOptions;
+  readonly #responses = new Map<number, (event?: SimulatorEvent<'sent'>) => void>();
+  #lastId = 0;
+  #burstMs = Infinity;
+
+  constructor(options: WorkloadOptions, java: JavaOptions) {
+    super(options);
+    this.#java = java;
+    java.simulation.on('delivered', (event) => this.#noteDelivery(event));
+    java.simulation.on('sent', (event) => this.#responses.get(event.id)!(event));
+    void java.simulation.failed.then(() => this.#responses.forEach((resolve) => resolve()));
+  }
+
+  override async burst(): Promise<void> {
+    this.#burstMs = Date.now();
+    await super.burst();
+  }
+
+  override async send(kind: MessageKind, bodyBytes?: number): Promise<void> {
+    const [{ simulation, brokerName }, { random }, { topic, queues }] = [this.#java, this, messageKinds[kind]];
+    const [id, sentMs, queueId] = [++this.#lastId, Date.now(), random.int(queues)];
+    const { count, hold, decision, awaitsCheck } = drawSend(kind, random, sentMs);
+    const keys = this.nextKeys(kind, count);
+    const messages = keys.map((key) => messageOf(key, bodyBytes, hold?.properties));
+    const timeoutMs = random.int(4) === 0 ? patientMs : senderIntervals.sendMsgTimeout;
+    const isCompressed = bodyBytes === undefined && id % compressedEvery === 0;
+    if (simulation.failure !== undefined) return;
+    simulation.tell({
+      do: 'send',
+      id,
+      topic,
+      brokerName,
+      queueId,
+      timeoutMs,
+      messages,
+      isCompressed,
+      decision,
+      awaitsCheck,
+    });
+    const response = await new Promise<SimulatorEvent<'sent'> | undefined>(
+      (resolve) => void this.#responses.set(id, resolve),
+    );
+    this.#responses.delete(id);
+    if (response === undefined) return;
+    const { atMs: answeredMs, outcome, remark = null, queueOffset, offsetMsgId } = response;
+    const shared = {
+      producer: this.options.name,
+      attemptNo: 1,
+      topic,
+      brokerName,
+      queueId,
+      sentMs,
+      answeredMs,
+      outcome,
+      remark,
+    };
+    for (const [i, key] of keys.entries()) {
+      const place = {
+        queueOffset: queueOffset === undefined ? null : queueOffset + i,
+        offsetMsgId: offsetMsgId?.split(',')[i] ?? null,
+      };
+      const send: WorkloadSend = { ...shared, ...place, key, code: null, kind, dueMs: hold?.dueMs, decision };
+      this.ledger.attempted(send);
+    }
+  }
+
+  protected override get pace(): number {
+    return Date.now() < this.#burstMs + fullRateMs ? 1 : 0.1;
+  }
+
+  protected override get inFlightMs(): number {
+    return this.random.int(4);
+  }
+
+  /** Every replica gets the groups first, as in a cluster with a history. */
+  protected override async startConsumers(operator: Operator): Promise<void> {
+    const [{ simulation, brokerName, hasRetries }, { brokers, client }, popGroup] = [
+      this.#java,
+      this.options,
+      consumerGroupFor('pop'),
+    ];
+    for (const address of brokers) {
+      await operator.createTopic(address, {
+        topicName: `%RETRY%${pushGroup}`,
+        readQueueNums: 1,
+        writeQueueNums: 1,
+        perm: 6,
+      });
+      for (const groupName of [pushGroup, popGroup])
+        await operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName });
+    }
+    simulation.tell({ do: 'connect', namesrv: client.namesrvAddrs[0]! });
+    await delay(clientStartMs);
+    const popTopic = messageKinds.pop.topic;
+    const topics = this.topics.filter((topic) => topic !== popTopic);
+    simulation.tell({ do: 'consume', group: pushGroup, topics, failsEvery: hasRetries ? 2 * popPace.failsEvery : 0 });
+    if (this.kinds.includes('pop'))
+      simulation.tell({ do: 'consume', group: popGroup, topics: [popTopic], isPop: true, brokerName, ...popPace });
+  }
+
+  #noteDelivery(event: SimulatorEvent<'delivered'>): void {
+    const message = {
+      properties: event.properties,
+      body: Buffer.from(event.body, 'latin1'),
+      bornTimestamp: bornInClient,
+    };
+    const key = keyOf(message);
+    // A retry is a copy in another topic, and counts for the place of its original.
+    const { topic, queueId, queueOffset, physicalOffset } = (event.isRetry && this.failed.get(key)) || event;
+    const from = { consumer: event.group, brokerName: this.#java.brokerName, address: '', readMs: event.atMs };
+    const delivery = { ...from, key, topic, queueId, queueOffset, physicalOffset, ...alterationOf(key, message) };
+    if (event.isFailed) this.failed.set(key, delivery);
+    else this.ledger.delivered(delivery);
+  }
+}
+
+function messageOf(key: string, bodyBytes?: number, more?: Readonly<Record<string, string>>) {
+  const { body, keys, tags, properties } = derivedContents(key, bornInClient, bodyBytes);
+  return {
+    body: body.toString('latin1'),
+    properties: { ...properties, ...more, [PropertyName.KEYS]: keys, [PropertyName.TAGS]: tags },
+  };
+}

@@ -1,0 +1,191 @@
+// Carries out the actions of a schedule with the functions behind the steps of the same names. It finds their servers in the timeline,
+// without a request, so that a fault can follow its trigger at once.
+import { assert } from '../../../../../reference-impl/base/assert.ts';
+import { type Random, seededRandom } from '../../../../../reference-impl/base/random.ts';
+import { failureDetails, ignoreUnlessLabBug, NotYet } from '../../../../base/errors.ts';
+import { isOn } from '../../../../base/input/settings-file.ts';
+import { until } from '../../../../base/waiting/until.ts';
+import { within } from '../../../../base/waiting/within.ts';
+import { awaitEvent } from '../../../../lab/actions/awaited-events.ts';
+import { makeWorkloadIdle } from '../../../../lab/actions/clients/idle-workload.ts';
+import { isAlive } from '../../../../lab/actions/faults/faults.ts';
+import { causeElection, holdAt } from '../../../../lab/actions/faults/hold-points.ts';
+import { lastingFaultsStep } from '../../../../lab/actions/faults/recovery-check.ts';
+import { StoreDamages, storeParts } from '../../../../lab/actions/faults/store-damage.ts';
+import { GroupCheck } from '../../../../lab/assertions/group/group-check.ts';
+import { electMaster } from '../../../../lab/assertions/roles/elect-master.ts';
+import type { PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
+import { heldAt } from '../../../../lab/faults/failpoint-faults.ts';
+import { failpoints } from '../../../../lab/faults/failpoint.ts';
+import type { Trial } from '../../../../lab/trial/trial.ts';
+import {
+  type Action,
+  allFaultedServers,
+  burst,
+  type FaultOperation,
+  forcedElection,
+  idle,
+  plannedSwitch,
+  snapshotOf,
+} from '../../action.ts';
+import { simulatedSizes } from '../layout.ts';
+import { heldThread, largeMessage, outsiderElection, randomHolds, type serverPhrases } from '../vocabulary.ts';
+import { patienceMs, type SearchedGroup } from './searched-group.ts';
+
+/** A record has less than this besides its body. */
+const headerBytes = 500;
+/** A broker's start can wait for controllers that a later action brings back, so the schedule goes on after this time. */
+const servingMs = 10_000;
+
+export class Player {
+  readonly #group: SearchedGroup;
+  readonly #trial: Trial;
+  readonly #random: Random;
+  #onHeld: (() => void) | undefined;
+  #lastActionMs = 0;
+  #lastFaulted: readonly PlannedServer[] = [];
+
+  constructor(group: SearchedGroup) {
+    [this.#group, this.#trial, this.#random] = [group, group.trial, seededRandom(group.trial.options.seed)];
+    group.host.simulation.on('held', () => this.#onHeld?.());
+  }
+
+  /** Returns false if the cluster's state does not allow the action, such as a kill of a slave when all are down. */
+  async play(action: Exclude<Action, { kind: 'check' }>): Promise<boolean> {
+    if (action.at !== null) await this.#awaitEvent(action.at);
+    if (action.kind === 'wait') return await this.#sleep(action.ms).then(() => true);
+    this.#lastActionMs = Date.now();
+    const isLasting = action.kind === 'command' && action.command === lastingFaultsStep;
+    // A server that has exited by itself is reported by the next check.
+    const done = isLasting
+      ? this.#trial.with(GroupCheck).outlastFaults()
+      : this.#group.hurrying(() => this.#carryOut(action));
+    return (await done.catch(ignoreUnlessLabBug)) !== null;
+  }
+
+  #sleep(ms: number): Promise<void> {
+    return this.#group.host.simulation.clock.sleep(ms);
+  }
+
+  async #carryOut(action: Action): Promise<void> {
+    const trial = this.#trial;
+    if (action.kind === 'command') return await this.#command(action.command);
+    if (action.kind === 'fault') return await this.#fault(action);
+    if (action.kind === 'hold')
+      return await holdAt(
+        trial,
+        action.situation,
+        failpoints.find(({ name }) => name === action.point)!,
+        action.crossing,
+      );
+    if (action.kind === 'damage')
+      return await trial.with(StoreDamages).restartWith(firstOf(await this.#serversOf(action.who)), action.damages);
+    assert(action.kind === 'recovery', `the action ${action.kind} is not simulated`);
+    await settled(
+      (action.who === allFaultedServers ? trial.faults.open : await this.#serversOf(action.who)).map((server) =>
+        within(trial.cluster.mend(server), servingMs),
+      ),
+    );
+  }
+
+  async #awaitEvent(what: string): Promise<void> {
+    if (what !== heldThread) await this.#group.hurrying(() => awaitEvent(this.#trial, what, this.#lastActionMs));
+    else await within(new Promise<void>((resolve) => (this.#onHeld = resolve)), patienceMs).catch(ignoreUnlessLabBug);
+  }
+
+  async #serversOf(who: string): Promise<readonly PlannedServer[]> {
+    const [group, trial] = [this.#group, this.#trial];
+    if (who === 'it') return this.#lastFaulted;
+    if (who === 'the master') await patiently(() => isAlive(trial, group.master));
+    const { replicas, controllers, cluster } = trial;
+    const leaders = controllers.filter(({ name }) => name === group.record?.controller);
+    const slaves = replicas.filter((one) => one !== group.master && isAlive(trial, one));
+    return {
+      'the master': [group.master],
+      'a slave': slaves.slice(0, 1),
+      'every slave': slaves,
+      'every replica': replicas,
+      'the third replica': replicas.slice(2),
+      'the leading controller': leaders,
+      'a following controller': controllers.filter((one) => !leaders.includes(one) && isAlive(trial, one)).slice(0, 1),
+      'every controller': controllers,
+      'the NameServer': cluster.plan.servers.slice(0, 1),
+    }[who as (typeof serverPhrases)[number]];
+  }
+
+  async #fault({ who, fault, durationMs }: FaultOperation): Promise<void> {
+    const trial = this.#trial;
+    const { cluster } = trial;
+    const named = new Set((await Promise.all(who.map((one) => this.#serversOf(one)))).flat());
+    const servers = [...named].filter((server) => isAlive(trial, server) && !trial.faults.has(server, fault));
+    const [first, point] = [firstOf(servers), failpoints.find(({ name }) => heldAt(name) === fault)];
+    this.#lastFaulted = servers;
+    const clear = () => settled(servers.map((server) => within(cluster.clear(server, fault), servingMs)));
+    if (point !== undefined) {
+      for (const server of servers) cluster.arm(server, fault);
+      if (!(await patiently(() => cluster.prepared(first.name).internals.hasReached(point)))) {
+        await clear();
+        throw new NotYet(`${first.name} does not reach the failpoint.`);
+      }
+    }
+    const { master } = this.#group;
+    // A server that does not stop in time is killed, as by a supervisor.
+    const hit = (server: PlannedServer) =>
+      cluster.hit(server, fault, server === master).catch((thrown: unknown) => {
+        if (failureDetails(thrown).id !== 'process-stops') throw thrown;
+      });
+    await Promise.all(servers.map(hit));
+    if (durationMs !== null) await this.#sleep(durationMs).then(clear);
+  }
+
+  async #command(text: string): Promise<void> {
+    const [group, trial, part] = [this.#group, this.#trial, storeParts.find((one) => snapshotOf(one) === text)];
+    if (part !== undefined) return await trial.with(StoreDamages).snapshot(part);
+    if (text === plannedSwitch || text === outsiderElection) return await this.#elect(text === plannedSwitch);
+    if (text === forcedElection) return await causeElection(trial);
+    if (text === idle) return await settled([makeWorkloadIdle(trial)]);
+    if (text === randomHolds) return group.holdRandomly(8 << this.#random.int(4));
+    if (text === largeMessage) return this.#sendLarge();
+    assert(text === burst, `"${text}" is not simulated`);
+    group.workload.resume();
+    await group.workload.burst();
+  }
+
+  async #elect(isMember: boolean): Promise<void> {
+    const [{ master, record, workload }, trial] = [this.#group, this.#trial];
+    const fits = (one: PlannedServer) =>
+      one !== master &&
+      !isOn(trial.cluster.configOf(one).asyncLearner) &&
+      record?.inSync.includes(one.name) === isMember;
+    const next = firstOf(trial.replicas.filter(fits));
+    await workload.burst();
+    const election = electMaster(trial, next);
+    // The controllers should refuse an outsider. If they do not, the judge reports its election.
+    await (isMember ? election : settled([election]));
+    await settled([trial.record()]);
+  }
+
+  #sendLarge(): void {
+    const bytes = this.#random.int(Number(simulatedSizes.maxMessageSize));
+    if (bytes > Number(simulatedSizes.mappedFileSizeCommitLog) - headerBytes)
+      this.#group.tellAll(() => ({ do: 'note', text: 'The next message is larger than a log file.' }));
+    void this.#group.workload.send('ordinary', bytes);
+  }
+}
+
+function firstOf([first]: readonly PlannedServer[]): PlannedServer {
+  if (first === undefined) throw new NotYet('No server fits the action.');
+  return first;
+}
+
+/** Returns false at the deadline. */
+async function patiently(isMet: () => boolean): Promise<boolean> {
+  return (
+    (await until('the action can begin', isMet, Boolean, { deadlineMs: patienceMs }).catch(ignoreUnlessLabBug)) ?? false
+  );
+}
+
+/** For work that has had its effect even if it times out. */
+async function settled(work: readonly Promise<unknown>[]): Promise<void> {
+  await Promise.all(work.map((one) => one.catch(ignoreUnlessLabBug)));
+}

@@ -1,0 +1,245 @@
+import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { failureDetails, ignoreUnlessLabBug } from '../../../../base/errors.ts';
+import { within } from '../../../../base/waiting/within.ts';
+import { recoverGroup } from '../../../../lab/actions/faults/heal-everything.ts';
+import { RecoveryCheck } from '../../../../lab/actions/faults/recovery-check.ts';
+import { damageText, StoreDamages } from '../../../../lab/actions/faults/store-damage.ts';
+import { SurvivingCopies } from '../../../../lab/assertions/messages/surviving-copies.ts';
+import { WorkloadCheck } from '../../../../lab/assertions/messages/workload-check.ts';
+import { logFolder } from '../../../../lab/assertions/replication/replica-logs.ts';
+import { awaitGroupOnline } from '../../../../lab/assertions/roles/group.ts';
+import { Audit } from '../../../../lab/audit/audit.ts';
+import { stateOf } from '../../../../lab/cluster/group-state.ts';
+import type { PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
+import { faults } from '../../../../lab/faults/faults.ts';
+import type { ServerCommand } from '../../../../lab/host/simulated/protocol.ts';
+import type { SimulatedHost } from '../../../../lab/host/simulated/simulated-host.ts';
+import type { Fate } from '../../../../lab/judge/account.ts';
+import { isGrave } from '../../../../lab/judge/checks.ts';
+import { passedCheckLine } from '../../../../lab/judge/credit/simulated.ts';
+import type { RecordEvent } from '../../../../lab/judge/history/events.ts';
+import type { Violation } from '../../../../lab/judge/history/ledger.ts';
+import { type RecoveryReading, recoveryMs } from '../../../../lab/judge/recovery.ts';
+import { type Profile, readProfile } from '../../../../lab/settings/profile.ts';
+import { parseTargets } from '../../../../lab/targets/targets.ts';
+import { Trial } from '../../../../lab/trial/trial.ts';
+import { topologyOf } from '../layout.ts';
+import { retries, type SimulatedSchedule } from '../vocabulary.ts';
+import { JavaWorkload } from './java-workload.ts';
+import { endsWithinMessage, LogTails, type ReplicaFiles } from './log-tails.ts';
+
+/** How long an action waits for its trigger, its server or its failpoint. It is longer than a failover. */
+export const patienceMs = 20_000;
+/** Threads are still held at random for this long after the faults have ended. */
+const lastHoldsMs = 10_000;
+/** Such a slave learns of its master at its second registration at the latest, and then connects within 5 s. */
+const fixedSlaveMs = 16_000;
+/** A consumer that is ahead of a slave repeats its pulls without a pause, so only latency limits their cost. */
+const toClients = { to: 'clients', delayMs: 20 };
+
+/** The trial of a schedule. It adds what only a simulation can observe, and writes to the servers' logs the notes that known issues refer to. */
+export class SearchedGroup implements AsyncDisposable {
+  readonly host: SimulatedHost;
+  readonly trial: Trial;
+  /** The latest decision on each message. */
+  readonly fates = new Map<string, Fate>();
+  readonly #deadlines: Record<keyof Profile['deadlines'], number>;
+  readonly #violations: Violation[] = [];
+  readonly #tails = new LogTails();
+  #holdsRandomly = false;
+
+  private constructor(host: SimulatedHost, trial: Trial) {
+    [this.host, this.trial, this.#deadlines] = [host, trial, trial.options.profile.deadlines];
+    trial.cluster.overlapsFaults = true;
+    trial.history.onJudgement = ({ fates, violations }) => {
+      for (const [key, fate] of fates) if (fate.class !== 'unchecked') this.fates.set(key, fate);
+      this.#violations.push(...violations);
+    };
+  }
+
+  /** Starts the servers. */
+  static async start(host: SimulatedHost, release: string, schedule: SimulatedSchedule): Promise<SearchedGroup> {
+    const profile = readProfile(schedule.profile);
+    const trial = await Trial.start({
+      host,
+      topology: topologyOf(schedule),
+      targets: parseTargets(release),
+      profile: {
+        ...profile,
+        deadlines: {
+          ...profile.deadlines,
+          quiet: patienceMs,
+          ready: recoveryMs,
+          online: recoveryMs,
+          switch: recoveryMs,
+        },
+      },
+      seed: schedule.seed,
+      evidenceFolder: host.simulation.folder,
+      observe: () => undefined,
+    });
+    return new SearchedGroup(host, trial);
+  }
+
+  get workload(): JavaWorkload {
+    return this.trial.with(WorkloadCheck).workload as JavaWorkload;
+  }
+
+  /** The latest report of the controllers. */
+  get record(): RecordEvent | undefined {
+    return this.trial.cluster.timeline.events.findLast((event) => event.kind === 'record');
+  }
+
+  /** The latest master, even if it has failed. */
+  get master(): PlannedServer {
+    const { cluster, isElected } = this.trial;
+    const names = cluster.timeline.events.flatMap(
+      (one) => (one.kind === (isElected ? 'record' : 'route') && 'master' in one && one.master) || [],
+    );
+    return cluster.server(names.at(-1)!);
+  }
+
+  async startWorkload({ workload, pending, actions }: SimulatedSchedule): Promise<void> {
+    const { trial, host } = this;
+    await awaitGroupOnline(trial);
+    // An empty slave with a fixed role copies only from the last file, so it must connect before the first is full.
+    if (trial.options.topology.brokers[0]!.roles === 'fixed') await delay(fixedSlaveMs);
+    host.proxies.setRule('clients', toClients);
+    host.machine('clients').tell({ do: 'log-to', file: 'clients.log' });
+    this.#watchLogs();
+    const java = { simulation: host.simulation, brokerName: trial.group, hasRetries: pending === retries };
+    await trial.with(WorkloadCheck).start(workload?.without ?? [], (options) => new JavaWorkload(options, java));
+    // A cluster in production has long had its identity and configuration on disk.
+    if (actions.some((action) => action.kind === 'fault' && action.fault === 'power-loss'))
+      this.tellAll(() => ({ do: 'track-disk' }));
+  }
+
+  tell({ process }: PlannedServer, command: ServerCommand): void {
+    this.host.machine(process).tell(command);
+  }
+
+  tellAll(command: () => ServerCommand): void {
+    for (const { name } of this.trial.cluster.plan.processes) this.host.machine(name).tell(command());
+  }
+
+  /** Holds a thread of each server at one method in `oneIn`, or at none for 0. */
+  holdRandomly(oneIn: number): void {
+    this.#holdsRandomly = oneIn > 0;
+    this.tellAll(() => ({ do: 'hold-randomly', salt: Math.floor(Math.random() * 2 ** 31), oneIn }));
+  }
+
+  /** Runs an action with short deadlines, because it may wait for something that only a later action brings back. */
+  async hurrying<T>(action: () => Promise<T>): Promise<T> {
+    const usual = { ...this.#deadlines };
+    Object.assign(this.#deadlines, { online: patienceMs, switch: patienceMs });
+    return await action().finally(() => Object.assign(this.#deadlines, usual));
+  }
+
+  /** Ends all faults, and checks the group. */
+  async recover(): Promise<Violation[]> {
+    const { trial } = this;
+    const violations = await this.#violationsOf(async () => {
+      if (this.#holdsRandomly) {
+        const recovery = recoverGroup(trial);
+        await within(recovery, lastHoldsMs).catch(ignoreUnlessLabBug);
+        this.holdRandomly(0);
+        await recovery;
+      }
+      await trial.with(RecoveryCheck).run();
+    });
+    if (violations.length > 0) return [...violations, ...(await this.#remainingLosses())];
+    this.#tails.fromOffset = trial.with(RecoveryCheck).logEnd;
+    this.tellAll(() => ({ do: 'note', text: passedCheckLine }));
+    return [];
+  }
+
+  /** Ends the sends, and requires that every protected message has reached its consumer. */
+  async audit(): Promise<Violation[]> {
+    return await this.#violationsOf(async () => {
+      await this.trial.with(WorkloadCheck).assertAllKept();
+      await this.trial.with(Audit).check(null);
+    });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.trial[Symbol.asyncDispose]();
+  }
+
+  /** A check that fails without a violation has waited in vain for the group. */
+  async #violationsOf(check: () => Promise<void>): Promise<Violation[]> {
+    try {
+      await check();
+      this.trial.cluster.assertNoUnexpectedExit();
+    } catch (thrown) {
+      ignoreUnlessLabBug(thrown);
+      if (this.#violations.length === 0) this.trial.history.record(await unrecovered(this.trial, thrown));
+    }
+    return this.#violations.splice(0);
+  }
+
+  /** After another violation, looks for the messages that the master can serve without a healthy group. */
+  async #remainingLosses(): Promise<Violation[]> {
+    const { trial, workload } = this;
+    const messages = trial.with(WorkloadCheck);
+    workload.resume();
+    const isWritable = (await workload.awaitAcknowledged(['ordinary'], patienceMs).catch(ignoreUnlessLabBug)) !== null;
+    const check = isWritable
+      ? messages.assertKeptSoFar({ after: trial.with(RecoveryCheck).after })
+      : messages.checkRemaining(false);
+    await check.catch(ignoreUnlessLabBug);
+    return this.#violations.splice(0).filter((one) => isWritable || isGrave(one));
+  }
+
+  #watchLogs(): void {
+    const [{ trial, host }, tails] = [this, this.#tails];
+    const { cluster } = trial;
+    const filesOf = (server: PlannedServer): ReplicaFiles => {
+      const { storePathRootDir, dLegerSelfId } = cluster.configOf(server);
+      const dledgerFolder =
+        dLegerSelfId === undefined ? undefined : path.join(String(storePathRootDir), `dledger-${dLegerSelfId}/data`);
+      return { name: server.name, logFolder: logFolder(trial, server), dledgerFolder };
+    };
+    trial.with(WorkloadCheck).readLogs = (master, sends) => tails.compareWith(filesOf(master), sends);
+    trial.with(StoreDamages).onDamage = (server, damages) => {
+      this.tell(server, { do: 'sync-disk', sparesLogs: false });
+      this.tell(server, { do: 'note', text: `Restarts with ${damageText(damages)}` });
+    };
+    cluster.onFault = (server, fault) => {
+      this.tell(server, { do: 'note', text: `Fault: ${fault}` });
+      if (server.role === 'broker' && fault === 'power-loss') tails.noteEndangered(filesOf(server));
+    };
+    cluster.afterFault = (server, fault) => {
+      if (!faults[fault].endsProcess || !trial.faults.of(server).wasMaster) return;
+      const others = trial.replicas.filter((one) => one !== server && (this.record?.inSync.includes(one.name) ?? true));
+      trial.with(SurvivingCopies).all.push(...others.map((slave) => tails.copyOf(filesOf(slave))));
+    };
+    host.simulation.on('truncates', ({ server }) => tails.noteEndangered(filesOf(cluster.server(server))));
+    host.simulation.on('exit', ({ server: name }) => {
+      const server = trial.replicas.find((one) => one.name === name);
+      if (server === undefined) return;
+      if (endsWithinMessage(filesOf(server))) this.tell(server, { do: 'note', text: 'The log ends within a message.' });
+      // The log may be damaged or shortened before the broker serves again.
+      if (trial.with(WorkloadCheck).isStarted && this.workload.failed.size > 0) tails.noteRetries(filesOf(server));
+    });
+  }
+}
+
+async function unrecovered(trial: Trial, thrown: unknown): Promise<Omit<RecoveryReading, 'atMs'>> {
+  const { cluster, group } = trial;
+  const { elected, stopped, syncStateSet, outOfSync, lacks: ofState } = await stateOf(cluster.observer, group);
+  const crashed = cluster.plan.processes.flatMap(({ name }) => {
+    const exit = cluster.process(name).unexpectedExit?.details.fields?.exit;
+    return exit === undefined ? [] : { server: name, status: Number(/\d+/.exec(exit)) };
+  });
+  const missing = {
+    process: stopped.length > 0,
+    controller: ofState === 'controller',
+    master: elected && syncStateSet === null,
+    'sync-state-set': outOfSync.length > 0,
+    route: ofState === 'route',
+    writes: failureDetails(thrown).id === 'workload-acknowledged',
+  };
+  const lacks = (Object.keys(missing) as (keyof typeof missing)[]).find((what) => missing[what]) ?? 'response';
+  return { type: 'recovery', after: trial.with(RecoveryCheck).after, lacks, crashed };
+}
