@@ -2645,6 +2645,8 @@
   "你的文件没有表明版本，因此不给出升级建议。请用 --from 指定当前版本。"
 "{0} has other issues than {1}: the releases command lists them.":
   "{0} 的问题与 {1} 不同，可用 releases 命令查看。"
+"rehearse needs the files of controllers on NameServers' hosts.":
+  "Controller 与 NameServer 同机时，rehearse 需要其配置文件。"
 "failed after":
   "失败，用时"
 "not done, stopped after":

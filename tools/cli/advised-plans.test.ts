@@ -1,8 +1,10 @@
 // If `releases` advises controller mode, `rehearse` must have a plan, or both must say what is missing.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../base/paths/project-root.ts';
+import { folderWith } from '../model/deployment/folder.fixture.ts';
 import { dryRun } from '../operate/upgrade/testing/dry-run.fixture.ts';
 import { runInProcess } from './in-process.fixture.ts';
 
@@ -74,3 +76,14 @@ for (const [what, paths, from, ofReleases, ofRehearse] of [
     assert.match(advice, ofReleases);
     await assert.rejects(dryRun(paths, { from, to: take, goal }), ofRehearse);
   });
+
+test('both commands ask for the files of running controllers, and with those the advised move has a plan', async () => {
+  const onSharedHosts = (i: number) =>
+    readFileSync(sample(`production/broker-a-${i}.conf`), 'utf8').replaceAll('mq-ns-', 'mq-ctl-');
+  await using folder = await folderWith({ 'a.conf': onSharedHosts(0), 'b.conf': onSharedHosts(1) });
+  const pair = [folder.base];
+  const { take, advice } = await adviceOn(pair, '5.5.0');
+  assert.match(advice, /^You can rehearse a move to 5\.5\.1.*needs the files of controllers/);
+  await assert.rejects(dryRun(pair, { from: '5.5.0', to: take, goal: 'new-release' }), /--controller <files>(?!, or)/);
+  assert.ok((await stepsOf([...pair, ...controllers], '5.5.0', take)).length > 0);
+});

@@ -61,7 +61,8 @@ function nextMoveText({
   planGaps,
 }: Advice): string {
   // Missing controllers take only an option of `rehearse`.
-  if (planGaps.some((gap) => gap !== 'controllers')) return t`No plan takes these files to ${version} yet.`;
+  if (planGaps.some((gap) => gap !== 'controllers' && gap !== 'controller files'))
+    return t`No plan takes these files to ${version} yet.`;
   if (controllerMode === 'entered') return t`You can rehearse controller mode on ${version}.`;
   return version === from && !isFromUnknown && !hasOlderServers
     ? t`No move from ${version} is advised.`
@@ -127,6 +128,7 @@ function slaveWarnings({ loneMasters }: Advice, version: string): string[] {
 function gapText(gap: PlanGap): string {
   const texts: Record<PlanGap, string> = {
     controllers: t`rehearse needs --controllers.`,
+    'controller files': t`rehearse needs the files of controllers on NameServers' hosts.`,
     'standalone controllers': t`rehearse needs standalone controllers.`,
     slaves: t`rehearse needs a slave in each group.`,
     'three replicas': t`rehearse needs three replicas in each DLedger group.`,

@@ -7,6 +7,7 @@ import type { ReleaseHits } from './release-hits.ts';
 
 export type PlanGap =
   | 'controllers'
+  | 'controller files'
   | 'standalone controllers'
   | 'slaves'
   | 'three replicas'
@@ -34,7 +35,8 @@ export function planGapsOf(
   // Later controllers cannot read the data of these releases.
   const replacesControllers = isElected && lt(current.version, '5.1.1');
   const gaps: Record<Exclude<PlanGap, 'unedited files'>, boolean> = {
-    controllers: (enters || isElected) && controllers.length === 0,
+    controllers: enters && controllers.length === 0,
+    'controller files': isElected && controllers.length === 0,
     'standalone controllers':
       ((enters && modes.has('fixed')) || replacesControllers) && controllers.some(hasEmbeddedController),
     slaves:

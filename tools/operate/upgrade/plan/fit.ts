@@ -45,7 +45,7 @@ export function planFitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): Pl
     whyControllersCannotMove(plan, servers),
   ].filter((reason) => reason !== null);
   const missing = lacksControllers
-    ? "the controllers' configuration files: --controller <files>, or --controllers <hosts> to generate them"
+    ? `the controllers' configuration files: --controller <files>${plan.start.roles === 'elected' ? '' : ', or --controllers <hosts> to generate them'}`
     : missingFiles(plan, servers);
   const reasons = missing === null ? misfits : [...misfits, `it needs ${missing}`];
   return { plan, reason: reasons[0] ?? null, reasons, needs: misfits.length === 0 ? missing : null };
