@@ -2157,6 +2157,8 @@
   "你的消息：{1} 的 CommitLog 共 {0} 字节，{2} 的 Master 有其中的前 {3} 字节{4}。"
 ", because this plan starts with empty stores":
   "，因为本方案从空的存储目录开始"
+"Required checks had no evidence: {0}.":
+  "以下必需的检查没有证据：{0}。"
 "Failed check {0}: {1}":
   "未通过的检查 {0}：{1}"
 "step {0} of {1}":
@@ -2645,6 +2647,8 @@
   "你的文件没有表明版本，因此不给出升级建议。请用 --from 指定当前版本。"
 "{0} has other issues than {1}: the releases command lists them.":
   "{0} 的问题与 {1} 不同，可用 releases 命令查看。"
+"rehearse needs the files of controllers on NameServers' hosts.":
+  "Controller 与 NameServer 同机时，rehearse 需要其配置文件。"
 "failed after":
   "失败，用时"
 "not done, stopped after":

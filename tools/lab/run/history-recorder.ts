@@ -1,7 +1,7 @@
 import { type Deadline, until } from '../../base/waiting/until.ts';
 import { Inconclusive, ConditionFailure } from '../../base/errors.ts';
 import type { Judgement } from '../judge/account.ts';
-import { isSafetyViolation } from '../judge/checks.ts';
+import { isSafetyViolation, type Check } from '../judge/checks.ts';
 import type { Violation } from '../judge/history/ledger.ts';
 import type { Wait } from '../judge/history/reading.ts';
 import { type Reading, Judge } from '../judge/judge.ts';
@@ -26,6 +26,8 @@ const staleMs = 5_000;
 
 /** Writes the history of a running scenario or rehearsal, and has each reading judged as it is added. */
 export class HistoryRecorder {
+  /** Is told the judgement of each recorded reading. */
+  onJudgement?: (judgement: Judgement) => void;
   readonly #judge = new Judge();
   readonly #writer: HistoryWriter;
   readonly #folder: string;
@@ -42,7 +44,14 @@ export class HistoryRecorder {
   record(untimed: Untimed): Judgement {
     const reading = { atMs: Date.now(), ...untimed };
     this.#writer.append(reading);
-    return this.#judge.next(reading);
+    const judgement = this.#judge.next(reading);
+    this.onJudgement?.(judgement);
+    return judgement;
+  }
+
+  /** Makes the result inconclusive unless each of these checks gets evidence. */
+  require(...checks: Check[]): void {
+    this.record({ type: 'required', checks });
   }
 
   /** Judges a reading without recording it. */

@@ -2,19 +2,26 @@ import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
 import { WrittenDeliveries } from '../../assertions/messages/written-deliveries.ts';
 import { LogExpiry } from '../../assertions/replication/log-expiry.ts';
 import { assertReplicasAgree } from '../../assertions/replication/replica-comparison.ts';
-import { ScenarioError } from '../../../base/errors.ts';
 import { roleAndFault } from '../../cluster/fault-list.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { healEverything } from './heal-everything.ts';
 import { StoreDamages } from './store-damage.ts';
+import { GroupCheck } from '../../assertions/group/group-check.ts';
+import { assertNoViolations } from '../../run/violations.ts';
 
 export const recoveryCheckStep = 'the group recovers with equal replicas and every protected message';
+
+export const lastingFaultsStep = 'the faults last until the group must have made progress';
 
 /** The observation that a scenario left out everything after a check. Its value is the number of checks that ran. */
 export const cutOffNote = 'cut off';
 
 /** The check between two faults of a long-lived cluster. The workload continues during and after it. */
 export class RecoveryCheck {
+  /** The faults that preceded the latest check. */
+  after = '';
+  /** The offset up to which the last passed check found the logs equal. */
+  logEnd = 0;
   readonly #trial: Trial;
   #checkedFaults = 0;
   #checkedDamages = 0;
@@ -25,11 +32,13 @@ export class RecoveryCheck {
 
   async run(): Promise<void> {
     const trial = this.#trial;
-    if (!trial.isElected) throw new ScenarioError('This step needs a group in controller mode.');
     const messages = trial.with(WorkloadCheck);
     const { workload } = messages;
     const after = this.#takeFaults().join(', ');
+    this.after = after;
     trial.with(WrittenDeliveries).scan();
+    // Healing would hide that the group made no progress while the faults lasted.
+    assertNoViolations(trial.with(GroupCheck).timelineSoFar(), trial.options.evidenceFolder);
     await healEverything(trial);
     const atMs = Date.now();
     // Compare before an idle period ends, because new messages can make a damaged slave leave the SyncStateSet.
@@ -37,6 +46,8 @@ export class RecoveryCheck {
     workload.resume();
     await workload.awaitAcknowledged();
     await messages.assertKeptSoFar({ after });
+    assertNoViolations(trial.with(GroupCheck).timeline(), trial.options.evidenceFolder);
+    this.logEnd = logEnd;
     trial.with(WrittenDeliveries).noteReplicated(logEnd);
     trial.with(LogExpiry).noteChecked(atMs, logEnd);
   }

@@ -9,7 +9,7 @@ import { faultNames } from '../../../lab/faults/faults.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import { settingsSchemaOf } from '../../../lab/settings/server-keys.ts';
 import { isSimulatedSetting } from './settings.ts';
-import { heldAt } from '../../../lab/simulation/faults.ts';
+import { heldAt } from '../../../lab/faults/failpoint-faults.ts';
 import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
 import { allFaultedServers, burst, forcedElection, idle, plannedSwitch, snapshotOf } from '../action.ts';
 import {
@@ -22,6 +22,7 @@ import {
   type SimulatedSchedule,
   serverPhrases,
 } from './vocabulary.ts';
+import { lastingFaultsStep } from '../../../lab/actions/faults/recovery-check.ts';
 
 const points = failpoints.map(({ name }) => name);
 const who = z.enum([...serverPhrases, 'it']);
@@ -66,7 +67,15 @@ const action = z.discriminatedUnion('kind', [
     crossing: z.enum(Object.keys(crossings) as Crossing[]),
   }),
   actionOf('command', {
-    command: z.enum([plannedSwitch, forcedElection, burst, idle, ...simulatedCommands, ...storeParts.map(snapshotOf)]),
+    command: z.enum([
+      plannedSwitch,
+      forcedElection,
+      burst,
+      idle,
+      lastingFaultsStep,
+      ...simulatedCommands,
+      ...storeParts.map(snapshotOf),
+    ]),
   }),
   actionOf('wait', { ms }),
   actionOf('check', { ends: text.optional() }),
