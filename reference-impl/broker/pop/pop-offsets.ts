@@ -177,3 +177,8 @@ export class PopOffsets {
 function idOf(group: string, topic: string, queueId: number): string {
   return `${topic}@${group}@${queueId}`;
 }
+
+/** Call before merging a master's offsets. They can be older than this broker's mark, and have none of their own. */
+export function resetHandedOutMark(offsets: HandedOutOptions['offsets']): void {
+  if (offsets.query(HANDED_OUT_GROUP, WHEEL_TOPIC, 0) > 0) offsets.commit(HANDED_OUT_GROUP, WHEEL_TOPIC, 0, 0);
+}

@@ -180,7 +180,10 @@ class Schedule {
     const replica = this.#pick(this.#present);
     const { process } = replica;
     if (process === null) return;
+    const absent = this.#absent;
     this.#time.after(0, process, () => {
+      // A frozen process gets here after the faults, when the absent replica can be one that still needs the segment.
+      if (this.#absent !== absent) return;
       if (replica.store?.writeable && this.#world.expiry.expire(replica, this.#present))
         this.#coverage.expiredSegments++;
     });

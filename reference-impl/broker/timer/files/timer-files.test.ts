@@ -8,14 +8,19 @@ import { throughPowerFailures } from '../../../simulation/power-failure.fixture.
 import { ConfigFile } from '../../../base/config-file.ts';
 import { temporaryFolder } from '../../../store/store.fixture.ts';
 import { TimerFiles } from './timer-files.ts';
-import { UnitMagic, unitBytes } from './timer-unit.ts';
+import { type TimerUnit, UnitMagic, unitBytes } from './timer-unit.ts';
 
 const slotMs = 1_800_000_000_000;
 const unitsInSegment = 10;
 const segmentSize = unitsInSegment * unitBytes + 16;
 
-function open(storePathRootDir: string, disk = systemDisk): TimerFiles {
-  const options = { disk, log: silentLog, precisionMs: 1000, isInLog: () => true };
+function open(storePathRootDir: string, disk = systemDisk, logEnd = Infinity): TimerFiles {
+  const options = {
+    disk,
+    log: silentLog,
+    precisionMs: 1000,
+    isInLog: (unit: TimerUnit) => unit.physicalOffset < logEnd,
+  };
   return new TimerFiles({ ...options, storePathRootDir, mappedFileSizeTimerLog: segmentSize });
 }
 
@@ -109,5 +114,35 @@ test('the wheel, its checkpoint and the config folder survive a power failure', 
       assert.equal(files.isCut, false);
       assert.deepEqual(placesIn(files, slotMs), every(0, 25));
     },
+  );
+});
+
+test('units that a killed process left in the page cache are durable after the next checkpoint', async () => {
+  await throughPowerFailures(
+    ({ disk }) => {
+      const files = open('/store', disk);
+      hang(files, 0, 25);
+      files.units.write();
+      return 'KEPT';
+    },
+    ({ disk }) => open('/store', disk).close(marks),
+    ({ disk }) => assert.deepEqual(placesIn(open('/store', disk), slotMs), every(0, 25)),
+  );
+});
+
+test('units that replace those of a lost commit log are found after a kill, although a checkpoint covered their positions', async () => {
+  await throughPowerFailures(
+    ({ disk }) => {
+      const files = open('/store', disk);
+      hang(files, 0, 8);
+      files.close(marks);
+    },
+    ({ disk }) => {
+      const files = open('/store', disk, 400);
+      hang(files, 5, 9);
+      files.units.write();
+      return 'KEPT';
+    },
+    ({ disk }) => assert.deepEqual(placesIn(open('/store', disk), slotMs), [800, 600, 200, 0]),
   );
 });

@@ -51,18 +51,35 @@ export class TimerFiles {
     this.#checkPath = join(root, 'config', 'timercheck');
     this.#metricsPath = join(root, 'config', 'timermetrics');
     const wheelPath = join(root, 'timerwheel');
-    const hasWheel = disk.exists(wheelPath);
     this.check = readTimerCheckpoint(disk, this.#checkPath);
     this.metrics = readTimerMetrics(disk, this.#metricsPath);
     const flushedPos = this.check?.lastTimerLogFlushPos ?? 0;
     this.units = new TimerLog(disk, join(root, 'timerlog'), mappedFileSizeTimerLog);
     this.units.recover(flushedPos, options.isInLog);
     this.isCut = this.units.end < flushedPos;
+    if (this.isCut) this.#forgetLostUnits(wheelPath);
+    const hasWheel = disk.exists(wheelPath);
     this.wheel = new TimerWheel(disk, wheelPath, precisionMs, this.units);
     const keptMs = (this.check?.lastReadTimeMs ?? 0) - lookBackMs;
     this.units.walk(hasWheel ? flushedPos : 0, ({ slotMs }, pos) => {
       if (slotMs >= keptMs) this.wheel.linkUnit(slotMs, pos, hasWheel ? 0 : 1);
     });
+  }
+
+  /** New units will take the positions of the lost ones, so neither the wheel nor the checkpoint may still cover those. */
+  #forgetLostUnits(wheelPath: string): void {
+    const { disk } = this.#options;
+    this.units.syncNow();
+    disk.remove(wheelPath);
+    disk.syncDirectory(dirname(wheelPath));
+    const marks = writeTimerCheckpoint(disk, this.#checkPath, {
+      ...this.check!,
+      lastTimerLogFlushPos: 0,
+      lastTimerQueueOffset: 0,
+    });
+    marks.sync();
+    commitTimerCheckpoint(disk, this.#checkPath, marks);
+    disk.syncDirectory(dirname(this.#checkPath));
   }
 
   addUnit(unit: Omit<TimerUnit, 'prevPos'>): void {

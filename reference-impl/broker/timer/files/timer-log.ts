@@ -47,6 +47,7 @@ export class TimerLog {
    */
   recover(from: number, isInLog: (unit: TimerUnit) => boolean): void {
     this.#units.recover(this.#walkStart(from), (view, at, pos) => this.#lengthAt(view, at, pos));
+    this.#units.segments.markUnsynced(from);
     let { end } = this;
     for (const [unit, pos] of this.#backwards()) {
       if (isInLog(unit)) break;
