@@ -6,5 +6,6 @@ changes:
     to: |-
       void [queue, queueOffset, count];
 noticedBy:
+  - unconfirmed-withheld-after-crash
   - unconfirmed-messages-at-restart
 says: acknowledged messages
