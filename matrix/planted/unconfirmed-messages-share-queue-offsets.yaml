@@ -6,6 +6,6 @@ changes:
     to: |-
       void [queue, queueOffset, count];
 noticedBy:
-  - unconfirmed-withheld-after-crash
+  - slave-behind-resumed-master
   - unconfirmed-messages-at-restart
 says: acknowledged messages
