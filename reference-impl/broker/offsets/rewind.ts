@@ -16,11 +16,9 @@ export function rewindOffsets(offsets: OffsetTable, shortened: readonly Shortene
   if (shortened.length > 0) offsets.persist();
 }
 
-/**
- * Does the same for every queue of a new master. Where the settings allow a loss, offsets can outlive their messages: they
- * are copied and saved independently of the log.
- */
-export function rewindOffsetsToLog(offsets: OffsetTable, store: Pick<MessageStore, 'queues'>): void {
+/** Does the same for every queue after a power loss, which saved offsets can survive although their messages do not. */
+export function rewindOffsetsToLog(offsets: OffsetTable, store: Pick<MessageStore, 'queues' | 'countQueues'>): void {
+  store.countQueues();
   rewindOffsets(
     offsets,
     Array.from(store.queues(), ({ topic, queueId, nextOffset }) => ({ topic, queueId, maxOffset: nextOffset })),

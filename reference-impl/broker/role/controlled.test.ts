@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -100,6 +100,10 @@ class Cluster {
     this.#brokers.delete(name);
   }
 
+  markPowerLoss(name: string): void {
+    writeFileSync(join(this.#folder, name, 'unflushed'), 'an earlier boot');
+  }
+
   async group(): Promise<Group> {
     const body = Buffer.from('["broker-a"]');
     const answer = await this.client.invoke(
@@ -197,7 +201,7 @@ test('two brokers form a SyncStateSet, and swap roles on a designated election',
   );
 });
 
-test('a new master moves back a consumer offset that is beyond its log', async (t) => {
+test('a consumer offset beyond the log survives a restart, and is moved back after a power loss', async (t) => {
   const cluster = await Cluster.start(t);
   await cluster.startController();
   const one = await cluster.startBroker('one');
@@ -206,13 +210,16 @@ test('a new master moves back a consumer offset that is beyond its log', async (
   const extFields = { consumerGroup: 'TOOLS_CONSUMER', topic: 'TopicTest', queueId: '0', commitOffset: '5' };
   const ask = (address: string, code: number) => cluster.client.invoke(address, { code, extFields }, 5000);
   assert.equal((await ask(one, RequestCode.UPDATE_CONSUMER_OFFSET)).code, 0);
-  await cluster.stopBroker('one');
-  const again = await cluster.startBroker('one');
-  await until(
-    async () => (await cluster.route())[0] === again,
-    () => 'not online',
-  );
-  assert.equal((await ask(again, RequestCode.QUERY_CONSUMER_OFFSET)).extFields?.offset, '1');
+  for (const lostPower of [false, true]) {
+    await cluster.stopBroker('one');
+    if (lostPower) cluster.markPowerLoss('one');
+    const again = await cluster.startBroker('one');
+    await until(
+      async () => (await cluster.route())[0] === again,
+      () => 'not online',
+    );
+    assert.equal((await ask(again, RequestCode.QUERY_CONSUMER_OFFSET)).extFields?.offset, lostPower ? '1' : '5');
+  }
 });
 
 test('a broker stays fenced until a controller is available', async (t) => {

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import type { Disk } from '../../base/disk.ts';
 import { replaceDurably } from '../../base/durable-file.ts';
 import type { DiskGuard } from '../disk-guard.ts';
+import { Listeners } from '../listeners.ts';
 import type { LogTail, StoreOptions } from '../types.ts';
 import type { CommitLog } from './commit-log.ts';
 import type { Flusher } from './flusher.ts';
@@ -23,7 +24,7 @@ export class UnflushedTail implements LogTail {
   #isOnlyCopy = false;
   /** The end of the data that was released without a flush. */
   #releasedOffset = 0;
-  #onRestored = () => {};
+  readonly #restored = new Listeners();
 
   constructor(options: StoreOptions, disk: Disk, guard: DiskGuard, log: CommitLog, flusher: Flusher) {
     this.#options = options;
@@ -52,11 +53,11 @@ export class UnflushedTail implements LogTail {
     if (!this.mayBeLost || !this.#mark()) return;
     this.#releasedOffset = this.#log.writtenOffset;
     this.#options.log.info({ offset: this.#releasedOffset }, 'The log is complete again after a power loss');
-    this.#onRestored();
+    this.#restored.notify();
   }
 
   onRestored(listener: () => void): void {
-    this.#onRestored = listener;
+    this.#restored.add(listener);
   }
 
   setOnlyCopy(isOnlyCopy: boolean): void {
