@@ -34,6 +34,7 @@ import { runFolderOf } from '../suite/conformance/finish.ts';
 import { hardwareText, switchlabCommit } from '../suite/conformance/provenance.ts';
 import { screenOf } from '../suite/conformance/screen.ts';
 import { type CampaignOptions, commandLine } from './campaign-options.ts';
+import { replayExitCodes } from '../suite/campaign/simulated/verdict.ts';
 
 export function withSimulationOptions(program: Command): void {
   program
@@ -203,5 +204,5 @@ async function replayOne(
       ? 'Every check passed.'
       : `${cause.isKnown ? 'Known issues' : 'Seen in simulation'}: ${cause.text}`);
   console.log([result, ...(run === undefined ? [] : readStory(folder))].join('\n'));
-  return { pass: 0, deviates: 0, fail: 1, inconclusive: 2 }[verdict];
+  return replayExitCodes[verdict];
 }

@@ -10,12 +10,12 @@ import {
   flappingSyncStateSet,
   uncleanElections,
 } from './invariants/elections.ts';
-import { faultFreePeriods } from './history/fault-free-periods.ts';
 import { masterEpochMonotone, oneMasterPerEpoch } from './invariants/replicas.ts';
 import { masterObservations, recordsOf } from './history/master-terms.ts';
 import { reusedBrokerIds } from './invariants/broker-ids.ts';
 import { startedBetween } from './loss-windows.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
+import { steadyPeriods } from './history/steady-periods.ts';
 
 export function judgeTimeline(reading: TimelineReading): Judgement {
   const { group, events, servers, epochsSinceMs, allowsUnclean, progress } = reading;
@@ -59,11 +59,21 @@ export function judgeTimeline(reading: TimelineReading): Judgement {
 }
 
 /** A broker that has restarted since it copied an offset may have lost it, and so may one that copied from a restarted master. */
-function handoversIn({ events, offsets, progress }: TimelineReading, replicas: readonly string[]): Handover[] {
+function handoversIn(
+  { group, events, servers, atMs, offsets, progress }: TimelineReading,
+  replicas: readonly string[],
+): Handover[] {
   if (offsets === undefined) return [];
-  const calm = faultFreePeriods(events, new Set(replicas)).map((one) =>
-    Object.assign(one, { stretch: progress?.stretch }),
-  );
+  const calm = steadyPeriods(events, servers, atMs)
+    .filter(({ healthy }) => healthy.length === servers.length)
+    .map(({ fromMs, untilMs }) => {
+      // A slave copies only from a master that it follows.
+      const last = recordsOf(events, group).findLast((record) => record.atMs < untilMs);
+      const isInSync = servers.every(
+        ({ name, role, isUnreliable }) => role !== 'broker' || isUnreliable || last?.inSync.includes(name),
+      );
+      return { fromMs: isInSync ? Math.max(fromMs, last?.atMs ?? 0) : untilMs, untilMs, stretch: progress?.stretch };
+    });
   return requiredOffsets(offsets, calm).filter(({ found, copiedMs }) =>
     replicas.every((name) => !startedBetween(events, name, copiedMs, found.atMs)),
   );

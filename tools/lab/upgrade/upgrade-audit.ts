@@ -17,6 +17,9 @@ import type { WatchedGroup } from '../assertions/group/watched-group.ts';
 import { compareReplicas } from '../assertions/replication/replica-comparison.ts';
 import { isSafetyViolation } from '../judge/checks.ts';
 import { watchedSiteGroup } from './load/watched-site.ts';
+import { ignoreUnlessLabBug } from '../../base/errors.ts';
+import { offsetCopyMs } from '../judge/invariants/consumer-offsets.ts';
+import { until } from '../../base/waiting/until.ts';
 
 /**
  * Checks the invariants of every upgrade: elections are safe, replicas agree, no broker loses an operator's changes, and none discards its log and copies
@@ -65,12 +68,29 @@ export class UpgradeAudit {
     await Promise.all(this.#changes.map((changes) => changes.begin()));
   }
 
+  /** Gives the slaves in controller mode time to copy the operator's consumer offset. Only then must a new master have it. */
+  async awaitCopiedOffsets(): Promise<void> {
+    const elected = this.#serving.filter(
+      ({ group }) => !this.#exchangesStores && this.#watch(group).roles === 'elected',
+    );
+    const awaitCopy = async (changes: OperatorChanges) => {
+      await changes.restore();
+      const deadline = { deadlineMs: offsetCopyMs(), pollMs: 250 };
+      await until(
+        'the slaves have the offset',
+        () => changes.compareSlaves('offset'),
+        ({ length }) => length === 0,
+        deadline,
+      );
+    };
+    // A slave that was not seen with the offset is held to the longer deadline of `allowedValues`.
+    await Promise.all(elected.map((changes) => awaitCopy(changes).catch(ignoreUnlessLabBug)));
+  }
+
   async check(): Promise<void> {
     if (!demonstratesHarm(this.#plan)) await this.#checkGroups();
-    // A plan that replaces stores specifies its own guarantees.
-    if (this.#plan.stages.some(({ steps }) => steps.some((step) => exchangesStore(step.do)))) return;
-    const serving = this.#changes.filter(({ group }) => this.#site.replicas(group).some(isRunning));
-    const tables = await Promise.all(serving.map((changes) => changes.read()));
+    if (this.#exchangesStores) return;
+    const tables = await Promise.all(this.#serving.map((changes) => changes.read()));
     const readings = [...tables, this.#logs.replaced(this.#logOwners), await this.#emptiedLogs()];
     this.#note(readings.flatMap((reading) => this.#history.record(reading).violations));
   }
@@ -92,6 +112,15 @@ export class UpgradeAudit {
 
   #note(violations: readonly Violation[]): void {
     for (const violation of this.#known.sift(violations)) this.#found.set(violation.text, violation);
+  }
+
+  /** A plan that replaces stores specifies its own guarantees. */
+  get #exchangesStores(): boolean {
+    return this.#plan.stages.some(({ steps }) => steps.some((step) => exchangesStore(step.do)));
+  }
+
+  get #serving(): OperatorChanges[] {
+    return this.#changes.filter(({ group }) => this.#site.replicas(group).some(isRunning));
   }
 
   get found(): readonly Violation[] {

@@ -2,11 +2,13 @@ import type { CheckResult } from '../../judge/invariants/checker.ts';
 import type { Inconclusive } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { StoredInput } from '../../judge/stored.ts';
-import { fullEvidence, groupEvidence, ledgerEvidence } from './message-evidence.ts';
+import { fullEvidence, groupEvidence, ledgerEvidence, bySettings } from './message-evidence.ts';
 import { isMissingMessage } from '../../judge/checks.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
 import type { Tolerance } from '../../judge/history/reading.ts';
 import { readMaster } from './master-read.ts';
+import { Allowances } from '../../judge/allowance.ts';
+import { overloadOf } from '../../run/violations.ts';
 
 export interface LedgerResult extends CheckResult {
   readonly text: string;
@@ -42,6 +44,18 @@ export class LedgerCheck {
     const isIncomplete = this.#trial.history.preview(reading).violations.some(isMissingMessage);
     const full = isIncomplete ? reading : await fullEvidence(this.#trial, reading);
     return { ...this.evaluate({ ...full, deliveredUntilMs }), overload };
+  }
+
+  /** Like `checkAll`, for a group that has recovered. Unless a loss is allowed, the consumer must also get every message. */
+  async checkDelivered(): Promise<LedgerResult> {
+    const { traffic } = this.#trial;
+    await traffic.stopProducing();
+    if (new Allowances(groupEvidence(this.#trial)).periods.length > 0) return await this.checkAll(bySettings);
+    const stoppedMs = Date.now();
+    const overload = await overloadOf(traffic.awaitDelivered({ unlessLost: true }));
+    const result = await this.checkAll(bySettings, overload === undefined ? stoppedMs : undefined);
+    if (overload !== undefined && result.violations.length === 0) throw overload;
+    return result;
   }
 
   /** Checks only that the master serves the messages, except those that an earlier check has reported. */

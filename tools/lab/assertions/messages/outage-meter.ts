@@ -22,7 +22,6 @@ import { noticedAfterMs, recoveredAfterMs } from './outage-times.ts';
 import { lastFaultMs, sendsFrom } from './site-writes.ts';
 import { WorkloadCheck } from './workload-check.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
-import { bySettings } from './message-evidence.ts';
 import { acknowledgesEarly } from './durability.ts';
 import { GroupCheck } from '../group/group-check.ts';
 
@@ -114,8 +113,7 @@ export class OutageMeter {
   /** Counts all lost messages. Throws for those that the settings protect, and for other violations. */
   async countLosses(): Promise<void> {
     const trial = this.#trial;
-    await trial.traffic.stopProducing();
-    const { lost, text, ...own } = await trial.with(LedgerCheck).checkAll(bySettings);
+    const { lost, text, ...own } = await trial.with(LedgerCheck).checkDelivered();
     const workload = trial.with(WorkloadCheck).isStarted ? await trial.with(WorkloadCheck).count() : undefined;
     const overload = own.overload ?? workload?.overload;
     const violations = [...own.violations, ...(workload?.violations ?? [])];

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { NotYet, ScenarioError, Inconclusive, ConditionFailure } from '../../../base/errors.ts';
+import { NotYet, ScenarioError, Inconclusive } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { assertNoViolations } from '../../run/violations.ts';
+import { assertNoViolations, overloadOf } from '../../run/violations.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import {
@@ -203,15 +203,4 @@ class ReplicaComparison {
   #addressOf({ name }: WatchedServer): string {
     return this.#group.observer.members(this.#group.name).find((member) => member.name === name)!.address;
   }
-}
-
-/** Lets a wait time out, for a caller that reports what is missing. Returns its error if the machine was overloaded. */
-async function overloadOf(wait: Promise<unknown>): Promise<Inconclusive | undefined> {
-  try {
-    await wait;
-  } catch (thrown) {
-    if (thrown instanceof Inconclusive) return thrown;
-    if (!(thrown instanceof ConditionFailure)) throw thrown;
-  }
-  return undefined;
 }

@@ -69,12 +69,12 @@ export class OperatorChanges {
   /**
    * Returns the changes that running slaves lack. From here on, a slave must keep each change that it was seen to have.
    */
-  async compareSlaves(): Promise<Violation[]> {
+  async compareSlaves(only?: EntryName): Promise<Violation[]> {
     const { observer, group } = this.#group;
     const { name: master } = await observer.master(group);
     const slaves = this.#running.filter(({ name }) => name !== master);
     const found: Violation[] = [];
-    for (const change of this.#latest) {
+    for (const change of this.#latest.filter(({ entry }) => entry === (only ?? entry))) {
       const values = await Promise.all(slaves.map(({ address }) => this.#read(change.entry, address)));
       const knownTo = [master];
       for (const [i, { name }] of slaves.entries()) {

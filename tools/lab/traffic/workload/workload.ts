@@ -39,7 +39,7 @@ export class Workload implements AsyncDisposable {
   protected readonly options: WorkloadOptions;
   protected readonly random: Random;
   protected readonly ledger: Ledger;
-  readonly #resources = new AsyncDisposableStack();
+  protected readonly resources = new AsyncDisposableStack();
   readonly #inFlight = new Set<Promise<void>>();
   readonly #sender: Sender;
   #count = 0;
@@ -50,8 +50,8 @@ export class Workload implements AsyncDisposable {
     this.kinds = options.parts.filter((part) => part !== 'typed-topics');
     this.options = options;
     this.random = seededRandom(options.seed + 1);
-    this.ledger = this.#resources.use(createLedger(path.join(options.evidenceFolder, options.name)));
-    this.#sender = this.#resources.use(
+    this.ledger = this.resources.use(createLedger(path.join(options.evidenceFolder, options.name)));
+    this.#sender = this.resources.use(
       new Sender({ client: options.client, name: options.name, pollNameServerInterval: 500 }),
     );
   }
@@ -133,17 +133,17 @@ export class Workload implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.pause();
-    await this.#resources.disposeAsync();
+    await this.resources.disposeAsync();
   }
 
   async #start(): Promise<void> {
-    const operator = this.#resources.use(createOperator(this.options.client));
+    const operator = this.resources.use(createOperator(this.options.client));
     await createTopics(operator, this.options);
     await this.startConsumers(operator);
     const ticking = atFixedRate(ticksPerSecond, async () =>
       this.#send(kindsOfTick(this.kinds, this.random, (this.pace * 1000) / ticksPerSecond)),
     );
-    this.#resources.defer(() => ticking.stop());
+    this.resources.defer(() => ticking.stop());
   }
 
   /** After this time, the first messages of a burst have reached the master but few are replicated. */
@@ -157,7 +157,7 @@ export class Workload implements AsyncDisposable {
   }
 
   protected async startConsumers(operator: Operator): Promise<void> {
-    const [{ client }, resources, { kinds, ledger }] = [this.options, this.#resources, this];
+    const [{ client }, { resources, kinds, ledger }] = [this.options, this];
     for (const kind of kinds) {
       const { topic, queues } = messageKinds[kind];
       const pace = {

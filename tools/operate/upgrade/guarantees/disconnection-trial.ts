@@ -23,7 +23,6 @@ import { type Site, type SiteMember, isRunning, roleModeOf } from '../../../lab/
 import { keptSettings } from '../../../lab/user-cluster/kept-settings.ts';
 import { withOwnTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
-import { bySettings } from '../../../lab/assertions/messages/message-evidence.ts';
 import { GroupCheck, watchedGroup } from '../../../lab/assertions/group/group-check.ts';
 import { assertNoViolations } from '../../../lab/run/violations.ts';
 import { compareReplicas } from '../../../lab/assertions/replication/replica-comparison.ts';
@@ -166,8 +165,7 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
   onProgress?.('reconnecting the old master, and counting the messages');
   // The rehearsal's verdict takes the violations of these readings from the history.
   await healEverything(trial).finally(() => trial.with(GroupCheck).timeline());
-  await trial.traffic.stopProducing();
-  const { lost, violations, overload } = await trial.with(LedgerCheck).checkAll(bySettings);
+  const { lost, violations, overload } = await trial.with(LedgerCheck).checkDelivered();
   if (overload !== undefined) throw overload;
   if (violations.length === 0) await compareReplicas(watchedGroup(trial), 'master disconnected');
   return {

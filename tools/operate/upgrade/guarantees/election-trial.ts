@@ -31,12 +31,10 @@ export async function runElectionTrial(
   const [earlier, killedMs] = [load.attempts.length, Date.now()];
   await Promise.all(masters.map((master) => processOf(master).kill()));
   await load.on();
-  for (const group of groups) {
-    const check = new TimelineCheck(() => watchedSiteGroup(site, group, load, deadlines), { sinceMs: killedMs });
-    await check.outlastFaults();
-    const [violation] = check.timeline();
-    if (violation !== undefined) throw new ConditionFailure(violation.summary ?? violation.text);
-  }
+  const checks = groups.map(
+    (group) => new TimelineCheck(() => watchedSiteGroup(site, group, load, deadlines), { sinceMs: killedMs }),
+  );
+  await assertProgress(checks);
   for (const group of groups)
     await until(
       `another replica of ${group} is master`,
@@ -64,6 +62,13 @@ export async function runElectionTrial(
   await load.off();
   await Promise.all(masters.map((master) => processOf(master).start()));
   await Promise.all(masters.map((master) => processOf(master).waitReady(deadlines.ready)));
+  await assertProgress(checks);
   for (const condition of ['online', 'aligned'] as const) await awaitCondition(condition, site, groups, profile);
   return elections;
+}
+
+async function assertProgress(checks: readonly TimelineCheck[]): Promise<void> {
+  await Promise.all(checks.map((check) => check.outlastFaults()));
+  const [violation] = checks.flatMap((check) => check.timeline());
+  if (violation !== undefined) throw new ConditionFailure(violation.summary ?? violation.text);
 }

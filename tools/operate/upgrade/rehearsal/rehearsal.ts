@@ -219,6 +219,7 @@ export class Rehearsal implements AsyncDisposable {
     const synchronous = synchronousGroups(site);
     const audit = new UpgradeAudit(site, plan, load, deadlines);
     await audit.begin();
+    await audit.awaitCopiedOffsets();
     const runner = await PlanRunner.prepare({
       site,
       plan,
@@ -252,7 +253,15 @@ export class Rehearsal implements AsyncDisposable {
     const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
     const hasAll = lostCount(messageCheck) === 0 && !messageCheck?.violations.some(isLoss);
     const trial = killed && { restart: killed.restart, electable: cases.flatMap((one) => one.groups) };
-    const context = { userSite: this.#userSite, runner, load, profile: readProfile(profile), onProgress, signal };
+    const context = {
+      userSite: this.#userSite,
+      runner,
+      load,
+      audit,
+      profile: readProfile(profile),
+      onProgress,
+      signal,
+    };
     const back = goesBack && hasAll ? await rehearseRollback(context, trial) : null;
     if (back?.result.failure === null) await audit.check();
     await traffic.disposeAsync();

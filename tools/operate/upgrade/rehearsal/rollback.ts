@@ -8,6 +8,7 @@ import type { PlanRunner } from '../../../lab/upgrade/plan-runner.ts';
 import { type Election, runElectionTrial } from '../guarantees/election-trial.ts';
 import type { UserSite } from '../site/user-site.ts';
 import type { RehearsalPhase } from './progress.ts';
+import type { UpgradeAudit } from '../../../lab/upgrade/upgrade-audit.ts';
 
 export interface RollbackResult {
   readonly ms: number;
@@ -23,6 +24,7 @@ interface RollbackContext {
   readonly userSite: UserSite;
   readonly runner: PlanRunner;
   readonly load: UpgradeLoad;
+  readonly audit: UpgradeAudit;
   readonly profile: Profile;
   readonly onProgress: (text: string, phase?: RehearsalPhase) => void;
   readonly signal: AbortSignal;
@@ -57,7 +59,7 @@ export async function rehearseRollback(
 }
 
 async function endTrial(
-  { userSite, load, profile, onProgress }: RollbackContext,
+  { userSite, load, audit, profile, onProgress }: RollbackContext,
   { restart, electable }: OpenTrial,
 ): Promise<Election[]> {
   await restart();
@@ -65,7 +67,10 @@ async function endTrial(
   onProgress('trial failover: killing the masters, and waiting for an election', 'elect');
   // Apache's brokers mix up their epochs if a master is replaced before it has written anything.
   await load.awaitFlow(electable, seedMessages);
-  return await runElectionTrial(userSite.site, load, electable, profile);
+  await audit.awaitCopiedOffsets();
+  const elections = await runElectionTrial(userSite.site, load, electable, profile);
+  await audit.check();
+  return elections;
 }
 
 async function rollBack({ userSite, runner, load, onProgress }: RollbackContext): Promise<RollbackResult> {

@@ -42,3 +42,5 @@ export function verdictOf(
     knownIssues: issues,
   };
 }
+
+export const replayExitCodes = { pass: 0, deviates: 0, fail: 1, inconclusive: 2 } as const;

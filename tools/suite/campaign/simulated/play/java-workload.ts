@@ -11,8 +11,10 @@ import { consumerGroupFor, type MessageKind, messageKinds } from '../../../../la
 import { popPace } from '../../../../lab/traffic/workload/pop-consumer.ts';
 import { Workload, type WorkloadOptions } from '../../../../lab/traffic/workload/workload.ts';
 import { subscriptionGroupDefaults } from '../../../../../tools/lab/assertions/metadata/copied-tables.ts';
+import { consumerGroupOf, startBackgroundConsumer } from '../../../../lab/traffic/background-consumer.ts';
 
 const pushGroup = consumerGroupFor('ordinary');
+const offsetReader = 'offsets';
 const compressedEvery = 9;
 /** A client that outwaits its broker's own timeouts sees responses that others miss. */
 const patientMs = 30_000;
@@ -117,9 +119,10 @@ export class JavaWorkload extends Workload {
         writeQueueNums: 1,
         perm: 6,
       });
-      for (const groupName of [pushGroup, popGroup])
+      for (const groupName of [pushGroup, popGroup, consumerGroupOf(offsetReader)])
         await operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName });
     }
+    await this.#startOffsetReader();
     simulation.tell({ do: 'connect', namesrv: client.namesrvAddrs[0]! });
     await delay(clientStartMs);
     const popTopic = messageKinds.pop.topic;
@@ -127,6 +130,22 @@ export class JavaWorkload extends Workload {
     simulation.tell({ do: 'consume', group: pushGroup, topics, failsEvery: hasRetries ? 2 * popPace.failsEvery : 0 });
     if (this.kinds.includes('pop'))
       simulation.tell({ do: 'consume', group: popGroup, topics: [popTopic], isPop: true, brokerName, ...popPace });
+  }
+
+  /** The Java client overwrites a new master's offsets before the lab can see them, so a slow consumer of the lab records its own. */
+  async #startOffsetReader(): Promise<void> {
+    const consumer = await startBackgroundConsumer({
+      client: this.options.client,
+      // Its deliveries would hide those that the Java client misses.
+      ledger: { ...this.ledger, delivered: () => undefined },
+      name: offsetReader,
+      topic: messageKinds[this.kinds.includes('ordered') ? 'ordered' : 'ordinary'].topic,
+      brokerId: 0,
+      commitInterval: 0,
+      pauseMs: 4_000,
+      pollNameServerInterval: 4_000,
+    });
+    this.resources.defer(() => consumer.stop());
   }
 
   #noteDelivery(event: SimulatorEvent<'delivered'>): void {

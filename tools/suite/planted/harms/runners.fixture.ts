@@ -1,0 +1,147 @@
+// The way of each runner from its history to its verdict and exit code.
+import { mkdirSync } from 'node:fs';
+import { progressOf } from '../../campaign/progress.ts';
+import { causeOf } from '../../campaign/cause.ts';
+import { verdictOf, replayExitCodes } from '../../campaign/simulated/verdict.ts';
+import { plan, sample } from '../../matrix/fixture/sample.ts';
+import { lineUpOf, reportOf, type CellStates } from '../../matrix/assemble.ts';
+import { CampaignJournal } from '../../campaign/journal.ts';
+import type { Harm } from './message-harms.fixture.ts';
+import type { HealthyRun } from './recordings.fixture.ts';
+import type { Matrix } from '../../matrix/result.ts';
+import type { PlannedLineUp } from '../../matrix/work.ts';
+import type { RehearsalResult } from '../../../operate/upgrade/rehearsal/rehearsal.ts';
+import type { ScenarioResult } from '../../report/types.ts';
+import { campaignExitCode } from '../../campaign/outcome.ts';
+import { detailsOfStep } from '../../report/failure-details.ts';
+import { exitCodeOf } from '../../conformance/exit-code.ts';
+import { failedSteps } from '../../report/decide.ts';
+import { fixtureReport } from '../../report/fixture/run.ts';
+import { judgeHistory } from '../../../lab/judge/judge.ts';
+import { judgeRehearsal } from '../../../operate/upgrade/rehearsal/history-verdict.ts';
+import { lastingCase } from './commands.fixture.ts';
+import { matrixExitCode, overallOf } from '../../matrix/summary.ts';
+import { referenceLineUp } from '../../matrix/line-up.ts';
+import { rehearsalOutcomeOf, rehearsalVerdictOf } from '../../../operate/upgrade/rehearsal/verdict.ts';
+import { scheduleOfCases } from '../../campaign/run-schedules.fixture.ts';
+import { violationsIn } from '../../../lab/judge/checks.ts';
+import { withMessageVerdict } from '../../report/message-verdict.ts';
+
+interface Outcome {
+  readonly verdict: string;
+  readonly exitCode: number;
+  /** The violated checks. */
+  readonly failed: readonly string[];
+}
+
+interface Runner {
+  /** A cell uses the first in which its harm can show. */
+  readonly recordings: readonly string[];
+  /** The index of the history that is harmed, and of its first harmed reading. */
+  readonly part?: (run: HealthyRun) => readonly [history: number, from: number];
+  /** @param scratch a folder that does not exist yet */
+  readonly conclude: (run: HealthyRun, scratch: string) => Outcome;
+}
+
+const table = {
+  scenario: { recordings: ['scenario'], conclude: ofConformance },
+  'matrix cell': { recordings: ['matrix'], conclude: ofMatrix },
+  rehearsal: { recordings: ['rehearsal'], conclude: ofRehearsal },
+  'trial election and rollback': {
+    recordings: ['rehearsal'],
+    // The workload is the last part of the check after the upgrade.
+    part: ({ histories: [own] }) => [0, own!.readings.findIndex(({ type }) => type === 'workload') + 1],
+    conclude: ofRehearsal,
+  },
+  'trial disconnection': { recordings: ['rehearsal'], part: () => [1, 0], conclude: ofRehearsal },
+  '--cluster': { recordings: ['cluster'], conclude: ofConformance },
+  '--program': { recordings: ['program', 'program-warehouse', 'program-invoices-swallows'], conclude: ofConformance },
+  // Only random schedules have retries.
+  search: { recordings: ['search', 'search-retries'], conclude: ofSearch },
+  'simulated search': { recordings: ['simulated'], conclude: ofSimulation },
+} satisfies Record<string, Runner>;
+export type RunnerName = keyof typeof table;
+export const runners: Readonly<Record<RunnerName, Runner>> = table;
+
+/** The run as it would be with a harm. Null if it has no reading in which the harm would show. */
+export function harmed({ part }: Runner, run: HealthyRun, harm: Harm): HealthyRun | null {
+  const [index, from] = part?.(run) ?? [0, 0];
+  const { acknowledged, readings } = run.histories[index]!;
+  const changed = harm(readings.slice(from));
+  return (
+    changed && {
+      ...run,
+      histories: run.histories.with(index, { acknowledged, readings: [...readings.slice(0, from), ...changed] }),
+    }
+  );
+}
+
+function judged({ result, histories: [history] }: HealthyRun): { scenario: ScenarioResult; failed: string[] } {
+  const scenario = withMessageVerdict(result!, history!);
+  return {
+    scenario,
+    failed: failedSteps(scenario.steps).flatMap((step) => violationsIn(detailsOfStep(step)).map(({ check }) => check)),
+  };
+}
+
+function ofConformance(run: HealthyRun): Outcome {
+  const { scenario, failed } = judged(run);
+  return { verdict: scenario.verdict, exitCode: exitCodeOf({ scenarios: [scenario] }), failed };
+}
+
+let emptyMatrix: { readonly matrix: Matrix; readonly planned: PlannedLineUp } | undefined;
+
+function ofMatrix(run: HealthyRun): Outcome {
+  const { scenario: result, failed } = judged(run);
+  const { matrix: empty, planned } = (emptyMatrix ??= { matrix: sample(), planned: plan(referenceLineUp) });
+  const own = { ...planned, work: planned.work.filter(({ cell }) => result.requirements.includes(cell.requirement)) };
+  const states: CellStates = new Map([[own.work[0]!.key, { source: 'played', tested: { result, folder: '.' } }]]);
+  const report = reportOf(own, states, { run: 'harms', seed: 1, feature: result.uri });
+  const matrix = { ...empty, lineUps: [lineUpOf(own, states, report, report, '.')] };
+  return { verdict: overallOf(matrix), exitCode: matrixExitCode(matrix), failed };
+}
+
+/** The steps, trials and rollback have reported nothing, so only the history can fail the rehearsal. */
+function ofRehearsal({ histories }: HealthyRun): Outcome {
+  const evidence = judgeRehearsal(histories);
+  const result: RehearsalResult = {
+    script: [],
+    masters: new Map(),
+    run: { outcome: 'completed', steps: [], harms: [], downtimes: [], refusedOnPurpose: 0 },
+    messageCheck: null,
+    ownLogs: [],
+    pending: [],
+    failover: { groups: [], skipped: [] },
+    wayBack: { ms: 1, failure: null, messageCheck: null },
+    evidence,
+  };
+  const outcome = rehearsalOutcomeOf(result);
+  const verdict = outcome === 'passed' ? 'pass' : outcome === 'failed' ? 'fail' : outcome;
+  return {
+    verdict,
+    exitCode: rehearsalVerdictOf(result).exitCode,
+    failed: evidence.violations.map(({ check }) => check),
+  };
+}
+
+function ofSearch(run: HealthyRun, scratch: string): Outcome {
+  const [{ scenario, failed }, journal, schedule] = [
+    judged(run),
+    new CampaignJournal(scratch),
+    scheduleOfCases([lastingCase]),
+  ];
+  const progress = { ...progressOf(schedule, scenario), startedMs: 0, endedMs: 0 };
+  const runs = [
+    { schedule, scenario, cause: causeOf(scenario), progress, report: fixtureReport([scenario]), runFolder: scratch },
+  ];
+  journal.noteNew(runs);
+  journal.add(runs);
+  return { verdict: journal.entries[0]!.verdict, exitCode: campaignExitCode(journal), failed };
+}
+
+function ofSimulation({ histories: [history] }: HealthyRun, folder: string): Outcome {
+  mkdirSync(folder);
+  const violations = judgeHistory(history!).findings.map(({ violation }) => violation);
+  const { verdict } = verdictOf({ violations, folder }, []);
+  return { verdict, exitCode: replayExitCodes[verdict], failed: violations.map(({ check }) => check) };
+}
