@@ -92,8 +92,8 @@ export const {
   schema: failoverSchema,
 } = recordFile(failover, path.join(projectRoot, 'matrix/failovers.ndjson'));
 
-/** Earlier power losses discarded queue entries that Linux would have written back, and spared the epoch file. */
-const powerLossModelSinceMs = Date.parse('2027-01-01T04:38:48Z');
+/** Earlier power losses closed the server's connections, and so caused an election at once. */
+const powerLossModelSinceMs = Date.parse('2027-01-02T13:14:00Z');
 
 /** Whether the lab still injects the fault as it did for this record. Tables and advice count only such records. */
 export const hasCurrentFault = ({ failure, started }: Failover): boolean =>

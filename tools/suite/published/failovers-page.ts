@@ -66,8 +66,8 @@ messages and replicas. After a failed check, a new cluster takes over, and the e
 
 - Most recorded events did not compare the queues of the producers that measure the stop, so one can reveal a loss that an earlier one caused.
 - Log files are small, which makes ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')} far likelier.
-- The tables omit the power losses recorded in 2026, which discarded queue entries that Linux would have written back after 30 s, and spared the epoch file.
-- A power loss closes the master's connections, so it stops writes no longer than a kill. A real one is silent, like a disconnection.
+- The tables omit power losses of a superseded model, which closed the master's connections and so caused an election at once. Those of 2026 also discarded
+  queue entries that Linux would have written back, and spared the epoch file.
 - The lab's network proxies accept connections during a partition, which prolongs the stall of three replicas.
 - The workload has open transactions, so a former master of a stock release ${causeLink('transaction-check-blocks-demotion', 'takes a minute to become a slave')}.
 - On "new clusters", each event had a lightly loaded cluster of its own, without typed topics or the timer setting. Those count for the advice, and are
