@@ -61,7 +61,7 @@ test('a violation is written as a runnable scenario and a bug report, with secre
     'See?\n\nNo acknowledged message is lost.\n',
     'Instead?\n\n2 messages of @<!-- -->somebody in \\<b\\> are lost.\n\n````\n',
     '| 0.00 | `controller-0: master broker-a-0, epoch 1` |',
-    '| 0.25 | `broker-a-0 loses power: it is killed, and unflushed data is lost` |',
+    '| 0.25 | `broker-a-0 loses power: it falls silent without closing its connections, and unflushed data is lost` |',
     '| 0.50 | `broker-a-0: SIGKILL` |',
     '| 1.25 | `controller-0: master broker-a-1, epoch 2` |',
     '| 2.00 | `over: drop everything: broker-a-0 to broker-a-1` |',

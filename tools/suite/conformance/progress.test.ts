@@ -118,5 +118,5 @@ test('a status line in a log stays short, however many scenarios run', () => {
 test("an estimate for Apache's server does not use a faster server's recording", () => {
   const planned = [{ id: 'master-replaced/killed', uri: 'a', line: 1, name: 'n', seconds: 2 }];
   assert.ok(expectedOn(planned, 'tuned')[0]!.seconds > 10);
-  assert.equal(expectedOn(planned, 'tuned', 150)[0]!.seconds, { secondsEach: 150 });
+  assert.equal(expectedOn(planned, 'tuned', { secondsEach: 150 })[0]!.seconds, 150);
 });

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { isSafetyViolation } from '../../judge/checks.ts';
+import { HistoryRecorder } from '../../run/history-recorder.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { conflictingControllers, divergentControllers } from './controller-logs.ts';
 import { firstDifference, type RaftEntry, readRaftLog } from './raft-logs.ts';
@@ -60,7 +61,14 @@ function trialWith(root: string, ...logs: readonly string[]): Trial {
   });
   const configOf = ({ name }: { name: string }) => ({ controllerStorePath: path.join(root, name) });
   const cluster = { links: [], running: () => controllers, configOf };
-  return { cluster, controllers, wiped: new Set(), within: () => ({ deadlineMs: 10_000 }) } as unknown as Trial;
+  const history = new HistoryRecorder(root);
+  return {
+    cluster,
+    controllers,
+    history,
+    wiped: new Set(),
+    within: () => ({ deadlineMs: 10_000 }),
+  } as unknown as Trial;
 }
 
 test('different committed entries are a safety violation, unless a controller has lost its data', async () => {

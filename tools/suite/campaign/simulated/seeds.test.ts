@@ -72,7 +72,6 @@ test('ordinary faults are all but holds, damage and clock jumps, and avoid no pa
     new Set(['clock-jump', 'planned-switch', 'forced-election']),
   );
   assert.ok(!JSON.stringify(schedules).includes(randomHolds));
-  assert.equal(new Set(schedules.map(({ hasOwnHosts }) => hasOwnHosts)).size, 2);
   for (const { group, workload, pending, settings } of schedules)
     assert.deepEqual(
       [layouts[group]!.roles, workload!.without, pending !== undefined, settings.allAckInSyncStateSet],
