@@ -90,7 +90,9 @@ test('accounts keep no cluster on an old release, because the upgrade migrates t
   for (const from of ['4.5.2', '4.9.7', '5.3.3'])
     assert.match(
       await printed('releases', caseNamed('stay-on-an-old-release'), '--from', from),
-      /^You can rehearse a move to 5\.5\.1\. .* Change Move the accounts to users and rules/,
+      from === '5.3.3'
+        ? /^You can rehearse a move to 5\.5\.1\. .* Change Every client has access today.*: move the accounts now/
+        : /^You can rehearse a move to 5\.5\.1\. .* Change Move the accounts to users and rules/,
     );
 });
 

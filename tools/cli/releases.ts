@@ -71,7 +71,7 @@ function releases(
           ]
         : [renderReleases(advice, columns, assumed)]),
       ...folderHostsLines(cluster.files),
-      ...(all || advice.isFromUnknown ? ['', renderHazards(advice.releases, columns)] : []),
+      ...(all || advice.isFromUnknown ? ['', renderHazards(hazardsOf(advice.releases), columns)] : []),
       ...(all && !advice.isFromUnknown ? ['', renderRanking(advice, columns)] : []),
     ].join('\n'),
   );

@@ -53,7 +53,7 @@ function legend(releases: readonly ReleaseHits[], from: string): string {
   };
   return [
     ...(releases.some(({ version }) => version === from) ? ['* your release.'] : []),
-    'The leftmost column that differs decides.',
+    'The leftmost column that differs decides the order.',
     ...shownCriteria(releases).flatMap((name) => (name in meanings ? `${headingOf(name)}: ${meanings[name]}.` : [])),
   ].join(' ');
 }

@@ -2,8 +2,7 @@
 import { wrap } from '../../../base/text/wrap.ts';
 import { answerText, cautionTexts, changeTexts, dataTexts } from '../releases/advice-text.ts';
 import type { Advice } from '../releases/advice.ts';
-import { hazardsOf } from '../releases/hazards.ts';
-import type { ReleaseHits } from '../releases/release-hits.ts';
+import { dataHazardsOf, type Hazard, hazardsOf } from '../releases/hazards.ts';
 
 const labelWidth = 9;
 
@@ -13,21 +12,23 @@ const labelWidth = 9;
  */
 export function renderReleases(advice: Advice, columns: number, assumed: readonly string[] = []): string {
   const { best, releases } = advice;
+  // The row "Change" states open access where it asks to move the accounts.
+  const shownOf = best.migrations.includes('accounts') ? dataHazardsOf : hazardsOf;
   return [
     wrap(answerText(advice), columns, ''),
     ...row('Assumed', assumed, columns),
     ...row('Change', [...dataTexts(advice), ...changeTexts(best)], columns),
     ...row('Caution', cautionTexts(advice), columns),
-    '',
-    renderHazards([best.current, best, releases[0]!], columns),
+    renderHazards(shownOf([best.current, best, releases[0]!]), columns, best.current.version),
     '--all lists every release and issue.',
   ].join('\n');
 }
 
-export function renderHazards(releases: readonly ReleaseHits['current'][], columns: number): string {
-  return hazardsOf(releases)
+export function renderHazards(hazards: readonly Hazard[], columns: number, running?: string): string {
+  const named = (version: string) => (version === running ? `${version} (yours)` : version);
+  return hazards
     .flatMap(({ versions, text, remedy }) =>
-      row('Hazard', [`${versions.join(', ')}:`, text], columns).concat(row('Remedy', [remedy], columns)),
+      row('Hazard', [`${versions.map(named).join(', ')}:`, text], columns).concat(row('Remedy', [remedy], columns)),
     )
     .join('\n');
 }

@@ -28,8 +28,24 @@ test('the answer gives the hazard and remedy of the running release and of the m
   const text = screenOf(new Deployment(pair({})), '5.3.3');
   assert.match(
     text,
-    /^Hazard +5\.3\.3: .*message type.*\nRemedy +Compare.*\nHazard +5\.5\.1: .*last slave.*\nRemedy .*resend/m,
+    /^Hazard +5\.3\.3 \(yours\): .*message type.*\nRemedy +Compare.*\nHazard +5\.5\.1: .*last slave.*\nRemedy .*resend/m,
   );
+});
+
+test('open access does not hide the hazard to the data', () => {
+  const cluster = new Deployment([0, 1].map((i) => broker(i, { aclEnable: true }, {})));
+  assert.match(
+    screenOf(cluster, '5.3.3'),
+    /^Change +Every client has access today[^]*^Hazard +5\.3\.3 .*message type/m,
+  );
+  assert.match(screenOf(cluster, '5.5.1'), /^Change +Every client has access today[^]*^Hazard +5\.5\.1 .*last slave/m);
+  assert.doesNotMatch(screenOf(cluster, '5.3.1'), /access today/);
+});
+
+test('the hazard of 5.3.1 is an observed one, and its remedy leads to no release that loses topics', () => {
+  const text = screenOf(new Deployment(pair({})), '5.3.1');
+  assert.match(text, /^Hazard +5\.3\.1 \(yours\): After a power loss/m);
+  assert.doesNotMatch(text, /^Remedy.*5\.3\.[234]/m);
 });
 
 test('with or without a Proxy, no starting point leads to a downgrade, or to a release that loses topics', () => {

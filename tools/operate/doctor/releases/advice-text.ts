@@ -6,6 +6,7 @@ import { hasLastingHarm, type KnownIssue } from '../../../model/known-issues/kno
 import { usageWarning } from '../../../model/known-issues/usages.ts';
 import { type Advice, adviceOn } from './advice.ts';
 import { releasesCommand } from './better-release.ts';
+import { openAccessOf } from './hazards.ts';
 import { hitsWithSlaves } from './known-issues.ts';
 import {
   bySeverity,
@@ -75,9 +76,12 @@ export function dataTexts({ dataKeys, best: { version }, from }: Advice): string
   );
 }
 
-export function changeTexts({ settings, migrations }: ReleaseHits): string[] {
+export function changeTexts({ settings, migrations, current }: ReleaseHits): string[] {
   const texts: Record<Migration, string> = {
-    accounts: t`Move the accounts to users and rules: aclEnable no longer protects.`,
+    accounts:
+      openAccessOf(current) === undefined
+        ? t`Move the accounts to users and rules in the upgrade, which disables aclEnable.`
+        : t`Every client has access today, despite aclEnable: move the accounts now (docs/rehearse.md).`,
     'synchronous-master': t`Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.`,
   };
   const set = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);

@@ -132,5 +132,8 @@ test('a grave issue that only a downgrade avoids is stated, and no move is advis
 });
 
 test('the answer names a grave issue of the running release', () => {
-  assert.match(screenOf(new Deployment(dledgerGroup()), '5.2.0'), /^Hazard +5\.2\.0: .* truncated consume queues/m);
+  assert.match(
+    screenOf(new Deployment(dledgerGroup()), '5.2.0'),
+    /^Hazard +5\.2\.0 \(yours\): .* truncated consume queues/m,
+  );
 });

@@ -12,13 +12,23 @@ export interface Hazard {
   readonly remedy: string;
 }
 
-export function hazardsOf(releases: readonly ReleaseHits['current'][]): Hazard[] {
-  return [...Map.groupBy(releases, mainIssueOf)].flatMap(([issue, same]) => {
+type Release = ReleaseHits['current'];
+
+export const hazardsOf = (releases: readonly Release[]): Hazard[] => [
+  ...hazardsBy(releases, openAccessOf),
+  ...dataHazardsOf(releases),
+];
+
+export const dataHazardsOf = (releases: readonly Release[]): Hazard[] => hazardsBy(releases, mainIssueOf);
+
+function hazardsBy(releases: readonly Release[], issueOf: (release: Release) => KnownIssue | undefined): Hazard[] {
+  return [...Map.groupBy(releases, issueOf)].flatMap(([issue, same]) => {
     if (issue === undefined) return [];
     const workaround =
       workaroundText(issue) ??
-      `No workaround is known${issue.harm === 'lost' ? ': keep a way to resend messages' : ''}.`;
-    const remedy = issue.fixed === null ? workaround : `${workaround} Fixed in ${issue.fixed}.`;
+      `No workaround is known${issue.harm === 'lost' ? ': be ready to resend messages, and to get duplicates' : ''}.`;
+    // The first release with the fix is not named, because it can have a worse hazard.
+    const remedy = issue.fixed === null ? workaround : `${workaround} The newest release has the fix.`;
     return {
       versions: [...new Set(same.map(({ version }) => version))],
       id: issue.id,
@@ -28,9 +38,18 @@ export function hazardsOf(releases: readonly ReleaseHits['current'][]): Hazard[]
   });
 }
 
-/** Within the worst class, the latest regression that has a fix comes first, because it sets this release apart. */
-function mainIssueOf(release: ReleaseHits['current']): KnownIssue | undefined {
-  const issues = remainingIssues(release);
-  const fixed = issues.filter((issue) => issue.fixed !== null && classOf(issue) === classOf(issues[0]!));
-  return fixed.toSorted((a, b) => minVersion(b.affected)!.compare(minVersion(a.affected)!))[0] ?? issues[0];
+/** The issue by which a server admits everybody. It is listed apart, because it ranks first and would hide the threats to the data. */
+export const openAccessOf = (release: Release): KnownIssue | undefined =>
+  remainingIssues(release).find(({ always, harm }) => always === true && harm === 'exposed');
+
+/**
+ * Within the worst class, the latest regression that has a fix comes first, because it sets this release apart.
+ * One that a scenario reproduces precedes the others.
+ */
+function mainIssueOf(release: Release): KnownIssue | undefined {
+  const issues = remainingIssues(release).filter((issue) => issue !== openAccessOf(release));
+  const fixed = issues
+    .filter((issue) => issue.fixed !== null && classOf(issue) === classOf(issues[0]!))
+    .toSorted((a, b) => minVersion(b.affected)!.compare(minVersion(a.affected)!));
+  return fixed.find(({ proof }) => proof !== undefined) ?? fixed[0] ?? issues[0];
 }
