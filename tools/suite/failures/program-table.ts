@@ -9,12 +9,14 @@ import {
   type ProgramResult,
 } from '../../lab/judge/program/result.ts';
 import { detailsOf } from '../report/failure-details.ts';
+import { type Check, isLoss } from '../../lab/judge/checks.ts';
 import type { ScenarioResult, TableView, Verdict } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';
 import { acknowledgedIn, coverageNotes, harmlessOutcome } from './program-coverage.ts';
 import { type Finding, messageFindings, outageFindings, unknown } from './program-findings.ts';
 import { knownIssueRemarks } from './rows.ts';
 import { withRemarks } from './view.ts';
+import { checkDescriptions } from '../report/text/check-descriptions.ts';
 
 export interface ProgramRow {
   readonly failure: string;
@@ -42,8 +44,14 @@ export function programRowOf(
   scenario: ScenarioResult | undefined,
   result: ProgramResult | null,
 ): ProgramRow {
+  const ofServer = [...new Map(scenario?.broken.map((one) => [one.check, one])).values()].flatMap(serverFinding);
   const found = [
-    ...(result?.messages === undefined ? [unfinished(scenario)] : messageFindings(result.messages, scenario!)),
+    ...ofServer,
+    ...(result?.messages === undefined
+      ? ofServer.length > 0
+        ? []
+        : [unfinished(scenario)]
+      : messageFindings(result.messages, scenario!)),
     ...(result === null ? [] : outageFindings(result, scenario!)),
   ].filter(([applies]) => applies);
   return {
@@ -53,6 +61,25 @@ export function programRowOf(
     findings: found.flatMap(([, clause]) => clause ?? []),
     remedies: [...found.map(([, , remedy]) => remedy), ...knownIssueRemarks(scenario)],
   };
+}
+
+/** Besides losses, the checks whose violations `messageFindings` and `outageFindings` describe. */
+const ofMessages: ReadonlySet<string> = new Set<Check>([
+  'contents',
+  'one-value-per-place',
+  'consumed-in-order',
+  'timer-not-early',
+  'rolled-back-never',
+  'recalled-never',
+  'program-duplicates',
+  'program-outage',
+]);
+
+/** The table is all that `--program` prints, so it must also name a violation that no column shows. */
+function serverFinding({ check, summary, text }: ScenarioResult['broken'][number]): Finding[] {
+  if (ofMessages.has(check) || isLoss({ check }) || !(check in checkDescriptions)) return [];
+  const [, symptom] = checkDescriptions[check as Check];
+  return [[true, symptom, `The server failed the check ${check}: ${oneLine(summary ?? text)}.`]];
 }
 
 function unfinished(scenario: ScenarioResult | undefined): Finding {

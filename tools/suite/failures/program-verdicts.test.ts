@@ -212,3 +212,11 @@ test('settings that allow a loss in a failover do not excuse the retries that th
   });
   assert.deepEqual([verdict[0], account.lost > 0], [1, true]);
 });
+
+test('the row names a fault of the server that no column shows', async () => {
+  const { row } = await replayed('none', (evidence) => ({
+    ...evidence,
+    log: [...evidence.log, { ...evidence.log[0]!, key: '' }],
+  }));
+  assert.deepEqual([row.verdict, row.findings], ['fail', ['a consumer gets messages that were never sent']]);
+});

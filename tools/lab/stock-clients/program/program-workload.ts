@@ -39,6 +39,7 @@ import {
 import { judgeOutages } from '../../judge/program/outages.ts';
 import { judgeProgram, programAttempts } from '../../judge/program/program-verdict.ts';
 import type { Activity } from '../../traffic/activity.ts';
+import { GroupCheck } from '../../assertions/group/group-check.ts';
 
 /** The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned queues. */
 const [connectMs, startMs, consumerStartMs] = [120_000, 60_000, 45_000];
@@ -109,6 +110,9 @@ export class ProgramWorkload implements AsyncDisposable {
   async measure(): Promise<void> {
     const [trial, { tap, history }, faultMs] = [this.#trial, this.#program, this.#failedMs];
     const noticedMs = Date.now() + noticedAfterMs(trial);
+    // The group is judged first, so that a program is not blamed for giving up on one that never fails over.
+    await trial.with(GroupCheck).outlastFaults();
+    assertNoViolations(trial.with(GroupCheck).timelineSoFar(), trial.options.evidenceFolder);
     const look = () => {
       const watch = { faultMs, noticedMs, endMs: Date.now(), master: this.#master };
       const [traffic, processedMs] = [tap.traffic(), Array.from(history.processed.values(), ([firstMs]) => firstMs!)];
