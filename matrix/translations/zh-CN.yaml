@@ -49,6 +49,10 @@
   "不带 --no-failover 和 --no-way-back 重新演练，直到每个步骤和试验都有结果。超时较短的 --profile 可能使试验没有结果。"
 "Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.":
   "选举试验后写入没有恢复。请确认剩余副本满足 minInSyncReplicas 和 inSyncReplicas，查看服务端日志，然后重新演练。"
+"Prepare for each known issue that failed a check, and for any loss in the trial failover.":
+  "为导致检查失败的每个已知问题，以及主备切换试验中的消息丢失做好准备。"
+"A check failed through the known issue {0}.":
+  "已知问题 {0} 导致一项检查失败。"
 "Settle the open decisions.":
   "处理完待决事项。"
 "Apply the workarounds for the known issues that this upgrade adds, or accept those risks.":

@@ -12,7 +12,7 @@ import { benchFailover } from '../suite/bench/failover-bench.ts';
 import { benchGrowth } from '../suite/bench/growth-bench.ts';
 import { benchSend } from '../suite/bench/send-bench.ts';
 
-const targetForms = 'reference, apache:latest, apache:5.3.3 …';
+const targetForms = 'reference, apache:latest, apache:5.5.1 …';
 
 const program = createProgram('bench').description(
   'Measures throughput, start-up time and failover time, to compare releases.',

@@ -65,7 +65,7 @@ export const program = createProgram('conformance')
   ])
   .option(
     '--target <list>',
-    "what to test: reference (Switchlab's own server), apache:latest, apache:5.3.3,apache:4.9.7, dist:<folder> or a target file",
+    "what to test: reference (Switchlab's own server), apache:latest, apache:5.5.1,apache:4.9.7, dist:<folder> or a target file",
     'reference',
   )
   .option(

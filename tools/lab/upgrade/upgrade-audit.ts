@@ -95,9 +95,9 @@ export class UpgradeAudit {
     this.#note(readings.flatMap((reading) => this.#history.record(reading).violations));
   }
 
-  /** The violations that no known issue of the two releases explains. */
+  /** The violations that no known issue of the two releases explains. `onIssue` gets the issues of the others. */
   unexplained(violations: readonly Violation[]): Violation[] {
-    return this.#known.unexplained(violations);
+    return this.#known.sift(violations);
   }
 
   /** A plan stops writes on purpose, and its runner requires that they resume, so progress is not judged here. */

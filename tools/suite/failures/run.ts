@@ -119,7 +119,7 @@ export async function prepareFailureRun(
       ? `Timeouts were shortened by --profile ${profile.name}, so your cluster takes longer.`
       : `Times were measured with ${input === null ? "RocketMQ's default" : 'your own'} timeouts.`;
   const caveat = isOwnServer
-    ? "This server lacks the bugs of Apache's releases. Name your release with --target, such as --target 5.3.3."
+    ? "This server lacks the bugs of Apache's releases. Name your release with --target, such as --target 5.5.1."
     : undefined;
   write(
     planFile,

@@ -32,6 +32,13 @@ test('the answer gives the hazard and remedy of the running release and of the m
   );
 });
 
+test('SYNC_FLUSH is advised to brokers in controller mode that lack it', () => {
+  const screenWith = (flushDiskType: string) =>
+    screenOf(new Deployment([0, 1].map((i) => broker(i, { flushDiskType }, {}))), '5.5.1');
+  assert.match(screenWith('ASYNC_FLUSH'), /^Change .*flushDiskType = SYNC_FLUSH/m);
+  assert.doesNotMatch(screenWith('SYNC_FLUSH'), /flushDiskType/);
+});
+
 test('open access does not hide the hazard to the data', () => {
   const cluster = new Deployment([0, 1].map((i) => broker(i, { aclEnable: true }, {})));
   assert.match(

@@ -61,13 +61,13 @@ function nextMoveText({
   controllerMode,
   planGaps,
 }: Advice): string {
+  if (version === from && !isFromUnknown && !hasOlderServers && controllerMode !== 'entered')
+    return t`No move from ${version} is advised.`;
   // Missing controllers take only an option of `rehearse`.
   if (planGaps.some((gap) => gap !== 'controllers' && gap !== 'controller files'))
     return t`No plan takes these files to ${version} yet.`;
   if (controllerMode === 'entered') return t`You can rehearse controller mode on ${version}.`;
-  return version === from && !isFromUnknown && !hasOlderServers
-    ? t`No move from ${version} is advised.`
-    : t`You can rehearse a move to ${version}.`;
+  return t`You can rehearse a move to ${version}.`;
 }
 
 export function dataTexts({ dataKeys, best: { version }, from }: Advice): string[] {
@@ -76,7 +76,7 @@ export function dataTexts({ dataKeys, best: { version }, from }: Advice): string
   );
 }
 
-export function changeTexts({ settings, migrations, current }: ReleaseHits): string[] {
+export function changeTexts({ settings, migrations, current, lacksSyncFlush }: ReleaseHits): string[] {
   const texts: Record<Migration, string> = {
     accounts:
       openAccessOf(current) === undefined
@@ -84,7 +84,8 @@ export function changeTexts({ settings, migrations, current }: ReleaseHits): str
         : t`Every client has access today, despite aclEnable: move the accounts now (docs/rehearse.md).`,
     'synchronous-master': t`Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.`,
   };
-  const set = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);
+  const advised = { ...settings, ...(lacksSyncFlush === true && { flushDiskType: 'SYNC_FLUSH' }) };
+  const set = Object.entries(advised).map(([key, value]) => `${key} = ${value}`);
   return [...migrations.map((name) => texts[name]), ...(set.length === 0 ? [] : [t`Set ${set.join(t` and `)}.`])];
 }
 

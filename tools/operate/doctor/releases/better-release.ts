@@ -67,7 +67,8 @@ function hitsOfReleases(
       settings.allAckInSyncStateSet === true
         ? issueHitsOf(configured(read, read.controllerModeBrokers, { allAckInSyncStateSet: true }))
         : found;
-    return [{ version, hits, settings, layout, current, migrations }];
+    const lacksSyncFlush = read.controllerModeBrokers.some((one) => one.text('flushDiskType') !== 'SYNC_FLUSH');
+    return [{ version, hits, settings, layout, current, migrations, lacksSyncFlush }];
   });
 }
 

@@ -14,7 +14,7 @@ const clean = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: 
 test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ahead', () => {
   assert.equal(conclusionOf(clean, 'passed').kind, 'go ahead');
   assert.equal(conclusionOf(clean, 'failed').kind, 'do not');
-  for (const outcome of ['not run', 'unfinished', 'stalled', 'lossy'] as const)
+  for (const outcome of ['not run', 'unfinished', 'stalled', 'deviates', 'lossy'] as const)
     assert.equal(conclusionOf(clean, outcome).kind, 'after changes', outcome);
   for (const open of ['dangers', 'risks', 'fixFirst', 'decisions'])
     assert.equal(conclusionOf({ ...clean, [open]: ['one'] }, 'passed').kind, 'after changes', open);

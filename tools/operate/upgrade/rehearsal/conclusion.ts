@@ -9,8 +9,11 @@ export interface Conclusion {
   readonly changes: readonly string[];
 }
 
-/** With `stalled` and `lossy`, the steps passed, but in a trial after them a new master accepted no writes, or messages were lost. */
-export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'stalled' | 'lossy' | 'passed';
+/**
+ * With `stalled` and `lossy`, the steps passed, but in a trial after them a new master accepted no writes, or messages were lost.
+ * With `deviates`, a check failed through a known issue.
+ */
+export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'stalled' | 'deviates' | 'lossy' | 'passed';
 
 type Facts = Pick<
   Assessment,
@@ -31,6 +34,8 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
     outcome === 'lossy' &&
       !settlement.acceptsTrialLoss &&
       t`Prevent the loss that the trial failover showed, or accept it.`,
+    outcome === 'deviates' &&
+      t`Prepare for each known issue that failed a check, and for any loss in the trial failover.`,
     outcome === 'stalled' &&
       t`Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.`,
     outcome === 'unfinished' &&

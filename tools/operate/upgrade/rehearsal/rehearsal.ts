@@ -87,6 +87,8 @@ export interface RehearsalResult {
   /** Null if no rollback was requested, or none was possible. */
   readonly wayBack: RollbackResult | null;
   readonly evidence?: RehearsalEvidence;
+  /** The ids of the known issues that explain violations, which `evidence` then lacks. */
+  readonly shownIssues?: readonly string[];
 }
 
 const messagesPerSecond = 100;
@@ -217,7 +219,8 @@ export class Rehearsal implements AsyncDisposable {
     onProgress('sending and consuming');
     await this.#comesUp(() => load.awaitFlow(groups, seedMessages));
     const synchronous = synchronousGroups(site);
-    const audit = new UpgradeAudit(site, plan, load, deadlines);
+    const shownIssues: string[] = [];
+    const audit = new UpgradeAudit(site, plan, load, deadlines, ({ id }) => shownIssues.push(id));
     await audit.begin();
     await audit.awaitCopiedOffsets();
     const runner = await PlanRunner.prepare({
@@ -284,6 +287,7 @@ export class Rehearsal implements AsyncDisposable {
       },
       wayBack: back?.result ?? null,
       evidence: { ...evidence, violations },
+      shownIssues,
     };
   }
 

@@ -31,6 +31,15 @@ test('a named release is assessed for its known issues', async () => {
   assert.match(migration.advice!, /^Do not upgrade to 5\.5\.0 .*consumer offsets.* on 5\.5\.1/);
 });
 
+test('a release is also assessed if only the mode changes', async () => {
+  const [servers, plan] = [sampleServers(['production-4.9', ...sampleControllers]), 'cluster-to-controller-mode'];
+  const release = withoutLaunching(parseOneTarget('5.3.3'));
+  const files = await planForServers(servers, plan, release, release);
+  const { advice, isAdvisedAgainst } = releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, []);
+  assert.match(advice!, /message type/);
+  assert.equal(isAdvisedAgainst, true);
+});
+
 test('a group in controller mode that does not wait for its slaves is told the option that makes it wait', async () => {
   const adviceWith = async (allAck: boolean) => {
     const texts = globSync(`${projectRoot}/configs/samples/production/*.conf`).map((file) => [

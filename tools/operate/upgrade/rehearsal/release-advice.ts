@@ -10,7 +10,7 @@ import { isReleaseAssumed } from '../site/running-release.ts';
 import { type OwnServerNotice, ownServerNoticeOf } from './own-server.ts';
 
 export interface ReleaseAdvice {
-  /** Advice on which release to upgrade to; null if the release is unchanged or unknown. */
+  /** Advice on which release to upgrade to; null if the release is unknown, or if release and mode stay the same. */
   readonly advice: string | null;
   /** True if the advice is not to upgrade to the release that the user named. */
   readonly isAdvisedAgainst?: boolean;
@@ -30,9 +30,11 @@ export function releaseAdviceFor(
 ): ReleaseAdvice {
   const { plan, from, to } = upgrade;
   const ownServer = ownServerNoticeOf(from, to, argv);
-  if (to.rocketmq === null || from.rocketmq === to.rocketmq)
-    return { advice: null, isAdvisedAgainst: false, ownServer };
   const { before, after } = comparedDeploymentsOf(files);
+  // Automatic failovers can trigger a release's issues that fixed roles never met.
+  const entersMode = after.controllerModeBrokers.length > 0 && before.controllerModeBrokers.length === 0;
+  if (to.rocketmq === null || (from.rocketmq === to.rocketmq && (to.isReference || !entersMode)))
+    return { advice: null, isAdvisedAgainst: false, ownServer };
   const found = adviceFor(before, from.rocketmq ?? to.rocketmq, after);
   const advice = found && { ...found, isFromUnknown: from.rocketmq === null };
   const noticeFor = ({ best: { version } }: Advice) => {

@@ -249,6 +249,12 @@ test('a rehearsal passes only if every trial has a result, and writes resumed af
   assert.equal(outcomeOf({ groups: [{ ...frozen, sent: 0 }] }), 'unfinished');
 });
 
+test('a violation that a known issue explains is named, and is no pass', () => {
+  const result = { ...whole, shownIssues: ['slaves-recreate-all-topics'] };
+  assert.equal(rehearsalOutcomeOf(result), 'deviates');
+  assert.match(rehearsalVerdictOf(result).lines.at(-1)!, /known issue slaves-recreate-all-topics/);
+});
+
 test('a rehearsal without the trials, or without a rollback that is possible, is unfinished', () => {
   assert.equal(rehearsalOutcomeOf({ ...whole, failover: null }), 'unfinished');
   assert.equal(rehearsalOutcomeOf({ ...whole, wayBack: null }), 'unfinished');

@@ -87,6 +87,7 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     ...pending.map((kept) => pendingLine(kept, startsEmpty.has(kept.group))),
     ...conversionsIn(run),
     ...broken.map(({ check, text }) => t`Failed check ${check}: ${text}`),
+    ...(result.shownIssues ?? []).map((id) => t`A check failed through the known issue ${id}.`),
   ];
   const isGood = run.outcome === 'completed' && run.harms.length + losses.length + weakened.length === 0;
   if (!isGood || run.downtimes.some(({ ended }) => !ended) || (wayBack?.failure ?? null) !== null)
@@ -122,6 +123,7 @@ export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
     isStopped || failover === null || (wayBack === null && script.every(({ noReturn }) => noReturn === null));
   if (isPartial || exitCode === 2 || trials.some(({ lost }) => lost === null) || frozen.some(({ sent }) => sent === 0))
     return 'unfinished';
+  if ((result.shownIssues ?? []).length > 0) return 'deviates';
   return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
 }
 

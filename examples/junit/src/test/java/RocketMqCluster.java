@@ -28,7 +28,7 @@ public final class RocketMqCluster implements BeforeAllCallback, AfterAllCallbac
   private volatile String name;
   private String namesrvAddr;
 
-  /** @param options options for {@code cluster up}, such as {@code "--target", "apache:5.3.3"} */
+  /** @param options options for {@code cluster up}, such as {@code "--target", "apache:5.5.1"} */
   public RocketMqCluster(String... options) {
     this.options = Arrays.asList(options);
   }
