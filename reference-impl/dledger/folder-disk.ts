@@ -25,7 +25,7 @@ function openSegments(files: OpenFiles, folder: string, segmentSize: number): Se
   makeFolderDurably(files.disk, folder);
   const segments = new Segments({ files, folders: [folder], segmentSize, ignoresOthers: true });
   // A killed process may have left entries only in the page cache. Sync them before they are treated as durable.
-  segments.last?.file.sync();
+  for (const { file } of segments.all) file.sync();
   files.disk.syncDirectory(folder);
   return segments;
 }

@@ -10,12 +10,18 @@ const defectSchedulesMax = 1000;
  * following seeds, and prints the one to store here.
  */
 const firstSeeds: Partial<Record<ReplicaDefectName, number>> = {
-  ACKNOWLEDGES_EARLY: 14,
-  ACKNOWLEDGES_FOR_FORMER_ROLE: 91,
-  KEEPS_TAIL: 14,
-  JOINS_BEFORE_CAUGHT_UP: 7,
-  SHRINKS_ALONE: 91,
-  SKIPS_SLOTS: 371,
+  ACKNOWLEDGES_FOR_FORMER_ROLE: 13,
+  KEEPS_TAIL: 13,
+  SHRINKS_ALONE: 70,
+  DELIVERS_AGAIN: 11,
+  SKIPS_SLOTS: 31,
+  ACKNOWLEDGES_EARLY: 2,
+  DELIVERS_EARLY: 2,
+  SHOWS_HALF_MESSAGES: 2,
+  NEVER_ASKS_PRODUCERS: 2,
+  FORGETS_DECISIONS: 2,
+  FORGETS_CHECK_POINTS: 2,
+  FORGETS_ACKNOWLEDGEMENTS: 2,
 };
 
 /** For each planted defect, the invariants that it may violate first. */

@@ -203,7 +203,7 @@ class Schedule {
       if (this.#coverage.acknowledged > before) return void this.#coverage.resumedWithOneDown++;
       if (this.#safety.dependsOn(absent)) return void this.#coverage.waitedForOneDown++;
     }
-    this.#safety.require(false, `progress: nothing is acknowledged without ${absent.address}`);
+    if (!this.#failed) this.#safety.require(false, `progress: nothing is acknowledged without ${absent.address}`);
   }
 
   async #heal(): Promise<void> {
@@ -219,7 +219,7 @@ class Schedule {
       missing = serves ? (this.#safety.difference() ?? this.#unfinished()) : 'nothing is acknowledged';
       if (ms >= 2 * trafficForMs && missing === null) return;
     }
-    this.#safety.require(false, `progress: ${missing}`);
+    if (!this.#failed) this.#safety.require(false, `progress: ${missing}`);
   }
 
   /** Checks the applications once the logs have converged, and describes a delivery that is still outstanding. */

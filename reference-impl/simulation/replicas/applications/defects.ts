@@ -1,3 +1,4 @@
+import { lookBackMs } from '../../../broker/timer/files/timer-files.ts';
 import { decodeProperties } from '../../../message/properties.ts';
 import { HALF_TOPIC, OP_HALF_TOPIC } from '../../../message/transaction-topics.ts';
 import type { MessageToStore } from '../../../message/types.ts';
@@ -6,7 +7,8 @@ import type { AppendResult, MessageStore } from '../../../store/types.ts';
 import { type ReplicaDefect, withOverrides } from '../defect.ts';
 
 const clockAheadMs = 1500;
-const marksAheadMs = 3000n;
+/** A new master looks back, so a smaller lead skips no slot. */
+const marksAheadMs = BigInt(lookBackMs + 3000);
 
 export const applicationDefects = {
   /** A new master does not check which timer messages its predecessor has delivered. */
