@@ -15,9 +15,13 @@ When(
   },
 );
 
-When('that proposal is under way', async function (this: SwitchlabWorld) {
-  await this.trial.with(LateProposal).awaitHeld();
-});
+When(
+  '{who} is killed while that proposal is under way',
+  traits((who: string) => faultOf('killed', who)),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const server of await serversOf(this.trial, who)) await this.trial.with(LateProposal).killSender(server);
+  },
+);
 
 When('the late connection is delivered', async function (this: SwitchlabWorld) {
   await this.trial.with(LateProposal).deliver();

@@ -155,8 +155,7 @@ Feature: Faults that any implementation of the protocol must survive
       And the connection that carries the next proposal of the first replica will be late
       And the first replica comes back as master
       And the second replica comes back
-      And that proposal is under way
-      When the first replica is killed
+      When the first replica is killed while that proposal is under way
       And the second replica is paused
       And the first replica comes back as master
       And the scenario waits until 50 more messages are acknowledged

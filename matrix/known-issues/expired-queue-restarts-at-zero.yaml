@@ -30,6 +30,10 @@ shows:
       sent: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: 'Begin to change to slave' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
+  - scenarios: [consumer-of-expired-queue]
+    steps: [a consumer that continues at offset]
+    failure:
+      - { kind: assertion, id: [consumer-continues] }
   - log: 'delete file\[REF:0\] \S+/commitlog/'
     failure:
       - { kind: violation, check: [replica-queues], id: [restarted] }

@@ -4,6 +4,7 @@ import { until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Link } from '../../network/link.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { injectFault } from './faults.ts';
 
 /** Delays the one connection on which a master proposes its next SyncStateSet. */
 export class LateProposal {
@@ -27,8 +28,15 @@ export class LateProposal {
     }
   }
 
-  async awaitHeld(): Promise<void> {
-    await until('the master sends a proposal', () => this.#isHeld(), Boolean, this.#trial.within('online'));
+  /** Kills at once: the ordinary step first waits for the set to settle, and the master would repeat its proposal meanwhile. */
+  async killSender(master: PlannedServer): Promise<void> {
+    const trial = this.#trial;
+    await until('the master sends a proposal', () => this.#isHeld(), Boolean, trial.within('online'));
+    await injectFault(trial, master, 'killed');
+    if ((await trial.record()).inSyncReplicas.length === trial.replicas.length)
+      throw new Inconclusive(
+        'Every replica was in sync before the master was killed, so the late proposal can add none.',
+      );
   }
 
   async deliver(): Promise<void> {
