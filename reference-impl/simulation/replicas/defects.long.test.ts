@@ -14,7 +14,7 @@ const firstSeeds: Partial<Record<ReplicaDefectName, number>> = {
   KEEPS_TAIL: 13,
   SHRINKS_ALONE: 70,
   DELIVERS_AGAIN: 11,
-  SKIPS_SLOTS: 31,
+  SKIPS_SLOTS: 110,
   ACKNOWLEDGES_EARLY: 2,
   DELIVERS_EARLY: 2,
   SHOWS_HALF_MESSAGES: 2,
