@@ -39,9 +39,12 @@ export async function updateLiveConfig(
 /** Sets the permission of the traffic's topic, like `updateTopicPerm`: 4 is read-only, and 6 is read-write. */
 export async function setTopicPermission(trial: Trial, perm: number): Promise<void> {
   await trial.operator.createTopic(addressOf(await trial.master()), { ...trafficTopic, perm });
+  trial.permittedSinceMs = perm === trafficTopic.perm ? Date.now() : Infinity;
 }
 
-export async function wipeWritePermission({ cluster, operator, group }: Trial): Promise<void> {
+export async function wipeWritePermission(trial: Trial): Promise<void> {
+  const { cluster, operator, group } = trial;
+  trial.permittedSinceMs = Infinity;
   for (const address of cluster.addresses('namesrv')) await operator.wipeWritePerm(address, group);
 }
 

@@ -38,6 +38,7 @@ export function watchedGroup(trial: Trial): WatchedGroup {
     deadlines: options.profile.deadlines,
     failoverMs: trial.isElected && trial.controllers.length === 0 ? undefined : recoveredAfterMs(trial),
     epochsSinceMs,
+    permittedSinceMs: trial.permittedSinceMs,
     expiredBelow: trial.with(LogExpiry).expiredBelow,
   };
 }

@@ -8,6 +8,8 @@ import { allowsUncleanElections, replicasNeeded } from '../../judge/quorum.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
 import type { TimelineReading } from '../../judge/history/timeline-reading.ts';
 
+const readWrite = 6;
+
 export interface WatchedServer extends Pick<TimelineServer, 'name' | 'process' | 'role'> {
   /** Those of its file, and then those after each change at run time. */
   readonly settings: readonly Settings[];
@@ -31,6 +33,8 @@ export interface WatchedGroup {
   readonly failoverMs?: number;
   /** When its controllers last lost all their data. */
   readonly epochsSinceMs?: number;
+  /** Before this time, an operator withheld a permission from its clients. */
+  readonly permittedSinceMs?: number;
   /** Its brokers may have deleted the log files below this offset. */
   readonly expiredBelow?: number;
 }
@@ -81,6 +85,10 @@ function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 
   const others = new Set(
     observer.history.flatMap((one) => (one.kind === 'route' && one.group !== name ? one.group : [])),
   );
+  const isRestricted = replicas.some(({ settings }) =>
+    settings.some(({ brokerPermission = readWrite }) => Number(brokerPermission) < readWrite),
+  );
+  const servedSinceMs = isRestricted ? Infinity : Math.max(sinceMs, group.permittedSinceMs ?? 0);
   return {
     progress: {
       sinceMs,
@@ -90,7 +98,8 @@ function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 
       replicasNeeded: Math.max(
         ...replicas.flatMap(({ settings }) => settings.map((own) => replicasNeeded(own, replicas.length))),
       ),
-      flows: activities.flatMap((activity) => flowsOf(activity, others, sinceMs)),
+      flows:
+        servedSinceMs === Infinity ? [] : activities.flatMap((activity) => flowsOf(activity, others, servedSinceMs)),
     },
     // With fixed roles, consumers also read from slaves, which promise them no offset.
     offsets:

@@ -1,4 +1,5 @@
 // Runs each command on Switchlab's own server with a defect of liveness, and with one of safety.
+import path from 'node:path';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { applyDefect, plantedDefects } from '../planted-defect.ts';
@@ -26,3 +27,10 @@ for (const [command, args] of Object.entries({ ...commandLines, search: searchLi
         all,
       );
     });
+
+test('a correct server is not blamed for the writes that an operator has forbidden', async () => {
+  await using output = await temporaryFolder();
+  const feature = path.join(import.meta.dirname, 'fixture/read-only.feature');
+  const { exitCode, all } = await runCommand(['conformance', feature, '--no-confirm', '--no-endings'], output.path);
+  assert.equal(exitCode, 0, all);
+});
