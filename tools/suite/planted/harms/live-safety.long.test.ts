@@ -1,0 +1,3 @@
+import { testEveryCommand } from './live.fixture.ts';
+
+testEveryCommand('bodies-lose-their-last-byte', 'contents');
