@@ -1,4 +1,3 @@
-// Runs each command on Switchlab's own server with a defect of liveness, and with one of safety.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { applyDefect, plantedDefects } from '../planted-defect.ts';
@@ -7,15 +6,10 @@ import { commandLines, failuresIn, runCommand, searchLine } from './commands.fix
 import { programsVariable, referenceCache } from '../../../lab/targets/reference-programs.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 
-/** Each defect, and the checks or waits that report it. A step that waits for the election notices before the judge does. */
-const defects = {
-  'controller-ignores-dead-masters': ['failover', 'another-master'],
-  'bodies-lose-their-last-byte': ['contents'],
-};
-
-for (const [command, args] of Object.entries({ ...commandLines, search: searchLine('reference', 120) }))
-  for (const [name, failures] of Object.entries(defects))
-    test(`${command} fails with the defect ${name}`, async () => {
+/** Tests each command on Switchlab's own server with a planted defect. @param failures the checks or waits of which one must report it */
+export function testEveryCommand(name: string, ...failures: string[]): void {
+  for (const [command, args] of Object.entries({ ...commandLines, search: searchLine('reference', 120) }))
+    void test(`${command} fails with the defect ${name}`, async () => {
       await using output = await temporaryFolder();
       const [defect] = plantedDefects([name]);
       const programs = await bundleWithChanges(referenceCache, (file, text) => applyDefect(defect!, file, text));
@@ -26,3 +20,4 @@ for (const [command, args] of Object.entries({ ...commandLines, search: searchLi
         all,
       );
     });
+}
