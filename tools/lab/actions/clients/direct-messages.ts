@@ -17,7 +17,7 @@ import { createSingleQueue, sendToSingleQueue, singleQueueTopic } from '../../as
 import { logEnds } from '../../assertions/replication/log-files.ts';
 import { keyOf, tagOf } from '../../judge/history/contents.ts';
 import { type SendAttempt, type Violation, keysOf } from '../../judge/history/ledger.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -233,7 +233,7 @@ export class DirectMessages implements MessageSource {
   }
 
   async #keyAt(server: PlannedServer, offset: number): Promise<string> {
-    return keyOf(await this.#trial.operator.messageAt(addressOf(server), offset));
+    return keyOf(await this.#trial.operator.messageAt(this.#trial.cluster.addressOf(server), offset));
   }
 
   async #readableKeys(server: PlannedServer): Promise<Set<string>> {
@@ -247,19 +247,22 @@ export class DirectMessages implements MessageSource {
   async #served(server: PlannedServer, skipsUnanswered = false): Promise<Served[]> {
     const { operator } = this.#trial;
     const queue = { consumerGroup: TOOLS_CONSUMER, topic: singleQueueTopic, queueId: 0 };
-    const readEnd = () => operator.maxOffset(addressOf(server), queue.topic, queue.queueId);
+    const readEnd = () => operator.maxOffset(this.#trial.cluster.addressOf(server), queue.topic, queue.queueId);
     const end = await readEnd();
     const served: Served[] = [];
     for (let queueOffset = 0; queueOffset < end; queueOffset++) {
       const tagged = this.#acknowledged.find((one) => one.kind === 'tagged' && one.queueOffset === queueOffset);
       const subscription = tagged === undefined ? '*' : tagOf(tagged.key);
       const request = { ...queue, queueOffset, subscription, maxMsgNums: 1, suspendTimeoutMillis: 0 };
-      const { messages } = await operator.pull(addressOf(server), request).catch(async (thrown: unknown) => {
-        if (!(skipsUnanswered && thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT')) throw thrown;
-        // Apache's broker never answers a pull of an empty entry. One that is down fails this request too.
-        await readEnd();
-        return { messages: [] };
-      });
+      const { messages } = await operator
+        .pull(this.#trial.cluster.addressOf(server), request)
+        .catch(async (thrown: unknown) => {
+          if (!(skipsUnanswered && thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT'))
+            throw thrown;
+          // Apache's broker never answers a pull of an empty entry. One that is down fails this request too.
+          await readEnd();
+          return { messages: [] };
+        });
       served.push(...messages.map(servedOf));
     }
     return served;
