@@ -168,6 +168,82 @@ Feature: Faults that any implementation of the protocol must survive
       Then no message is lost that the settings protect
 
   @CTL-BRK-14
+  Rule: syncFromLastFile does not make a power loss cost older messages
+
+    @id:emptied-slave-beside-late-learner
+    Scenario: no message is lost when an elected slave loses its whole log, and a learner has only the last file
+      Given brokers with the settings
+        | flushCommitLogLeastPages       | 100000  |
+        | flushCommitLogThoroughInterval | 600000  |
+        | mappedFileSizeCommitLog        | 1048576 |
+      And the third replica with asyncLearner=true
+      And the third replica with syncFromLastFile=true
+      And the third replica starts later
+      And 3 replicas under an embedded controller, with traffic
+      And the master writes 1536 KiB
+      And the third replica starts
+      And producers stop
+      And the third replica has caught up
+      And the third replica has a log that begins at the last file of the master's log
+      And from now on the second replica is held before it stops copying from its former master
+      And the first replica is killed
+      And that failpoint is reached
+      When the second replica loses power
+      And the second replica comes back
+      And the first replica comes back
+      And the second replica is the master
+      And the scenario waits for 3 s
+      Then no acknowledged message is lost
+
+    @id:shortened-slave-beside-late-learner
+    Scenario: no message is lost when an elected slave loses the end of its log, and a learner has only the last file
+      Given brokers with the settings
+        | flushCommitLogLeastPages       | 100000 |
+        | flushCommitLogThoroughInterval | 600000 |
+        | mappedFileSizeCommitLog        | 262144 |
+      And the third replica with asyncLearner=true
+      And the third replica with syncFromLastFile=true
+      And the third replica starts later
+      And 3 replicas under an embedded controller, with traffic
+      And the scenario waits until 50 more messages are acknowledged
+      And the second replica is terminated
+      And the second replica comes back
+      And the second replica is in the SyncStateSet
+      And the master writes 400 KiB
+      And the third replica starts
+      And producers stop
+      And the third replica has caught up
+      And the third replica has a log that begins at the last file of the master's log
+      And from now on the second replica is held before it stops copying from its former master
+      And the first replica is killed
+      And that failpoint is reached
+      When the second replica loses power
+      And the second replica comes back
+      And the first replica comes back
+      And the second replica is the master
+      And the scenario waits for 3 s
+      Then no acknowledged message is lost
+
+    @id:emptied-slave-syncs-from-last-file
+    Scenario: no message is lost when a power loss empties a slave with syncFromLastFile, which then becomes master
+      Given brokers with the settings
+        | flushCommitLogLeastPages       | 100000 |
+        | flushCommitLogThoroughInterval | 600000 |
+        | mappedFileSizeCommitLog        | 262144 |
+      And the second replica with syncFromLastFile=true
+      And a group under one controller, with traffic
+      And the master writes 400 KiB
+      When the second replica loses power
+      And the second replica comes back
+      And the second replica has caught up
+      And the scenario waits for 3 s
+      And every replica is in the SyncStateSet
+      And the first replica is killed
+      And the second replica is the master
+      And the first replica comes back
+      Then no message is lost that the settings protect
+
+  @CTL-BRK-14
   Rule: A queue keeps its offsets when all its messages expire
 
     @id:consumer-of-expired-queue

@@ -91,7 +91,9 @@ export class AutoSwitchSlave {
     this.#coming = null;
     this.#store.writeNow();
     this.#store.truncateIncompleteTail();
-    const { syncFromLastFile, asyncLearner } = this.#options;
+    const { asyncLearner } = this.#options;
+    // A replica that a power loss has emptied is not new: it has acknowledged the older segments.
+    const syncFromLastFile = this.#options.syncFromLastFile && !this.#store.tail.mayBeLost;
     link.write(encodeSlaveHandshake({ syncFromLastFile, asyncLearner, slaveBrokerId: this.brokerId }));
     return link;
   }

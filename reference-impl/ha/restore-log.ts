@@ -18,10 +18,28 @@ const batchRecords = 16;
  * acknowledged message that any of the logs has, because a master has all those of earlier epochs.
  */
 export async function restoreLog(own: OwnLog, sources: readonly LogSource[]): Promise<void> {
-  const { store, epochs, isCancelled } = own;
-  const history = { epochs: epochs.list, maxOffset: store.truncateIncompleteTail() };
+  own.store.truncateIncompleteTail();
+  await copyLogs(own, sources);
+}
+
+async function copyLogs(own: OwnLog, sources: readonly LogSource[]): Promise<void> {
   const source = sources.toSorted(compareLogs).at(-1);
-  if (source === undefined || compareLogs(source, history) <= 0) return;
+  if (source === undefined) return;
+  const others = sources.filter((one) => one !== source);
+  if (others.length > 0) {
+    // A replica with syncFromLastFile lacks the older segments, so those come from a log that reaches its first one.
+    const start = await startOf(source, own.store.segmentSize);
+    const older = others.filter(({ maxOffset }) => maxOffset >= start);
+    if (start > own.store.maxPhyOffset) await copyLogs(own, older);
+  }
+  await copyLog(own, source);
+}
+
+async function copyLog(own: OwnLog, source: LogSource): Promise<void> {
+  const { store, epochs, isCancelled } = own;
+  if (isCancelled()) throw new Error('the role of this broker has changed');
+  const history = { epochs: epochs.list, maxOffset: store.truncateIncompleteTail() };
+  if (compareLogs(source, history) <= 0) return;
   keepCommonPrefix(own, history, source);
   const isEmpty = store.maxPhyOffset === store.minPhyOffset;
   let offset = isEmpty ? await startOf(source, store.segmentSize) : store.maxPhyOffset;
