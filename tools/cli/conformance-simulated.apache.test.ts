@@ -5,6 +5,8 @@ import { startCommand } from '../base/command.fixture.ts';
 import { skipWithoutSimulator } from '../lab/host/simulated/simulator.fixture.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { publishableRun } from '../suite/published/publishable.ts';
+import { compareRuns } from '../suite/published/run-differences.ts';
+import { renderAnnotations } from '../suite/report/outputs/github.ts';
 import { readReport } from '../suite/report/outputs/write.ts';
 
 const conformance = (output: string, ...args: string[]) =>
@@ -70,6 +72,8 @@ describe('conformance --simulated', { skip: await skipWithoutSimulator() }, () =
     const { report } = readReport(`${folder.path}/own`);
     assert.ok(report.scenarios.some(({ knownIssues }) => knownIssues?.includes('lone-master-acknowledges')));
     assert.throws(() => publishableRun(report, false), /--simulated/);
+    assert.throws(() => compareRuns(report, { ...report, simulated: undefined }), /was simulated/);
+    assert.match(renderAnnotations(report)[0]!, /\(simulated\)/);
     assert.equal((await conformance(folder.path, 'master-reelected', '--baseline', 'own')).exitCode, 3);
     assert.equal((await conformance(folder.path, '--simulated', '--target', 'reference')).exitCode, 3);
   });

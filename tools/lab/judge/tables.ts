@@ -11,7 +11,7 @@ import { flushedByMs } from './invariants/offset-flush.ts';
  * Slaves copy metadata tables at least once a minute: `SlaveSynchronize` runs every few seconds and copies when its
  * last copy is a minute old.
  */
-const copiedMs = 75_000;
+export const copiedMs = 75_000;
 
 /** A metadata change that a master acknowledged. */
 export interface MetadataChange<Entry extends string = string> {

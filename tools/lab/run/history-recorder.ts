@@ -29,6 +29,8 @@ export class HistoryRecorder {
   /** Is told the judgement of each recorded reading. */
   onJudgement?: (judgement: Judgement) => void;
   readonly #judge = new Judge();
+  readonly #required = new Set<Check>();
+  readonly #checked = new Set<Check>();
   readonly #writer: HistoryWriter;
   readonly #folder: string;
 
@@ -45,13 +47,20 @@ export class HistoryRecorder {
     const reading = { atMs: Date.now(), ...untimed };
     this.#writer.append(reading);
     const judgement = this.#judge.next(reading);
+    for (const check of judgement.checked) this.#checked.add(check);
     this.onJudgement?.(judgement);
     return judgement;
   }
 
   /** Makes the result inconclusive unless each of these checks gets evidence. */
   require(...checks: Check[]): void {
+    for (const check of checks) this.#required.add(check);
     this.record({ type: 'required', checks });
+  }
+
+  /** The required checks that have had no evidence so far. */
+  get unproved(): Check[] {
+    return [...this.#required.difference(this.#checked)];
   }
 
   /** Judges a reading without recording it. */

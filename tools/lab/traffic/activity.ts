@@ -1,9 +1,11 @@
 import type { ConsumerProgress, Delivery, SendAttempt } from '../judge/history/ledger.ts';
 import type { Flow } from '../judge/history/timeline-reading.ts';
 
+type Send = Pick<SendAttempt, 'topic' | 'brokerName' | 'sentMs' | 'outcome'> & { readonly queueId?: number | null };
+
 /** What some clients have done so far. The checks of a group's progress take it in this form from every kind of traffic. */
 export interface Activity {
-  readonly sends: readonly Pick<SendAttempt, 'topic' | 'brokerName' | 'sentMs' | 'outcome'>[];
+  readonly sends: readonly Send[];
   readonly deliveries: readonly Delivery[];
   readonly offsets: readonly ConsumerProgress[];
   /** The topics whose messages a consumer reads as soon as they are stored. */
@@ -31,11 +33,29 @@ export function flowsOf(
       outcome === 'SEND_OK' ? 'acknowledged' : 'failed',
     );
     if (acknowledged === undefined) return [];
-    return {
+    const flow = {
       topic,
       acknowledgedMs: recent(acknowledged.map(({ sentMs }) => sentMs)),
       failedMs: recent(failed?.map(({ sentMs }) => sentMs)),
       deliveredMs: consumed.includes(topic) ? recent(delivered.get(topic)?.map(({ readMs }) => readMs)) : undefined,
     };
+    const ofQueues = refusingQueues(acknowledged, failed ?? []).map(({ queueId, acknowledgedMs, failedMs }) => ({
+      topic: `${topic} (queue ${queueId})`,
+      acknowledgedMs: recent(acknowledgedMs),
+      failedMs: recent(failedMs),
+    }));
+    return [flow, ...ofQueues];
   });
+}
+
+/** The queues whose sends failed in a second in which their topic accepted others, so that the topic's flow hides the failures. */
+function refusingQueues(acknowledged: readonly Send[], failed: readonly Send[]) {
+  const secondOf = ({ sentMs }: Send) => Math.floor(sentMs / 1000);
+  const timesOf = (sends: readonly Send[]) => sends.map(({ sentMs }) => sentMs);
+  const served = new Set(acknowledged.map(secondOf));
+  const hidden = failed.filter((one) => served.has(secondOf(one)));
+  const accepted = Map.groupBy(acknowledged, ({ queueId }) => queueId);
+  return [...Map.groupBy(hidden, ({ queueId }) => queueId)].flatMap(([queueId, sends]) =>
+    accepted.has(queueId) ? { queueId, acknowledgedMs: timesOf(accepted.get(queueId)!), failedMs: timesOf(sends) } : [],
+  );
 }

@@ -19,6 +19,8 @@ import { isSafetyViolation } from '../judge/checks.ts';
 import { watchedSiteGroup } from './load/watched-site.ts';
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { offsetCopyMs } from '../judge/invariants/consumer-offsets.ts';
+import type { EntryName } from '../audit/changes/changed-entries.ts';
+import { copiedMs } from '../judge/tables.ts';
 import { until } from '../../base/waiting/until.ts';
 
 /**
@@ -68,22 +70,27 @@ export class UpgradeAudit {
     await Promise.all(this.#changes.map((changes) => changes.begin()));
   }
 
-  /** Gives the slaves in controller mode time to copy the operator's consumer offset. Only then must a new master have it. */
-  async awaitCopiedOffsets(): Promise<void> {
+  /** Gives the slaves in controller mode time to copy the operator's changes. Only then must a new master have them. */
+  async awaitCopiedChanges(): Promise<void> {
     const elected = this.#serving.filter(
       ({ group }) => !this.#exchangesStores && this.#watch(group).roles === 'elected',
     );
     const awaitCopy = async (changes: OperatorChanges) => {
       await changes.restore();
-      const deadline = { deadlineMs: offsetCopyMs(), pollMs: 250 };
-      await until(
-        'the slaves have the offset',
-        () => changes.compareSlaves('offset'),
-        ({ length }) => length === 0,
-        deadline,
-      );
+      const hasCopied = (entry: EntryName, deadlineMs: number) =>
+        until(
+          `the slaves have the ${entry}`,
+          () => changes.compareSlaves(entry),
+          ({ length }) => length === 0,
+          { deadlineMs, pollMs: 250 },
+        )
+          .catch(ignoreUnlessLabBug)
+          .then(Boolean);
+      // A slave that was not seen with the offset is held to the longer deadline of `allowedValues`.
+      await hasCopied('offset', offsetCopyMs());
+      if (!((await hasCopied('topic', copiedMs)) && (await hasCopied('group', copiedMs))))
+        this.#note(this.#history.record(await changes.read()).violations);
     };
-    // A slave that was not seen with the offset is held to the longer deadline of `allowedValues`.
     await Promise.all(elected.map((changes) => awaitCopy(changes).catch(ignoreUnlessLabBug)));
   }
 

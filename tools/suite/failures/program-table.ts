@@ -54,6 +54,8 @@ export function programRowOf(
       : messageFindings(result.messages, scenario!)),
     ...(result === null ? [] : outageFindings(result, scenario!)),
   ].filter(([applies]) => applies);
+  if (scenario?.verdict === 'fail' && found.every(([, clause]) => clause === null))
+    found.push([true, 'a check of the cluster fails', oneLine(reasonOf(scenario))]);
   return {
     failure,
     verdict: scenario?.verdict ?? null,

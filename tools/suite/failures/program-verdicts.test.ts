@@ -220,3 +220,17 @@ test('the row names a fault of the server that no column shows', async () => {
   }));
   assert.deepEqual([row.verdict, row.findings], ['fail', ['a consumer gets messages that were never sent']]);
 });
+
+test('a row whose scenario failed for any other reason gives that reason', async () => {
+  await using folder = await temporaryFolder();
+  const recording = readRecording('program-none');
+  const result = readProgramResult(restore(recording, folder.path));
+  const passed = replay(recording, folder.path);
+  const row = programRowOf(
+    passed.name,
+    { ...passed, verdict: 'fail', failure: 'There was an unexpected failover.' },
+    result,
+  );
+  assert.deepEqual(row.findings, ['a check of the cluster fails']);
+  assert.match(row.remedies.join(), /unexpected failover/);
+});

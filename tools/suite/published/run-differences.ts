@@ -1,4 +1,5 @@
 // Lists how two runs differ. The gate's comparison decides what is worse, with the first run as the baseline.
+import { SetupError } from '../../base/errors.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { isSameStep } from '../../lab/settings/former-steps.ts';
 import { isLossAmong, lossOf, lossText } from '../report/loss.ts';
@@ -45,6 +46,10 @@ const numberFactor = 1.5;
 const countsBelow = 10;
 
 export function compareRuns(a: RunReport, b: RunReport): RunComparison {
+  if (a.simulated !== b.simulated)
+    throw new SetupError(
+      `Only ${(a.simulated ? a : b).run} was simulated. Compare two real runs, or two simulated ones.`,
+    );
   const [before, after] = [new Map(withStableKeys(a.scenarios)), new Map(withStableKeys(b.scenarios))];
   const nameOf = (key: string) => {
     const { uri, name } = after.get(key) ?? before.get(key)!;

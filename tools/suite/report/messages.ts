@@ -241,7 +241,8 @@ export class MessageStream {
       text: pickleStep?.text ?? '',
       status,
       endedMs: toMs(step.timestamp),
-      durationMs: toMs(step.testStepResult.duration),
+      // A hook that switches to the simulated clock can end before it began.
+      durationMs: Math.max(0, toMs(step.testStepResult.duration)),
       message: step.testStepResult.message ?? null,
       ...details,
       ...(hasFailed ? { verdict: verdictOfFailure(exception, details.failureDetails, isOverloaded) } : {}),

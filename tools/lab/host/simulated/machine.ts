@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { type Failpoint, locationsIn } from '../../faults/failpoint.ts';
 import type { FaultyProcess } from '../../faults/faulty-server.ts';
 import { clockJumpMs, failpointDelayMs, type FailpointOrder, type Internals } from '../../faults/internals.ts';
@@ -22,8 +23,19 @@ interface MachineOptions {
 const bootMs = { least: 1_000, more: 2_000 };
 /** Above every real pid, so that no real process is mistaken for a simulated one. */
 const firstPid = 100_000_000;
+/** A broker first checks its disk usage a minute after its start. */
+const firstDiskCheckMs = 60_000;
 const foreverMs = 1e9;
 const killedStatus = 137;
+
+const healthy = { flushDelayMs: 0, isDiskFull: false, clockOffsetMs: 0 };
+/** A later row overrides an earlier one. */
+const effects: Readonly<Record<Malfunction, Partial<typeof healthy>>> = {
+  'slow-disk': { flushDelayMs: failpointDelayMs },
+  'stalled-disk': { flushDelayMs: foreverMs },
+  'full-disk': { isDiskFull: true },
+  'clock-jump': { clockOffsetMs: clockJumpMs },
+};
 
 const signals: Partial<Record<NodeJS.Signals, ServerCommand>> = {
   SIGKILL: { do: 'kill' },
@@ -41,6 +53,7 @@ export class SimulatedMachine implements Internals {
   readonly #malfunctions = new Set<Malfunction>();
   #exit = Promise.withResolvers<number>();
   #pid = firstPid;
+  #spawnedMs = 0;
 
   constructor(name: string, options: MachineOptions) {
     [this.#name, this.#options] = [name, options];
@@ -52,6 +65,7 @@ export class SimulatedMachine implements Internals {
     const { simulation, requireReal } = this.#options;
     if (command !== simulatorCommand) requireReal('a second build or release');
     this.#exit = Promise.withResolvers();
+    this.#spawnedMs = Date.now();
     this.tell({ do: 'log-to', file: path.resolve(logFile) });
     this.tell({ do: 'start', main: main!, args, afterMs: bootMs.least + Math.floor(Math.random() * bootMs.more) });
     const exited = Promise.race([this.#exit.promise, simulation.failed.then(() => killedStatus)]).then((exitCode) =>
@@ -89,9 +103,10 @@ export class SimulatedMachine implements Internals {
     return this.#reached.has(name);
   }
 
-  begin(malfunction: Malfunction): void {
+  async begin(malfunction: Malfunction): Promise<void> {
     this.#malfunctions.add(malfunction);
     this.#tellMalfunctions();
+    if (malfunction === 'full-disk') await delay(Math.max(0, this.#spawnedMs + firstDiskCheckMs - Date.now()));
   }
 
   end(malfunction: Malfunction): void {
@@ -123,12 +138,9 @@ export class SimulatedMachine implements Internals {
   }
 
   #tellMalfunctions(): void {
-    const all = this.#malfunctions;
-    this.tell({
-      do: 'malfunction',
-      flushDelayMs: all.has('stalled-disk') ? foreverMs : all.has('slow-disk') ? failpointDelayMs : 0,
-      isDiskFull: all.has('full-disk'),
-      clockOffsetMs: all.has('clock-jump') ? clockJumpMs : 0,
-    });
+    const active = Object.entries(effects).filter(([name]) => this.#malfunctions.has(name as Malfunction));
+    const state = { ...healthy };
+    for (const [, effect] of active) Object.assign(state, effect);
+    this.tell({ do: 'malfunction', ...state });
   }
 }

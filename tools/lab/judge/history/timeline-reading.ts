@@ -20,7 +20,7 @@ export interface TimelineReading extends BaseReading {
   readonly offsets?: readonly ConsumerProgress[];
 }
 
-/** The traffic of one topic, as ascending times. Those of sends say when they began. */
+/** The traffic of one topic or queue, as ascending times. Those of sends say when they began. */
 export interface Flow {
   readonly topic: string;
   readonly acknowledgedMs: readonly number[];

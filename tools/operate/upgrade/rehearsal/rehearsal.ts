@@ -222,7 +222,7 @@ export class Rehearsal implements AsyncDisposable {
     const shownIssues: string[] = [];
     const audit = new UpgradeAudit(site, plan, load, deadlines, ({ id }) => shownIssues.push(id));
     await audit.begin();
-    await audit.awaitCopiedOffsets();
+    await audit.awaitCopiedChanges();
     const runner = await PlanRunner.prepare({
       site,
       plan,

@@ -67,7 +67,7 @@ async function endTrial(
   onProgress('trial failover: killing the masters, and waiting for an election', 'elect');
   // Apache's brokers mix up their epochs if a master is replaced before it has written anything.
   await load.awaitFlow(electable, seedMessages);
-  await audit.awaitCopiedOffsets();
+  await audit.awaitCopiedChanges();
   const elections = await runElectionTrial(userSite.site, load, electable, profile);
   await audit.check();
   return elections;

@@ -31,7 +31,9 @@ export interface SimulatedRun {
   readonly sends: readonly WorkloadSend[];
   /** The number of acknowledged messages on which no check has decided. */
   readonly unchecked: number;
-  /** The number that were lost as the settings allow. */
+  /** The required checks that had no evidence. */
+  readonly unproved?: readonly string[];
+  /** The number of messages that were lost as the settings allow. */
   readonly allowed: number;
   readonly allowedAfter: AllowedCounts;
   readonly endMs: number;
@@ -82,6 +84,7 @@ async function runOn(
     timeline: [...trial.cluster.timeline.events],
     sends,
     unchecked: sends.filter(({ key, outcome }) => outcome === 'SEND_OK' && !fates.has(key)).length,
+    unproved: trial.history.unproved,
     allowed: allowed.length,
     allowedAfter: allowedCounts(allowed),
     endMs: Date.now(),

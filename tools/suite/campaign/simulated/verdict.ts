@@ -15,9 +15,11 @@ export interface SimulatedVerdict {
   readonly error?: string;
 }
 
+type Judged = Pick<SimulatedRun, 'violations' | 'folder'> & Partial<SimulatedRun>;
+
 /** Call it before the simulator's next run, which deletes the logs. */
 export function verdictOf(
-  { violations, startFailure, folder }: Pick<SimulatedRun, 'violations' | 'startFailure' | 'folder'>,
+  { violations, startFailure, folder, unproved = [], unchecked = 0 }: Judged,
   expected: readonly SimulatedIssue[],
   unexpected: readonly SimulatedIssue[] = [],
 ): SimulatedVerdict {
@@ -27,7 +29,11 @@ export function verdictOf(
       cause: null,
       error: `The cluster did not start: ${startFailure}. A replay saves its logs.`,
     };
-  if (violations.length === 0) return { verdict: 'pass', cause: null };
+  const open = [...unproved, ...(unchecked > 0 ? [`${unchecked} of the acknowledged messages`] : [])];
+  if (violations.length === 0)
+    return open.length === 0
+      ? { verdict: 'pass', cause: null }
+      : { verdict: 'inconclusive', cause: null, error: `There is no evidence for ${open.join(', ')}.` };
   const processes = readProcesses(folder);
   const { issues, unexplained } = creditSimulated(violations, expected, processes);
   const worst = unexplained.find(isLoss) ?? unexplained[0];

@@ -68,14 +68,15 @@ function counts(scenarios: readonly ScenarioResult[]): string {
 }
 
 /** Workflow commands that mark the line of each scenario that did not pass. */
-export function renderAnnotations({ scenarios }: RunReport): string[] {
-  return scenarios.filter(({ verdict }) => verdict !== 'pass').map(annotation);
+export function renderAnnotations({ scenarios, simulated }: RunReport): string[] {
+  const mark = simulated ? ' (simulated)' : '';
+  return scenarios.filter(({ verdict }) => verdict !== 'pass').map((one) => annotation(one, mark));
 }
 
-function annotation(scenario: ScenarioResult): string {
+function annotation(scenario: ScenarioResult, mark: string): string {
   const { verdict, uri, line, requirements, name } = scenario;
   const command = verdict === 'fail' ? 'error' : verdict === 'inconclusive' ? 'warning' : 'notice';
-  const title = property(`${verdictLabel(scenario)}: ${requirements.join(' ')} ${name}`);
+  const title = property(`${verdictLabel(scenario)}${mark}: ${requirements.join(' ')} ${name}`);
   return `::${command} file=${property(uri)},line=${line},title=${title}::${data(reasonWithSteps(scenario))}`;
 }
 
