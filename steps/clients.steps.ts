@@ -11,6 +11,7 @@ const afterClient = after('a producer and a consumer of … at work, and the los
 const isProgram = ({ stockClient }: SwitchlabWorld) => userProgramOf(stockClient) !== null;
 
 Given('the client {stockClient}', async function (this: SwitchlabWorld, client: string) {
+  this.host.requireReal('an external program');
   await prepareStockClient(client);
 });
 

@@ -52,7 +52,13 @@ describe('conformance --simulated', { skip: await skipWithoutSimulator() }, () =
 
   test('finds a known loss, lists what needs real processes, and never counts as real', async () => {
     await using folder = await temporaryFolder();
-    const real = ['jraft-paused-master', 'upgrade-fixed-roles'];
+    const real = [
+      'active-broker-metric',
+      'epoch-file',
+      'jraft-paused-master',
+      'stock-client-failover/go-killed',
+      'upgrade-fixed-roles',
+    ];
     const { exitCode, stdout, all } = await conformance(
       folder.path,
       'master-and-slave-cut-from-controllers',

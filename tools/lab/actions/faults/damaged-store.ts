@@ -12,8 +12,9 @@ const storeOf = ({ cluster }: Trial, server: PlannedServer) => String(cluster.co
 /** Simulates a crash between creating a commit log file and setting its size. */
 export function addEmptyLogFile(trial: Trial, server: PlannedServer): void {
   const folder = logFolder(trial, server);
-  const last = readdirSync(folder).sort().at(-1)!;
-  writeFileSync(path.join(folder, segmentName(Number(last) + statSync(path.join(folder, last)).size)), '');
+  const last = readdirSync(folder).sort().at(-1);
+  const offset = last === undefined ? 0 : Number(last) + statSync(path.join(folder, last)).size;
+  writeFileSync(path.join(folder, segmentName(offset)), '');
 }
 
 /** Simulates a consume queue whose first file has expired and whose second was never flushed. */

@@ -46,7 +46,9 @@ export async function checkLookupByKey(trial: Trial): Promise<Violation[]> {
       // A release 4 broker with ACLs refuses queries from newer clients, because they sign a different string.
       return refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND ? [] : null;
     });
-    const isMissed = found?.some((one) => keyOf(one) === message.key) === false;
+    // The index has times in whole seconds, so a burst with a shared key can fill the response.
+    const isCrowdedOut = key !== message.key && found?.length === range.maxNum;
+    const isMissed = !isCrowdedOut && found?.some((one) => keyOf(one) === message.key) === false;
     // The broker may have deleted its file meanwhile.
     if (isMissed && (await isReadable(operator, address, message)))
       unfound.push({ key, message: message.key, address });

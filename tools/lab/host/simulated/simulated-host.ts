@@ -53,7 +53,12 @@ export class SimulatedHost implements Host, AsyncDisposable {
       return requireReal('an external program');
     }
     this.#restorers = [
-      installSockets(this.simulation, this.proxies, () => this.#freePort()),
+      installSockets(
+        this.simulation,
+        this.proxies,
+        () => this.#freePort(),
+        () => requireReal('a lock or port of this machine'),
+      ),
       replace(childProcess, { spawn: refuse, fork: refuse }),
       replace(workerThreads, { Worker: refuse }),
       replace(globalThis, { fetch: refuse }),

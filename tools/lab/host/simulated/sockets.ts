@@ -12,8 +12,13 @@ type Accept = (socket: SimulatedSocket) => void;
 const loopback = '127.0.0.1';
 const portOf = (place: Place) => (typeof place === 'number' ? place : place.port);
 
-/** Returns the function that restores real sockets. */
-export function installSockets(simulation: Simulation, proxies: SimulatedProxies, freePort: () => number): () => void {
+/** Returns the function that restores real sockets. @param refuse is called for a socket that would lock a folder or port of the real machine */
+export function installSockets(
+  simulation: Simulation,
+  proxies: SimulatedProxies,
+  freePort: () => number,
+  refuse: () => never,
+): () => void {
   const [sockets, listeners] = [new Map<number, SimulatedSocket>(), new Map<number, EventEmitter>()];
   let lastId = 0;
 
@@ -44,7 +49,9 @@ export function installSockets(simulation: Simulation, proxies: SimulatedProxies
     for (const accept of args) if (typeof accept === 'function') server.on('connection', accept as Accept);
     return Object.assign(server, {
       address: () => ({ address: loopback, family: 'IPv4', port }),
-      listen(place: Place, ...rest: unknown[]) {
+      unref: refuse,
+      listen(place: Place | string, ...rest: unknown[]) {
+        if (typeof place === 'string' || portOf(place) === undefined) refuse();
         port = portOf(place) || freePort();
         listeners.set(port, server);
         return setOpen(true, rest.at(-1));

@@ -27,6 +27,9 @@ export function simulatedTargets(targets: Targets, requireReal: (what: string) =
     dialling: 'address-book',
     configText(_role, config) {
       if (target !== targets.new) requireReal('a second build or release');
+      // Simulated servers share a working directory.
+      if (Object.entries(config).some(([key, value]) => /storePath/i.test(key) && /^[^/]/.test(String(value))))
+        requireReal('a relative store path');
       const [part] = Object.entries(config).flatMap(([key, value]) => unsimulatedPart(key, value) ?? []);
       return part === undefined ? propertiesText(config) : requireReal(part);
     },
