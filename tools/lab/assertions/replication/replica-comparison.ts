@@ -71,7 +71,9 @@ export async function compareReplicas(
   const used = new Set(activities.flatMap(({ sends }) => sends.map(({ topic }) => topic)));
   const comparison = new ReplicaComparison(
     group,
-    [...used].filter((topic) => tables.every((own) => topic in own)),
+    [...used].filter((topic) =>
+      tables.every((own) => topic in own && own[topic]!.writeQueueNums === tables[0]![topic]!.writeQueueNums),
+    ),
     after,
   );
   const overload = await overloadOf(comparison.wait());
