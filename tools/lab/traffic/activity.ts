@@ -33,7 +33,7 @@ export function flowsOf(
       outcome === 'SEND_OK' ? 'acknowledged' : 'failed',
     );
     if (acknowledged === undefined) return [];
-    const flow = {
+    const flow: Flow = {
       topic,
       acknowledgedMs: recent(acknowledged.map(({ sentMs }) => sentMs)),
       failedMs: recent(failed?.map(({ sentMs }) => sentMs)),
@@ -44,7 +44,7 @@ export function flowsOf(
       acknowledgedMs: recent(acknowledgedMs),
       failedMs: recent(failedMs),
     }));
-    return [flow, ...ofQueues];
+    return [flow].concat(ofQueues);
   });
 }
 

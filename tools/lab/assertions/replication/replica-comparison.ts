@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { NotYet, ScenarioError, Inconclusive } from '../../../base/errors.ts';
+import { NotYet, ScenarioError, type Inconclusive } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations, overloadOf } from '../../run/violations.ts';

@@ -33,7 +33,7 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* No move from 5\.3\.4.* Set timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/,
+      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* No move from 5\.3\.4.* Set timerEnableRetryUntilSuccess = true and flushDiskType = SYNC_FLUSH\. .*failovers\.md\.$/,
     );
   }
 });
@@ -49,7 +49,7 @@ test('a move into controller mode is warned of the losses of either release', as
   assert.ok(newer.includes(warning));
   assert.match(
     newer,
-    /^You can rehearse .* Set timerEnableRetryUntilSuccess = true\. 5\.5\.1 still loses data.*failovers\.md\.$/m,
+    /^You can rehearse .* Set timerEnableRetryUntilSuccess = true and flushDiskType = SYNC_FLUSH\. 5\.5\.1 still loses data.*failovers\.md\.$/m,
   );
 });
 
