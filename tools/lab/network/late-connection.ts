@@ -2,6 +2,9 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { parseAddress } from '../../../reference-impl/base/address.ts';
 
+/** A server that sees the close together with the request may take the sender for dead, and reject the request for that reason. */
+const closeDelayMs = 300;
+
 /** One connection whose bytes and close arrive in order, but after those of newer connections, as when TCP retransmits late. */
 export interface LateConnection {
   /** Whether a connection has carried the request, and is held from there on. */
@@ -36,7 +39,10 @@ export async function openHoldingRelay(upstream: string, requestCode: number): P
       }
       pass(() => server.write(chunk));
     });
-    client.on('close', () => pass(() => server.end()));
+    client.on('close', () => {
+      if (late === client) held.push(() => setTimeout(() => server.end(), closeDelayMs).unref());
+      else server.end();
+    });
     server.on('data', (chunk) => client.writable && client.write(chunk));
     server.on('close', () => client.end());
     for (const socket of [client, server]) {
