@@ -2,8 +2,8 @@ harm: A slave that loses power just after its election does not wait for the for
 changes:
   - file: reference-impl/broker/role/power-loss-recovery.ts
     from: |-
-      (isInSync || needsAll)
+      (peer.isInSync || needsAll)
     to: |-
-      (isInSync && !needsAll)
+      (peer.isInSync && !needsAll)
 noticedBy:
   - elected-slave-loses-power

@@ -16,7 +16,7 @@ export function rewindOffsets(offsets: OffsetTable, shortened: readonly Shortene
   if (shortened.length > 0) offsets.persist();
 }
 
-/** Does the same for every queue after a power loss, which saved offsets can survive although their messages do not. */
+/** Does the same for every queue after a power loss or a failover, which offsets can survive although their messages do not. */
 export function rewindOffsetsToLog(offsets: OffsetTable, store: Pick<MessageStore, 'queues' | 'countQueues'>): void {
   store.countQueues();
   rewindOffsets(

@@ -1,173 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { test, type TestContext } from 'node:test';
-import { freePort } from '../../base/free-port.fixture.ts';
-import { directDial } from '../../base/address.ts';
-import type { LabDefect } from '../../base/defect.ts';
-import { silentLog } from '../../base/log.ts';
-import type { RunningServer } from '../../base/running.ts';
-import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
-import { controllerConfig } from '../../config/controller.ts';
-import { startController } from '../../controller/start.ts';
-import { decodeRecords } from '../../message/record.ts';
-import { type TestNamesrv, startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
-import { createRemotingClient } from '../../remoting/client.ts';
+import { test } from 'node:test';
 import { RequestCode } from '../../remoting/codes.ts';
-import { parseFastjson } from '../../base/fastjson.ts';
-import type { RemotingClient, RemotingCommand } from '../../remoting/types.ts';
-import { testBrokerSettings, sendFields, until } from '../test-broker.fixture.ts';
-import { startBroker } from '../start.ts';
-
-interface Group {
-  readonly inSyncReplicas: readonly { readonly brokerId: number; readonly brokerAddress: string }[];
-  readonly notInSyncReplicas: readonly { readonly brokerId: number }[];
-  readonly masterBrokerId?: number;
-  readonly masterEpoch?: number;
-}
-
-/** A NameServer, a controller and one broker group, all running in this process. */
-class Cluster {
-  readonly client: RemotingClient = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
-  readonly #folder = mkdtempSync(join(tmpdir(), 'controlled-'));
-  readonly #brokers = new Map<string, RunningServer>();
-  readonly #namesrv: TestNamesrv;
-  readonly #controller: string;
-  #controllerRunning: RunningServer | null = null;
-
-  private constructor(namesrv: TestNamesrv, controller: string) {
-    this.#namesrv = namesrv;
-    this.#controller = controller;
-  }
-
-  static async start(t: TestContext): Promise<Cluster> {
-    const cluster = new Cluster(await startTestNamesrv('new'), `127.0.0.1:${await freePort()}`);
-    t.after(() => cluster.#close());
-    return cluster;
-  }
-
-  async #close(): Promise<void> {
-    for (const broker of this.#brokers.values()) await broker.stop();
-    await this.stopController();
-    await this.client.close();
-    await this.#namesrv[Symbol.asyncDispose]();
-    rmSync(this.#folder, { recursive: true, force: true });
-  }
-
-  async startController(): Promise<void> {
-    const config = controllerConfig({
-      controllerDLegerGroup: 'grp',
-      controllerDLegerPeers: `n0-${this.#controller}`,
-      controllerDLegerSelfId: 'n0',
-      controllerStorePath: join(this.#folder, 'controller'),
-      configStorePath: join(this.#folder, 'controller.properties'),
-      mappedFileSize: 65536,
-      scanNotActiveBrokerInterval: 500,
-      scanInactiveMasterInterval: 500,
-    });
-    this.#controllerRunning = await startController({ config, log: silentLog, addressBook: directDial });
-  }
-
-  async stopController(): Promise<void> {
-    await this.#controllerRunning?.stop();
-    this.#controllerRunning = null;
-    this.client.disconnect(this.#controller);
-  }
-
-  /** @returns the broker's address */
-  async startBroker(name: string, more: Partial<BrokerConfig> = {}, defect: LabDefect | null = null): Promise<string> {
-    const config = brokerConfig('new', {
-      ...(await testBrokerSettings(join(this.#folder, name))),
-      namesrvAddr: this.#namesrv.address,
-      enableControllerMode: true,
-      controllerAddr: this.#controller,
-      allAckInSyncStateSet: true,
-      syncBrokerMetadataPeriod: 500,
-      syncControllerMetadataPeriod: 500,
-      brokerHeartbeatInterval: 200,
-      ...more,
-    });
-    this.#brokers.set(
-      name,
-      await startBroker({ config, release: 'new', log: silentLog, addressBook: directDial, defect }),
-    );
-    return `127.0.0.1:${config.listenPort}`;
-  }
-
-  async stopBroker(name: string): Promise<void> {
-    await this.#brokers.get(name)!.stop();
-    this.#brokers.delete(name);
-  }
-
-  markPowerLoss(name: string): void {
-    writeFileSync(join(this.#folder, name, 'unflushed'), 'an earlier boot');
-  }
-
-  async group(): Promise<Group> {
-    const body = Buffer.from('["broker-a"]');
-    const answer = await this.client.invoke(
-      this.#controller,
-      { code: RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, body },
-      1000,
-    );
-    const table = parseFastjson(answer.body!.toString()) as { replicasInfoTable: Record<string, Group> };
-    return table.replicasInfoTable['broker-a'] ?? { inSyncReplicas: [], notInSyncReplicas: [] };
-  }
-
-  async inSync(count: number): Promise<Group> {
-    let group = await this.group();
-    await until(
-      async () => (group = await this.group()).inSyncReplicas.length === count && group.masterBrokerId !== undefined,
-      () => JSON.stringify(group),
-    );
-    return group;
-  }
-
-  async elect(brokerId: number): Promise<RemotingCommand> {
-    const extFields = {
-      clusterName: 'DefaultCluster',
-      brokerName: 'broker-a',
-      brokerId: String(brokerId),
-      designateElect: 'true',
-    };
-    return this.client.invoke(this.#controller, { code: RequestCode.CONTROLLER_ELECT_MASTER, extFields }, 3000);
-  }
-
-  async route(): Promise<Record<string, string>> {
-    const route = await this.#namesrv.route('TBW102');
-    return Object.fromEntries(route?.brokerDatas[0]?.brokerAddrs ?? []);
-  }
-
-  async send(address: string, body: string): Promise<RemotingCommand> {
-    const extFields = sendFields('TopicTest', '', {});
-    return this.client.invoke(address, { code: RequestCode.SEND_MESSAGE_V2, extFields, body: Buffer.from(body) }, 5000);
-  }
-
-  async epochs(address: string): Promise<string> {
-    const answer = await this.client.invoke(address, { code: RequestCode.GET_BROKER_EPOCH_CACHE }, 1000);
-    const { epochList } = parseFastjson(answer.body!.toString()) as {
-      epochList: { epoch: number; startOffset: number }[];
-    };
-    return epochList.map(({ epoch, startOffset }) => `${epoch}-${startOffset}`).join(' ');
-  }
-
-  async maxOffset(address: string): Promise<number> {
-    const extFields = { topic: 'TopicTest', queueId: '0' };
-    const answer = await this.client.invoke(address, { code: RequestCode.GET_MAX_OFFSET, extFields }, 1000);
-    return Number(answer.extFields?.offset);
-  }
-
-  async body(address: string, queueOffset: number): Promise<Buffer> {
-    const fields = { queueId: 0, queueOffset, maxMsgNums: 1, sysFlag: 4, commitOffset: 0, suspendTimeoutMillis: 0 };
-    const subscription = { consumerGroup: 'CG', topic: 'TopicTest', subscription: '*', subVersion: 0 };
-    const extFields = Object.fromEntries(
-      Object.entries({ ...fields, ...subscription }).map(([k, v]) => [k, String(v)]),
-    );
-    const answer = await this.client.invoke(address, { code: RequestCode.PULL_MESSAGE, extFields }, 1000);
-    return Buffer.from(decodeRecords(answer.body!)[0]!.body);
-  }
-}
+import { until } from '../test-broker.fixture.ts';
+import { Cluster } from './cluster.fixture.ts';
 
 test('two brokers form a SyncStateSet, and swap roles on a designated election', async (t) => {
   const cluster = await Cluster.start(t);
@@ -220,6 +55,35 @@ test('a consumer offset beyond the log survives a restart, and is moved back aft
     );
     assert.equal((await ask(again, RequestCode.QUERY_CONSUMER_OFFSET)).extFields?.offset, lostPower ? '1' : '5');
   }
+});
+
+test('a consumer misses no new message after a failover that lost messages which it had consumed', async (t) => {
+  const cluster = await Cluster.start(t);
+  await cluster.startController();
+  const lossy = { allAckInSyncStateSet: false };
+  const throttled = { haFlowControlEnable: true, maxHaTransferByteInSecond: 1000, haTransferBatchSize: 1000 };
+  const one = await cluster.startBroker('one', { ...lossy, ...throttled });
+  await cluster.inSync(1);
+  assert.equal((await cluster.send(one, 'copied')).code, 0);
+  const two = await cluster.startBroker('two', lossy);
+  await cluster.inSync(2);
+  assert.equal((await cluster.send(one, 'lost'.repeat(10_000))).code, 0);
+  const extFields = { consumerGroup: 'TOOLS_CONSUMER', topic: 'TopicTest', queueId: '0', commitOffset: '2' };
+  const ask = (address: string, code: number) => cluster.client.invoke(address, { code, extFields }, 5000);
+  const committed = async () => Number((await ask(two, RequestCode.QUERY_CONSUMER_OFFSET)).extFields?.offset);
+  await ask(one, RequestCode.UPDATE_CONSUMER_OFFSET);
+  await until(
+    async () => (await committed()) === 2,
+    () => 'the offset is not copied',
+  );
+  assert.equal((await cluster.elect(2)).code, 0);
+  await until(
+    async () => (await cluster.route())[0] === two,
+    () => 'no new master in the route',
+  );
+  assert.equal((await cluster.send(two, 'new')).code, 0);
+  assert.equal(await committed(), 1);
+  assert.equal(String(await cluster.body(two, 1)), 'new');
 });
 
 test('a broker stays fenced until a controller is available', async (t) => {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { LogHistory } from '../../ha/epoch-list.ts';
 import type { LogSource } from '../../ha/types.ts';
-import { fieldsList, numberField, requiredFields } from '../../remoting/bodies/fields.ts';
+import { type Fields, fieldsList, numberField, requiredFields, textField } from '../../remoting/bodies/fields.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { viewMessageById } from '../../remoting/commands/admin/view-message-by-id.ts';
 import { encodeHeader } from '../../remoting/header.ts';
@@ -9,14 +9,28 @@ import type { RemotingClient, RemotingCommand } from '../../remoting/types.ts';
 
 const timeoutMs = 3000;
 
-/** Reads another replica's log with requests that Apache's brokers answer too, in any role. Rejects if it does not respond. */
-export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, address: string): Promise<LogSource> {
-  const bodyOf = ({ code, remark, body }: RemotingCommand) => {
-    if (code !== ResponseCode.SUCCESS || body === null) throw new Error(`${address} responded with ${code}: ${remark}`);
-    return body;
+/** The replica that the controllers have registered at `address`. Another broker may have taken that address since. */
+export interface Peer {
+  readonly address: string;
+  readonly clusterName: string;
+  readonly brokerName: string;
+  readonly brokerId: number;
+  /** Whether it sends heartbeats, and no other replica is registered at its address. */
+  readonly holdsAddress: boolean;
+}
+
+/**
+ * Reads another replica's log with requests that Apache's brokers answer too, in any role. Rejects if it does not respond, or if
+ * the response may be from another broker.
+ */
+export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: Peer): Promise<LogSource> {
+  const { address } = peer;
+  const readHistory = async () => {
+    const response = await client.invoke(address, { code: RequestCode.GET_BROKER_EPOCH_CACHE }, timeoutMs);
+    const fields = requiredFields(bodyOf(response, address), 'EpochEntryCache');
+    requireIdentity(fields, peer);
+    return decodeHistory(fields);
   };
-  const readHistory = async () =>
-    decodeHistory(bodyOf(await client.invoke(address, { code: RequestCode.GET_BROKER_EPOCH_CACHE }, timeoutMs)));
   const history = await readHistory();
   return {
     ...history,
@@ -24,7 +38,7 @@ export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, addres
       const extFields = encodeHeader(viewMessageById.request, { offset });
       const response = await client.invoke(address, { code: viewMessageById.code, extFields }, timeoutMs);
       // The protocol has no response code for a missing record.
-      return response.remark?.startsWith('can not find message') ? null : Buffer.from(bodyOf(response));
+      return response.remark?.startsWith('can not find message') ? null : Buffer.from(bodyOf(response, address));
     },
     async isUnchangedUpTo(offset) {
       const { epochs, maxOffset } = await readHistory();
@@ -33,8 +47,31 @@ export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, addres
   };
 }
 
-function decodeHistory(body: Uint8Array): LogHistory {
-  const fields = requiredFields(body, 'EpochEntryCache');
+function bodyOf({ code, remark, body }: RemotingCommand, address: string): Buffer {
+  if (code === ResponseCode.SUCCESS && body !== null) return body;
+  // ACL 1.0 has no response code of its own.
+  if (code === ResponseCode.NO_PERMISSION || remark?.includes('AclException'))
+    throw new Error(
+      `${address} denies access (${remark}): set innerClientAuthenticationCredentials to an administrator's account there`,
+    );
+  throw new Error(`${address} responded with ${code}: ${remark}`);
+}
+
+function requireIdentity(fields: Fields, { address, clusterName, brokerName, brokerId, holdsAddress }: Peer): void {
+  const [cluster, name] = [textField(fields, 'clusterName'), textField(fields, 'brokerName')];
+  if (cluster !== clusterName || name !== brokerName)
+    throw new Error(`the broker at ${address} belongs to ${cluster}/${name}, not to ${clusterName}/${brokerName}`);
+  const stated = numberField(fields, 'brokerId', -1);
+  if (stated === brokerId) return;
+  if (stated > 0) throw new Error(`the broker at ${address} has the brokerId ${stated}, not ${brokerId}`);
+  // A master states 0, and a broker without a role 0 or -1.
+  if (!holdsAddress)
+    throw new Error(
+      `the broker at ${address} may not be replica ${brokerId}, which sends no heartbeats or shares its address with another`,
+    );
+}
+
+function decodeHistory(fields: Fields): LogHistory {
   const epochs = fieldsList(fields.epochList, 'epochList').map((entry) => ({
     epoch: numberField(entry, 'epoch', 0),
     startOffset: numberField(entry, 'startOffset', 0),

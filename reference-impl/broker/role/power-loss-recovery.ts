@@ -64,11 +64,14 @@ export class PowerLossRecovery {
     const peers = replicas.filter((one) => one.brokerId !== brokerId);
     // An election leaves only the winner in the set, so any replica may have been a member until then.
     const needsAll = config().allAckInSyncStateSet && !peers.some(({ isInSync }) => isInSync);
-    const open = ({ address, isInSync }: RegisteredReplica) =>
-      openPeerLog(client, address).catch((thrown: unknown) => {
-        if (!isUnclean && (isInSync || needsAll)) throw thrown;
+    const { brokerClusterName: clusterName, brokerName } = config();
+    const open = (peer: RegisteredReplica) => {
+      const holdsAddress = peer.isAlive && replicas.every((one) => one === peer || one.address !== peer.address);
+      return openPeerLog(client, { ...peer, clusterName, brokerName, holdsAddress }).catch((thrown: unknown) => {
+        if (!isUnclean && (peer.isInSync || needsAll)) throw thrown;
         return null;
       });
+    };
     return (await Promise.all(peers.map(open))).filter((source) => source !== null);
   }
 }

@@ -3,7 +3,7 @@
 //   response body: with "since":DataVersion, only the changes since then, and "deletedTopics":[name,…]
 // GET_ALL_CONSUMER_OFFSET (43), slave -> master  ext copyingBrokerId
 //   response body: adds "deletedOffsets":["<topic>@<group>",…] and the pending resets,
-//   "resetTable":{"<topic>@<group>":{<queueId>:<offset>,…}}
+//   "resetTable":{"<topic>@<group>":{<queueId>:<offset>,…}}, and the master's "confirmOffset"
 //   With ext logStart, it also adds the queues that have no message from that offset on:
 //   "queueEnds":[{"topic","queueId","isBatch","maxOffset"},…]
 // GET_ALL_TOPIC_CONFIG (21), master -> slave over the slave's connection: a change notification
