@@ -4,7 +4,7 @@ changes:
     from: |-
       state = new SyncStateTracker(settings, set, store.safeOffset);
     to: |-
-      state = new SyncStateTracker(settings, isResumed ? { ...set, members: new Set([selfBrokerId]) } : set, store.safeOffset);
+      state = new SyncStateTracker(settings, resumed !== null ? { ...set, members: new Set([selfBrokerId]) } : set, store.safeOffset);
 noticedBy:
   - killed-twice-without-slave
 proves: [CTL-PAR-10]

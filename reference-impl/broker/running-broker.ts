@@ -84,7 +84,7 @@ export class RunningBroker {
       registerToNamesrv: () => registration.registerAll(),
       roleTaken: (masterEpoch) => {
         if (!isSlave(broker)) restoreTopicsFromLog(broker);
-        topics.bumpVersion(masterEpoch, isSlave(broker));
+        topics.bumpVersionLazily(masterEpoch, isSlave(broker));
       },
     });
     await registration.registerAll();

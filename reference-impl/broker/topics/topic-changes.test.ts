@@ -73,3 +73,14 @@ test('the journal is replayed only up to a corrupt line', (t) => {
   const after = open();
   assert.deepEqual([after.get('More')?.topicName, after.get('Topic-2')?.topicName], ['More', 'Topic-2']);
 });
+
+test('a lazily raised version is written later, and a change before that survives a kill', (t) => {
+  const { table, open, clock, file, written } = changedTable(t);
+  table.bumpVersionLazily(7, false);
+  assert.equal(readFileSync(file, 'utf8'), written);
+  table.put(topicConfig('Next', 4));
+  assert.deepEqual(open().fields(), table.fields());
+  table.bumpVersionLazily(8, false);
+  clock.advance(size);
+  assert.equal(open().version.stateVersion, 8);
+});

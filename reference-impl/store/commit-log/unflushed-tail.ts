@@ -3,6 +3,7 @@
 // The file exists while others may rely on log data that this store has not flushed. If it names an earlier boot, the host
 // has lost power, and that data may be gone. See docs/development/protocol.md.
 import { dirname, join } from 'node:path';
+import { systemClock } from '../../base/clock.ts';
 import type { Disk } from '../../base/disk.ts';
 import { replaceDurably } from '../../base/durable-file.ts';
 import type { DiskGuard } from '../disk-guard.ts';
@@ -10,6 +11,8 @@ import { Listeners } from '../listeners.ts';
 import type { LogTail, StoreOptions } from '../types.ts';
 import type { CommitLog } from './commit-log.ts';
 import type { Flusher } from './flusher.ts';
+
+const unmarkDelayMs = 1;
 
 /** Decides how much of the written log may be acknowledged or replicated, and records when that includes unflushed data. */
 export class UnflushedTail implements LogTail {
@@ -65,7 +68,8 @@ export class UnflushedTail implements LogTail {
     this.#isOnlyCopy = isOnlyCopy;
     if (!isOnlyCopy) return;
     this.#flusher.start();
-    this.flushed();
+    // Removing the file blocks, so a new master first announces its role. The flush of its first message would remove it too.
+    (this.#options.clock ?? systemClock).after(unmarkDelayMs, () => this.flushed());
   }
 
   /** Call after each write of the log. */
