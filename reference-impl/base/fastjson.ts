@@ -8,8 +8,8 @@ import { SwitchlabError } from './errors.ts';
  * Throws BODY_MALFORMED with the position.
  */
 export function parseFastjson(text: string): unknown {
-  // JSON.parse is faster, but would silently round a long or keep a $ref.
-  if (!longNumber.test(text) && !text.includes('$ref')) {
+  // JSON.parse is faster, but would silently round a long or keep a $ref. Its exception for an integer key is expensive.
+  if (!needsTolerance.test(text)) {
     try {
       return JSON.parse(text);
     } catch {
@@ -35,7 +35,7 @@ export function parseTolerantJson(text: string, toNumber: (digits: string) => un
   return value;
 }
 
-const longNumber = /\d{16}/;
+const needsTolerance = /\d{16}|\$ref|\{\d/;
 const depthMax = 512;
 const number = /[+-]?\d+(\.\d*)?([eE][+-]?\d+)?/y;
 const name = /[A-Za-z_$][\w$.-]*/y;

@@ -102,7 +102,7 @@ export class SimulatedDisk {
       remove(path) {
         // Remove in reverse order, so that a directory's contents go before the directory.
         for (const name of [...files.names.keys()].reverse()) {
-          if (name === path || name.startsWith(`${path}/`)) files.name(name, null);
+          if (name === path || isBelow(name, path)) files.name(name, null);
         }
         changed();
       },
@@ -169,7 +169,7 @@ export class SimulatedDisk {
     for (const path of this.#files.names.keys()) if (this.#defect.loses?.test(path)) this.#files.names.delete(path);
   }
 
-  /** Reads a file's bytes from the page cache, or only its durable state. Returns null if the file is too short. */
+  /** A view of a file's bytes in the page cache, or in its durable state. Returns null if the file is too short. */
   peek(path: string, position: number, length: number, durable: boolean): Buffer | null {
     const inode = this.#files.names.get(path);
     if (inode === undefined) return null;
@@ -192,11 +192,9 @@ class Files {
   #folders = new Set<string>();
 
   has(path: string): boolean {
-    return (
-      path === '/' ||
-      this.names.has(path) ||
-      [...this.names.keys()].some((name) => name[path.length] === '/' && name.startsWith(path))
-    );
+    if (path === '/' || this.names.has(path)) return true;
+    for (const name of this.names.keys()) if (isBelow(name, path)) return true;
+    return false;
   }
 
   name(path: string, inode: Inode | null): void {
@@ -210,7 +208,7 @@ class Files {
   }
 
   syncNames(directory: string): void {
-    const isIn = ({ path }: Naming) => dirname(path) === directory;
+    const isIn = ({ path }: Naming) => path.lastIndexOf('/') <= directory.length && dirname(path) === directory;
     for (const naming of this.#pending.filter(isIn)) apply(this.#durable, naming);
     this.#pending = this.#pending.filter((naming) => !isIn(naming));
   }
@@ -218,9 +216,9 @@ class Files {
   list(directory: string): { name: string; isDirectory: boolean }[] {
     const found = new Map<string, boolean>();
     for (const [path, { isFolder }] of this.names) {
-      if (path[directory.length] !== '/' || !path.startsWith(directory)) continue;
-      const [name, ...deeper] = path.slice(directory.length + 1).split('/');
-      found.set(name!, isFolder || deeper.length > 0);
+      if (!isBelow(path, directory)) continue;
+      const end = path.indexOf('/', directory.length + 1);
+      found.set(path.slice(directory.length + 1, end === -1 ? undefined : end), isFolder || end !== -1);
     }
     return Array.from(found, ([name, isDirectory]) => ({ name, isDirectory }));
   }
@@ -260,6 +258,10 @@ class Files {
 function missingFolders(files: Files, path: string): string[] {
   if (files.has(path)) return [];
   return [...missingFolders(files, dirname(path)), path];
+}
+
+function isBelow(path: string, directory: string): boolean {
+  return path.length > directory.length && path[directory.length] === '/' && path.startsWith(directory);
 }
 
 function apply(names: Map<string, Inode>, { path, inode }: Naming): void {

@@ -8,6 +8,7 @@ export interface Change {
 
 /** Overwriting existing data is atomic per sector. */
 const sectorBytes = 512;
+const noBytes = Buffer.alloc(0);
 
 /** A file's content in the page cache, and its durable content. */
 export class Inode {
@@ -98,9 +99,13 @@ export function torn(change: Change, before: Content, random: Random): Change {
 /** A file's bytes. The sparse tail after the last write reads as zeros and uses no memory. */
 class Content {
   size = 0;
-  #bytes = Buffer.alloc(0);
+  #bytes = noBytes;
+  /** Whether a copy uses the same buffer. Each crash copies all files, and few of them change afterwards. */
+  #isShared = false;
 
   change({ position, bytes }: Change): void {
+    if (this.#isShared) this.#bytes = Buffer.from(this.#bytes);
+    this.#isShared = false;
     if (bytes === null) {
       this.#bytes.fill(0, Math.min(position, this.#bytes.length));
       this.size = position;
@@ -108,24 +113,26 @@ class Content {
     }
     const end = position + bytes.length;
     if (end > this.#bytes.length) {
-      const longer = Buffer.alloc(end + 1024);
-      this.#bytes.copy(longer);
+      // Unlike `alloc`, this takes small buffers from Node's pool.
+      const longer = Buffer.allocUnsafe(Math.max(end, 2 * this.#bytes.length)).fill(0);
+      longer.set(this.#bytes);
       this.#bytes = longer;
     }
     this.#bytes.set(bytes, position);
     this.size = Math.max(this.size, end);
   }
 
+  /** The result can be a view, which the next change overwrites. */
   read(position: number, length: number): Buffer {
-    const bytes = Buffer.allocUnsafe(length).fill(0);
-    if (position < this.#bytes.length) this.#bytes.copy(bytes, 0, position, position + length);
-    return bytes;
+    const stored = this.#bytes.subarray(position, position + length);
+    return stored.length === length ? stored : Buffer.concat([stored], length);
   }
 
   copy(): Content {
     const copy = new Content();
     copy.size = this.size;
-    copy.#bytes = Buffer.from(this.#bytes);
+    copy.#bytes = this.#bytes;
+    copy.#isShared = this.#isShared = true;
     return copy;
   }
 }

@@ -28,7 +28,7 @@ export class SimulatedExpiry {
     const [from, to] = [segment.endOffset - segmentBytes, segment.endOffset + marginBytes];
     const bytes = replica.logBytes(from, to, false);
     if (bytes === null || !replicas.every((one) => one.logBytes(from, to, true)?.equals(bytes))) return false;
-    this.#segments[from / segmentBytes] = bytes.subarray(0, segmentBytes);
+    this.#segments[from / segmentBytes] = Buffer.from(bytes.subarray(0, segmentBytes));
     store.oldFiles.deleteFirstSegment();
     for (const queues = store.oldFiles.deleteStaleQueueFiles(); !queues.next().done; );
     return true;

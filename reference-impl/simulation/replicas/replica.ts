@@ -13,6 +13,7 @@ import { ControlledRole } from '../../broker/role/controlled.ts';
 import { Acknowledgements } from '../../broker/send/acknowledgements.ts';
 import type { PendingSend } from '../../broker/send/pending-sends.ts';
 import { LiveBrokerSettings } from '../../broker/settings.ts';
+import { storeOptions } from '../../broker/store-options.ts';
 import { TopicTable } from '../../broker/topics/topic-table.ts';
 import { RunningBroker } from '../../broker/running-broker.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
@@ -52,6 +53,7 @@ export class SimulatedReplica {
   readonly #world: ReplicaWorld;
   readonly #disk: SimulatedDisk;
   readonly #config: Readonly<BrokerConfig>;
+  readonly #segmentPaths: string[] = [];
   #life: Life | null = null;
 
   constructor(world: ReplicaWorld, number: number, learner: boolean) {
@@ -115,14 +117,14 @@ export class SimulatedReplica {
     const disk = this.#disk.openedBy(process);
     const config = this.#config;
     const store = await openStore({
-      ...config,
-      release: 'new',
-      log: this.#log(process),
-      clock,
+      ...storeOptions(
+        () => config,
+        'new',
+        this.#log(process),
+        clock,
+        () => null,
+      ),
       disk,
-      dledger: null,
-      flushDiskType: config.flushDiskType === 'SYNC_FLUSH' ? 'SYNC_FLUSH' : 'ASYNC_FLUSH',
-      confirmOffsetLimitsDispatch: true,
       endOfTurn: (run) => time.after(random.int(10), process, run),
     });
     if (!process.alive) return;
@@ -148,7 +150,7 @@ export class SimulatedReplica {
     const { registration } = served;
     const work = new RunningBroker(served);
     life.work = work;
-    for (const [code, handler] of Object.entries({ ...work.handlers, ...work.mainPortHandlers })) {
+    for (const [code, handler] of Object.entries(work.mainPortHandlers)) {
       endpoint.handlers.set(Number(code), handler);
     }
     clock.every(registerMs, () => void registration.registerAll());
@@ -287,13 +289,14 @@ export class SimulatedReplica {
     this.#life = null;
   }
 
-  /** Reads commit log bytes directly from the disk. Returns null if any are missing. */
+  /** Reads commit log bytes directly from the disk, valid until its next write. Returns null if any are missing. */
   logBytes(from: number, to: number, durable: boolean): Buffer | null {
     const pieces: Buffer[] = [];
     for (let at = from; at < to; ) {
       const start = at - (at % segmentBytes);
       const length = Math.min(to, start + segmentBytes) - at;
-      const path = `${this.#config.storePathCommitLog}/${String(start).padStart(20, '0')}`;
+      const path = (this.#segmentPaths[start / segmentBytes] ??=
+        `${this.#config.storePathCommitLog}/${String(start).padStart(20, '0')}`);
       const piece =
         this.#disk.peek(path, at - start, length, durable) ??
         this.#world.expiry.segmentAt(start)?.subarray(at - start, at - start + length);

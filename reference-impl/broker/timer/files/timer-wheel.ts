@@ -136,7 +136,8 @@ export class TimerWheel {
    */
   write(keptMs: number): DiskFile | null {
     let changed = false;
-    for (const [i, page] of this.#pages.entries()) {
+    for (let i = 0; i < this.#pages.length; i++) {
+      const page = this.#pages[i];
       if (page === null || page === undefined) continue;
       if (page.dirty) {
         writeFully(this.#open(), page.bytes, 0, pageBytes, i * pageBytes);
