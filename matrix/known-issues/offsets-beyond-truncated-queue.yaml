@@ -14,6 +14,9 @@ avoid:
   text: Set allAckInSyncStateSet=true on every broker.
   settings:
     allAckInSyncStateSet: true
+ownServer: >-
+  A new master that lacks consumed messages moves the copied offsets back (reference-impl/broker/slave/metadata-copy.ts), within the limits
+  in docs/development/server.md.
 cause: >-
   The master delivers messages that no slave has, and consumers commit their offsets. A failover truncates those messages, but not the
   offsets. On a master that has such an offset, as its own or as a copy, new messages get the positions that consumers have already passed.

@@ -77,6 +77,7 @@ end: do
        EACH(i, REPLICAS) { WHEN(i != r && (ME.counted & BIT(i)) && ME.reported[i] <= k + 1, x = 0) }
        WHEN(x, printf("%d confirms offset %d\n", r, k); promised = promised | BIT(ME.id[k]); ME.confirmed++); DONE }
   :: d_step { ME.flushed < (cuts < POWER_LOSSES || LEADS(r) -> ME.size : 0) -> printf("%d flushes\n", r); flush(r, ME.flushed + 1); DONE }
+  :: d_step { ONLY_COPY(r) && ME.marked && ME.flushed >= ME.released -> printf("%d removes its mark\n", r); ME.marked = 0; DONE }
 
   /* Faults. Each includes the restart. At most one replica is recovering. */
   :: d_step { kills < KILLS -> kills++; printf("%d is killed\n", r); restart(r); DONE }
@@ -96,7 +97,7 @@ end: do
        printf("%d leads in epoch %d, set %d\n", r, epoch, members);
        WHEN(!LEADS(r), dropRole(r); ME.follows = r; ME.flushed = ME.size);
        WHEN(ME.known < epoch, ME.known = epoch; ME.began = ME.size);
-       ME.set = members; ME.counted = members; ME.current = 1; flush(r, ME.flushed); DONE }
+       ME.set = members; ME.counted = members; ME.current = 1; DONE }
 
   /* Recovery without another master: broker/role/power-loss-recovery.ts, ha/restore-log.ts */
   :: d_step { ME.recovering && !ME.asks && (members & BIT(r)) -> printf("%d begins to restore its log\n", r);
