@@ -45,3 +45,18 @@ test('entries that a killed process left in the page cache are made durable when
     ({ disk }) => assert.equal(open(disk).endIndex, 1),
   );
 });
+
+test('reopening also flushes the segments before the last', async () => {
+  const entry = Buffer.from('entry');
+  const segmentsOn = (disk: Disk) => folderDisk('/controller', disk).open('data', segmentBytes);
+  const pathOf = (start: number) => `/controller/data/${String(start).padStart(20, '0')}`;
+  await throughPowerFailures(
+    ({ disk }) => {
+      segmentsOn(disk);
+      for (const start of [0, segmentBytes]) disk.writeText(pathOf(start), Buffer.concat([entry], segmentBytes));
+      return 'KEPT';
+    },
+    ({ disk }) => void segmentsOn(disk),
+    ({ disk }) => assert.match(disk.readText(pathOf(0)), /^entry/),
+  );
+});

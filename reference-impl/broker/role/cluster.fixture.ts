@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
@@ -98,6 +98,11 @@ export class Cluster {
   async stopBroker(name: string): Promise<void> {
     await this.#brokers.get(name)!.stop();
     this.#brokers.delete(name);
+  }
+
+  storeOffsets(name: string, offsetTable: object): void {
+    mkdirSync(join(this.#folder, name, 'config'), { recursive: true });
+    writeFileSync(join(this.#folder, name, 'config', 'consumerOffset.json'), JSON.stringify({ offsetTable }));
   }
 
   markPowerLoss(name: string): void {

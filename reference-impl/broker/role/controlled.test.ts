@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 import { RequestCode } from '../../remoting/codes.ts';
+import { HANDED_OUT_GROUP } from '../pop/pop-offsets.ts';
 import { until } from '../test-broker.fixture.ts';
 import { Cluster } from './cluster.fixture.ts';
 
@@ -84,6 +86,21 @@ test('a consumer misses no new message after a failover that lost messages which
   assert.equal((await cluster.send(two, 'new')).code, 0);
   assert.equal(await committed(), 1);
   assert.equal(String(await cluster.body(two, 1)), 'new');
+});
+
+test("a slave resets its mark of POP checkpoints when it copies its master's offsets, which can be older", async (t) => {
+  const cluster = await Cluster.start(t);
+  await cluster.startController();
+  await cluster.startBroker('one');
+  await cluster.inSync(1);
+  cluster.storeOffsets('two', { [`${WHEEL_TOPIC}@${HANDED_OUT_GROUP}`]: { 0: 5 } });
+  const two = await cluster.startBroker('two');
+  const table = async () =>
+    (await cluster.client.invoke(two, { code: RequestCode.GET_ALL_CONSUMER_OFFSET }, 5000)).body;
+  await until(
+    async () => String(await table()).includes(`@${HANDED_OUT_GROUP}":{0:0}`),
+    () => 'the mark stays',
+  );
 });
 
 test('a broker stays fenced until a controller is available', async (t) => {
