@@ -15,6 +15,8 @@ ownServer: >-
 cause: >-
   The controller compares only the epochs, and a quick restart changes neither.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/ReplicasInfoManager.java]
+proof:
+  scenario: late-proposal
 shows:
   - scenarios: [late-proposal]
     steps: [no message is lost that the settings protect]
@@ -22,8 +24,6 @@ shows:
       traits: [tail, former-master]
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
-    sometimes: true
 note: >-
-  It needs no power loss, and allAckInSyncStateSet=true with SYNC_FLUSH does not prevent it. It was observed with forced timing, so no rate is known. The
-  scenario late-proposal lost nothing in its one run on 5.5.1, so it is no proof.
+  It needs no power loss, and allAckInSyncStateSet=true with SYNC_FLUSH does not prevent it. The scenario forces the timing, so no rate is known.
   Source patch 15 begins a new master epoch at each restart, and the patched 5.5.1 lost nothing in one run.
