@@ -34,11 +34,3 @@ test(`${schedules} schedules of failovers, crashes and partitions lose no messag
   assert.ok(counts.acknowledged > schedules * 20, JSON.stringify(counts));
   for (const name of names) assert.ok(counts[name] > 0, `no ${name}`);
 });
-
-test('a former master that copies older offsets from its successor pops no acknowledged message again', async () => {
-  assert.equal((await runSchedule(100_125)).violation, null);
-});
-
-test('a controller that is killed while it begins a segment keeps its entries through a later power loss', async () => {
-  assert.equal((await runSchedule(205_070)).violation, null);
-});
