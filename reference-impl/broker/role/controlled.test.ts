@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
+import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { HANDED_OUT_GROUP } from '../pop/pop-offsets.ts';
 import { until } from '../test-broker.fixture.ts';
-import { Cluster } from './cluster.fixture.ts';
+import { Cluster } from '../../bin/cluster.fixture.ts';
+
+const bodyOf = (record: Buffer) => Buffer.from(decodeRecords(record)[0]!.body);
 
 test('two brokers form a SyncStateSet, and swap roles on a designated election', async (t) => {
   const cluster = await Cluster.start(t);
@@ -85,7 +88,7 @@ test('a consumer misses no new message after a failover that lost messages which
   );
   assert.equal((await cluster.send(two, 'new')).code, 0);
   assert.equal(await committed(), 1);
-  assert.equal(String(await cluster.body(two, 1)), 'new');
+  assert.equal(String(bodyOf(await cluster.record(two, 1))), 'new');
 });
 
 test("a slave resets its mark of POP checkpoints when it copies its master's offsets, which can be older", async (t) => {
@@ -241,6 +244,9 @@ test('defect FORGETS_TAIL_AT_RESTART: a slave is in sync again without its last 
   );
   assert.equal(await cluster.maxOffset(two), 101);
   const forgotten = Buffer.alloc('message 99'.length);
-  assert.deepEqual([await cluster.body(two, 35), await cluster.body(two, 99)], [Buffer.from('message 35'), forgotten]);
-  assert.deepEqual(await cluster.body(two, 100), Buffer.from('one more'));
+  assert.deepEqual(
+    [bodyOf(await cluster.record(two, 35)), bodyOf(await cluster.record(two, 99))],
+    [Buffer.from('message 35'), forgotten],
+  );
+  assert.deepEqual(bodyOf(await cluster.record(two, 100)), Buffer.from('one more'));
 });

@@ -4,7 +4,7 @@ import { parseAddress } from '../../base/address.ts';
 import { freePort } from '../../base/free-port.fixture.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { until } from '../test-broker.fixture.ts';
-import { Cluster } from './cluster.fixture.ts';
+import { Cluster } from '../../bin/cluster.fixture.ts';
 
 test("recovery waits while a replica's address has another broker, or one that denies access", async (t) => {
   const cluster = await Cluster.start(t);

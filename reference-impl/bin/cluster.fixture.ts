@@ -2,22 +2,21 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { freePort } from '../../base/free-port.fixture.ts';
-import { directDial } from '../../base/address.ts';
-import type { LabDefect } from '../../base/defect.ts';
-import { type Log, silentLog } from '../../base/log.ts';
-import type { RunningServer } from '../../base/running.ts';
-import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
-import { controllerConfig } from '../../config/controller.ts';
-import { startController } from '../../controller/start.ts';
-import { decodeRecords } from '../../message/record.ts';
-import { type TestNamesrv, startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
-import { createRemotingClient } from '../../remoting/client.ts';
-import { RequestCode } from '../../remoting/codes.ts';
-import { parseFastjson } from '../../base/fastjson.ts';
-import type { RemotingClient, RemotingCommand } from '../../remoting/types.ts';
-import { testBrokerSettings, sendFields, until } from '../test-broker.fixture.ts';
-import { startBroker } from '../start.ts';
+import { freePort } from '../base/free-port.fixture.ts';
+import { directDial } from '../base/address.ts';
+import type { LabDefect } from '../base/defect.ts';
+import { type Log, silentLog } from '../base/log.ts';
+import type { RunningServer } from '../base/running.ts';
+import { type BrokerConfig, brokerConfig } from '../config/broker.ts';
+import { controllerConfig } from '../config/controller.ts';
+import { startController } from '../controller/start.ts';
+import { type TestNamesrv, startTestNamesrv } from '../namesrv/test-namesrv.fixture.ts';
+import { createRemotingClient } from '../remoting/client.ts';
+import { RequestCode } from '../remoting/codes.ts';
+import { parseFastjson } from '../base/fastjson.ts';
+import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
+import { testBrokerSettings, sendFields, until } from '../broker/test-broker.fixture.ts';
+import { startBroker } from '../broker/start.ts';
 
 interface Group {
   readonly inSyncReplicas: readonly { readonly brokerId: number; readonly brokerAddress: string }[];
@@ -163,13 +162,13 @@ export class Cluster {
     return Number(answer.extFields?.offset);
   }
 
-  async body(address: string, queueOffset: number): Promise<Buffer> {
+  async record(address: string, queueOffset: number): Promise<Buffer> {
     const fields = { queueId: 0, queueOffset, maxMsgNums: 1, sysFlag: 4, commitOffset: 0, suspendTimeoutMillis: 0 };
     const subscription = { consumerGroup: 'CG', topic: 'TopicTest', subscription: '*', subVersion: 0 };
     const extFields = Object.fromEntries(
       Object.entries({ ...fields, ...subscription }).map(([k, v]) => [k, String(v)]),
     );
     const answer = await this.client.invoke(address, { code: RequestCode.PULL_MESSAGE, extFields }, 1000);
-    return Buffer.from(decodeRecords(answer.body!)[0]!.body);
+    return answer.body!;
   }
 }
