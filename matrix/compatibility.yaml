@@ -1,5 +1,6 @@
 # The compatibility table of RocketMQ's deployment page (section "compatibility"). Columns are NameServer setups, and rows are brokers.
 # online: the group registers and serves. switches: a slave takes over when the master dies.
+feature: features/compatibility/table.feature
 nameservers:
   old: old NameServer
   old-and-controller: old NameServer, standalone controller

@@ -1,5 +1,6 @@
-import { type DataTable, Given, When } from '@cucumber/cucumber';
+import { type DataTable, Given, Then, When } from '@cucumber/cucumber';
 import {
+  assertRunsParty,
   startSlavesOfFirstReplica,
   makeControllerLeader,
   type MixedClusterParty,
@@ -9,6 +10,7 @@ import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import { assertOnlySlavesConnected } from '../tools/lab/assertions/replication/connections.ts';
 import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/controllers.ts';
 import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
+import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { SettingParameter } from './support/params.ts';
@@ -137,12 +139,35 @@ Given(
     hasTraffic,
   })),
   async function (this: SwitchlabWorld, slave: MixedClusterParty, _master: MixedClusterParty, traffic: boolean) {
-    this.heldBack = ['broker-a-1'];
-    await this.startTrial(withSlaveOf(slave));
-    await startSlavesOfFirstReplica(this.trial);
-    if (traffic) await awaitTraffic(this.trial);
+    await startWithFirstAsMaster(this, withSlaveOf(slave), traffic);
   },
 );
+
+Given(
+  '{mixedBrokers} under {mixedControllers}{traffic}',
+  traits((brokers: string, controllers: string, hasTraffic: boolean) => ({
+    topology: [controllers, brokers],
+    hasTraffic,
+  })),
+  async function (this: SwitchlabWorld, brokers: string, controllers: string, traffic: boolean) {
+    await startWithFirstAsMaster(this, [controllers, brokers], traffic);
+  },
+);
+
+async function startWithFirstAsMaster(
+  world: SwitchlabWorld,
+  parts: readonly string[],
+  traffic: boolean,
+): Promise<void> {
+  world.heldBack = ['broker-a-1'];
+  await world.startTrial(parts);
+  await startSlavesOfFirstReplica(world.trial);
+  if (traffic) await awaitTraffic(world.trial);
+}
+
+Then('{who} run(s) the {party}', async function (this: SwitchlabWorld, who: string, party: MixedClusterParty) {
+  assertRunsParty(this.trial, await serversOf(this.trial, who), party);
+});
 
 Given(
   'a group under two controllers of the implementation under test and one of the second, with traffic',
@@ -165,6 +190,10 @@ Given(
     await makeControllerLeader(this.trial, party);
   },
 );
+
+When('a controller of the {party} takes the lead', async function (this: SwitchlabWorld, party: MixedClusterParty) {
+  await makeControllerLeader(this.trial, party);
+});
 
 /** Points `broker-b-0` at the store of `broker-a-0`. Their working folders are siblings. */
 const storeOfTheFirst = {

@@ -107,7 +107,23 @@ defineWords('brokers', {
 defineWords('peer', { NameServer: 'namesrv', controller: 'controller' });
 
 /** The two implementations in a mixed cluster: `--target` and `--guest`. */
-defineWords('party', { 'implementation under test': 'target', 'second implementation': 'guest' });
+defineWords('party', {
+  'implementation under test': 'target',
+  'second implementation': 'guest',
+  'later release': 'target',
+  'earlier release': 'guest',
+});
+defineWords('mixedBrokers', {
+  'two earlier brokers': 'brokers/guests',
+  'an earlier master and a later slave': 'brokers/target-follows',
+  'two later brokers': 'brokers/controller-mode',
+});
+defineWords('mixedControllers', {
+  'an earlier controller': 'nameservers/guest-and-controller',
+  'two earlier controllers and a later one': 'nameservers/two-guests-of-three',
+  'two later controllers and an earlier one': 'nameservers/one-guest-of-three',
+  'a later controller': 'nameservers/new-and-controller',
+});
 
 defineWords('role', { NameServer: 'namesrv', controller: 'controller', broker: 'broker' });
 

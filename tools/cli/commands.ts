@@ -124,8 +124,8 @@ const testing: readonly SwitchlabCommand[] = [
     script: './matrix.ts',
     about: 'fills the compatibility table for every pair of an old and a new release',
     examples: [
-      ['--old apache:4.9.7 --new apache:5.3.3,apache:5.5.1', 'two pairs, and clusters that mix their servers'],
-      ['--old apache:4.9.7 --new apache:5.5.1 --no-mixed', 'a single pair'],
+      ['--old 4.9.7 --new 5.5.1 --no-reference', "the guide's table, on these releases only"],
+      ['--old 5.3.3 --new 5.5.1', 'the stages of a rolling upgrade, with a failover each way'],
       ['--old 4.9.7 --new 5.3.3,5.5.1 --budget 10m', 'the best coverage that fits in ten minutes'],
     ],
   },

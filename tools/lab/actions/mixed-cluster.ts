@@ -2,7 +2,7 @@ import { assertOneControllerGroup } from '../assertions/controllers/controllers.
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
-import { Inconclusive } from '../../base/errors.ts';
+import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { leadingController } from '../trial/who.ts';
@@ -12,6 +12,18 @@ const partyNames: Readonly<Record<MixedClusterParty, string>> = {
   target: 'implementation under test',
   guest: 'second implementation',
 };
+
+function partyOf(trial: Trial, { target }: PlannedServer): MixedClusterParty {
+  return target === trial.options.targets.guest ? 'guest' : 'target';
+}
+
+export function assertRunsParty(trial: Trial, servers: readonly PlannedServer[], party: MixedClusterParty): void {
+  for (const server of servers) {
+    const text = `${server.name} runs ${server.target.name}`;
+    if (partyOf(trial, server) !== party) throw new ConditionFailure(`${text}, which is not the ${partyNames[party]}.`);
+    trial.observe('runs', server.target.name, text);
+  }
+}
 
 export async function startSlavesOfFirstReplica(trial: Trial): Promise<void> {
   const [first, ...others] = trial.replicas as [PlannedServer, ...PlannedServer[]];
@@ -26,7 +38,7 @@ export async function startSlavesOfFirstReplica(trial: Trial): Promise<void> {
  */
 export async function makeControllerLeader(trial: Trial, party: MixedClusterParty): Promise<void> {
   const { cluster, controllers, observe } = trial;
-  const isOfParty = ({ target }: PlannedServer) => (target === trial.options.targets.guest) === (party === 'guest');
+  const isOfParty = (server: PlannedServer) => partyOf(trial, server) === party;
   const wanted = controllers.find(isOfParty);
   if (wanted === undefined) throw new Inconclusive(`This cluster has no controller of the ${partyNames[party]}.`);
   if (!isOfParty(await leadingController(trial))) {

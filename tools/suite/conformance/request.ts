@@ -5,6 +5,7 @@ import { canHaveDefect, isApacheDefect } from '../../lab/targets/lab-defects.ts'
 import type { Targets } from '../../lab/targets/targets.ts';
 import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 import type { KnownFailing } from '../../model/known-issues/known-failing.ts';
+import { tableFeatures } from '../report/compatibility.ts';
 import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
 import type { GateCondition } from '../report/verdicts.ts';
@@ -51,8 +52,6 @@ export function targetListsOf({ target, guest, roles }: ConformanceRequest): str
   return [target, ...(guest === null ? [] : [guest]), ...Object.values(roles)];
 }
 
-const clientFeature = 'features/compatibility/table.feature';
-
 /** The user's tag expression, restricted to the scenarios that these targets can run. */
 export function tagsOf(request: ConformanceRequest, targets: Targets): string {
   const expressions = [typedTags(request), ...leftOutOf(targets).map(({ tags }) => tags)];
@@ -74,12 +73,14 @@ export async function assertValidRequest(request: ConformanceRequest, targets: T
   });
   const isForTable =
     client !== null && (userProgramOf(client) === null || features.every((one) => one.startsWith('features')));
-  if (isForTable && !(await selectScenarios(features, tags)).some(({ uri }) => uri === clientFeature))
+  if (isForTable && !(await selectScenarios(features, tags)).some(({ uri }) => tableFeatures().includes(uri)))
     throw new SetupError(
-      `${userProgramOf(client) === null ? `--client-target ${client}` : '--program'} is used only in ${clientFeature}, but no scenario there is selected.`,
+      `${userProgramOf(client) === null ? `--client-target ${client}` : '--program'} is used only in ${tableFeatures().join(' and ')}, but no scenario there is selected.`,
     );
   if (guest !== null && (await selectScenarios(features, `(${tags}) and @mixed`)).length === 0)
-    throw new SetupError(`--guest ${guest} is used only in features/mixed, but no scenario there is selected.`);
+    throw new SetupError(
+      `--guest ${guest} is used only in scenarios tagged @mixed, such as features/mixed, but none is selected.`,
+    );
   if (labDefect !== null && !targets.all.some((one) => canHaveDefect(one, labDefect))) {
     const needed = isApacheDefect(labDefect) ? 'Apache RocketMQ 5 for this defect' : 'the target reference';
     throw new SetupError(`--lab-defect works only with ${needed}, but the target is ${target}.`);

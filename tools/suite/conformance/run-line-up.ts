@@ -21,8 +21,8 @@ interface RunOptions
  */
 export async function runLineUp(lineUp: LineUp, options: RunOptions): Promise<readonly ScenarioResult[]> {
   const { run, stop, screen, ...asked } = options;
-  const { name, target, roles, client } = lineUp;
-  const request = { ...asked, target, guest: null, roles, client, shard: null, name: run, labDefect: null };
+  const { name, target, guest = null, roles, client } = lineUp;
+  const request = { ...asked, target, guest, roles, client, shard: null, name: run, labDefect: null };
   await using held = new AsyncDisposableStack();
   try {
     return (await runConformance(request, { stop, screen, verbose: true, held })).scenarios;

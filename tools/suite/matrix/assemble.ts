@@ -32,7 +32,7 @@ export function reportOf(planned: PlannedLineUp, progress: CellStates, run: Repo
 }
 
 export function reportOfScenarios(
-  { target, roles, client, profile, targets }: Omit<PlannedLineUp, 'work'>,
+  { target, guest, roles, client, profile, targets }: Omit<PlannedLineUp, 'work'>,
   scenarios: readonly ScenarioResult[],
   { run, seed, feature }: ReportedRun,
 ): RunReport {
@@ -40,7 +40,7 @@ export function reportOfScenarios(
     schema: reportSchema,
     run,
     target,
-    guest: null,
+    guest: guest ?? null,
     roles: { ...roles, ...(client === null ? {} : { client: quotableCommand(client) }) },
     titles: targets.titles,
     profile,
@@ -62,22 +62,23 @@ export function lineUpOf(
   planned: PlannedLineUp,
   progress: CellStates,
   report: RunReport,
-  reference: RunReport,
+  reference: RunReport | undefined,
   folder: string,
 ): MatrixLineUp {
-  const { name, target, roles, client, profile, targets, work } = planned;
+  const { name, target, guest, roles, client, profile, targets, work } = planned;
   const cells = work.map(({ key, cell }): MatrixCell => {
     const { source, tested, reason }: CellState = progress.get(key) ?? { source: 'interrupted', tested: null };
     const scenario = tested?.result ?? null;
     const { documented, observed, verdict } = observeCell(cell, report);
     return {
       requirement: cell.requirement,
+      ...(cell.scenario && { scenario: cell.scenario }),
       broker: cell.broker,
       nameservers: cell.nameservers,
       documented,
       observed,
       verdict,
-      reference: observeCell(cell, reference).observed,
+      reference: reference ? observeCell(cell, reference).observed : null,
       source,
       seconds: scenario === null ? null : Math.round(scenario.durationMs / 100) / 10,
       recoveryMs: scenario?.recovery?.sendMs ?? null,
@@ -85,14 +86,17 @@ export function lineUpOf(
       evidence: scenario === null ? null : `${folder}/report.html#${scenarioAnchor(scenario)}`,
     };
   });
+  // A rolling upgrade starts no server of 4.x.
+  const versions = Object.entries(targets.versions).filter(([one]) => guest === undefined || one !== targets.old.name);
   return {
     name,
     target,
+    ...(guest && { guest }),
     roles,
     client: client && quotableCommand(client),
     titles: targets.titles,
     profile,
-    versions: { ...targets.versions, ...stockClientVersions(client) },
+    versions: { ...Object.fromEntries(versions), ...stockClientVersions(client) },
     folder,
     cells,
   };

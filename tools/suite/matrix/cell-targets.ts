@@ -1,4 +1,3 @@
-import type { Targets } from '../../lab/targets/targets.ts';
 import type { Release } from '../../../reference-impl/base/release.ts';
 import type { Role } from '../../lab/settings/role.ts';
 import { readTopology } from '../../lab/settings/topology.ts';
@@ -12,23 +11,26 @@ export interface CellParticipant {
 
 /**
  * The targets that actually run in a cell. For example, a cell with only old servers is the same for every new target.
- * @param client the stock client, or null
+ * @param named gives the target of a server
  */
 export function participantsOf(
-  { nameservers, broker }: DocumentedCell,
-  targets: Targets,
-  client: string | null,
+  { nameservers, broker }: Pick<DocumentedCell, 'nameservers' | 'broker'>,
+  named: (role: Role, release: Release | 'guest') => string,
 ): CellParticipant[] {
   const topology = readTopology(`nameservers/${nameservers}`, `brokers/${broker}`);
-  const named = (role: Role, release: Release) => targets.of(role, release).name;
+  const server = (role: Role, release: Release, isGuest: boolean): CellParticipant => ({
+    role,
+    target: named(role, isGuest ? 'guest' : release),
+  });
   return [
-    ...topology.namesrvs.flatMap(({ release, controller }): CellParticipant[] => {
-      const target = named('namesrv', release);
+    ...topology.namesrvs.flatMap(({ release, controller, guest }): CellParticipant[] => {
+      const namesrv = server('namesrv', release, guest);
       // An embedded controller has the NameServer's target.
-      return [{ role: 'namesrv', target }, ...(controller ? [{ role: 'controller' as const, target }] : [])];
+      return controller ? [namesrv, { role: 'controller', target: namesrv.target }] : [namesrv];
     }),
-    ...topology.controllers.map((): CellParticipant => ({ role: 'controller', target: named('controller', 'new') })),
-    ...topology.brokers.map(({ release }): CellParticipant => ({ role: 'broker', target: named('broker', release) })),
-    ...(client === null ? [] : [{ role: 'client' as const, target: client }]),
+    ...topology.controllers.map(({ guest }) => server('controller', 'new', guest)),
+    ...topology.brokers.flatMap(({ release, replicas, guests }) =>
+      Array.from({ length: replicas }, (_, i) => server('broker', release, guests.includes(i))),
+    ),
   ];
 }

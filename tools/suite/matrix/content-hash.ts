@@ -4,9 +4,9 @@ import path from 'node:path';
 import { execaSync } from 'execa';
 import { parse } from 'yaml';
 import { isPackage, moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
+import { tableFeatures } from '../report/compatibility.ts';
 import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 
-const table = 'features/compatibility/table.feature';
 /**
  * The files that affect a cell's result, apart from targets, features and stock clients. The choice of link server is
  * not hashed: both pass the same tests, and a cell whose fault had no effect is not cached.
@@ -32,7 +32,7 @@ let reference: string | null = null;
 let java: string | null = null;
 
 export function hashOfSuite(): string {
-  return hashOf([process.version, ...sourceContents([table, ...suiteFiles])]);
+  return hashOf([process.version, ...sourceContents([...tableFeatures(), ...suiteFiles])]);
 }
 
 /**
@@ -53,7 +53,7 @@ export function hashOfFeature(feature: string): string {
  * Hashes all of the project's sources that take part in a run. It is not cached, so that it detects edits during a run.
  */
 export function hashOfSources(): string {
-  return hashOf(sourceContents([table, ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']));
+  return hashOf(sourceContents([...tableFeatures(), ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']));
 }
 
 /**

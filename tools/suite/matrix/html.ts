@@ -1,25 +1,42 @@
-import { type CompatibilityTable, outcomeWords } from '../report/compatibility.ts';
+import { outcomeWords } from '../report/compatibility.ts';
 import { reportStyle } from '../report/html/style.ts';
 import { badge, factsList } from '../report/html/text.ts';
 import { durationText } from '../../base/text/units.ts';
 import { escape } from '../../base/text/html.ts';
 import type { Matrix, MatrixCell, MatrixLineUp } from './result.ts';
-import { allCells, countsOf, overallOf, matrixSummary, sourceWords, titleOf, untestedText } from './summary.ts';
+import { differingCells, gridOf, headingOf } from './grid.ts';
+import { byPurpose } from './line-up.ts';
+import {
+  allCells,
+  comparisonSummary,
+  countsOf,
+  overallOf,
+  matrixSummary,
+  sourceWords,
+  titleOf,
+  untestedText,
+} from './summary.ts';
+
+const gridStyle = `.top{margin:1rem 0}.top .verdict{margin-bottom:0}.mx{table-layout:auto}.mx thead td{width:auto}
+.mx th[scope=row]{font-weight:400;background:none}.mx th[scope=rowgroup]{background:var(--dim-bg)}
+@media(max-width:44rem){.mx th[scope=rowgroup]{display:block;margin-top:1rem}.mx td:empty{display:none}}`;
 
 /** Renders `matrix.html`, a self-contained page without scripts. Its links to the evidence are relative. */
-export function renderMatrixHtml(matrix: Matrix, table: CompatibilityTable): string {
+export function renderMatrixHtml(matrix: Matrix): string {
+  const { named, comparisons } = byPurpose(matrix.lineUps);
   const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
-<a class="skip" href="#line-ups">Skip to the tables</a>
-<main><header class="top ${overallOf(matrix)}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p>${renderFacts(matrix)}</header>
-${renderDiffering(matrix, table)}${renderLeftOut(matrix)}
-<section aria-labelledby="line-ups"><h2 id="line-ups">Version pairs</h2><p>“Passed” means that the behaviour matches the documentation.</p>${matrix.lineUps.map((lineUp) => renderLineUp(lineUp, table)).join('\n')}</section></main></body></html>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escape(title)}</title><style>${reportStyle}${gridStyle}</style></head><body>
+<main><header class="top ${overallOf(matrix)}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p></header>
+${renderGrid(named, 'The named releases')}<p class="legend">Columns are old → new. “Passed” means that the behaviour matches the documentation.</p>
+${renderDiffering(named)}${renderComparisons({ ...matrix, lineUps: comparisons })}${renderLeftOut(matrix)}
+<h2>This run</h2>${renderFacts(matrix)}</main></body></html>
 `;
 }
 
 function renderFacts(matrix: Matrix): string {
-  const { run, seed, startedMs, durationMs, shard, budget } = matrix;
+  const { run, seed, startedMs, durationMs, shard, budget, lineUps } = matrix;
+  const distinct = (texts: readonly string[]) => [...new Set(texts)].join(', ');
   const facts: [string, string][] = [
     ['combinations', countsOf(matrix)],
     ['seed', String(seed)],
@@ -28,43 +45,49 @@ function renderFacts(matrix: Matrix): string {
     ...(shard === null ? [] : [['shard', `${shard.index} of ${shard.of}`] as [string, string]]),
     ...(budget === null ? [] : [['time limit', durationText(budget.seconds * 1000)] as [string, string]]),
     ['run', run],
+    ['versions', distinct(lineUps.flatMap(({ versions }) => Object.values(versions)))],
+    ['timings', distinct(lineUps.map(({ profile }) => profile))],
   ];
   return factsList(facts);
 }
 
-function renderDiffering(matrix: Matrix, { brokers, nameservers }: CompatibilityTable): string {
-  const differing = allCells(matrix).filter(({ cell }) => cell.verdict !== null && cell.verdict !== 'pass');
-  if (differing.length === 0) return '';
-  const rows = differing.map(
-    ({ lineUp, cell }) =>
-      `<tr><td>${badge(cell.verdict)}</td><td>${link(cell, `${brokers[cell.broker]} with ${nameservers[cell.nameservers]}`)}</td><td>${escape(titleOf(lineUp))}</td><td>${escape(cell.reason ?? '')}</td></tr>`,
+function renderDiffering(lineUps: readonly MatrixLineUp[]): string {
+  const rows = differingCells(lineUps).map(
+    ({ lineUp, cell, servers }) =>
+      `<tr><td>${badge(cell.verdict)}</td><td>${link(cell, servers)}</td><td>${escape(titleOf(lineUp))}</td><td>${escape(cell.reason ?? '')}</td></tr>`,
   );
-  return `<section aria-labelledby="attention"><h2 id="attention">Not as documented, or inconclusive</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows.join('')}</tbody></table></section>`;
+  if (rows.length === 0) return '';
+  return `<h2>Not as documented, or inconclusive</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows.join('')}</tbody></table>`;
+}
+
+function renderComparisons(comparisons: Matrix): string {
+  const { lineUps } = comparisons;
+  if (lineUps.length === 0) return '';
+  return `<details class="fold"><summary>${escape(comparisonSummary(comparisons))}</summary>${renderGrid(lineUps, 'Switchlab’s own server')}${renderDiffering(lineUps)}</details>`;
 }
 
 function renderLeftOut(matrix: Matrix): string {
-  const out = allCells(matrix).filter(({ cell }) => cell.source === 'left out');
-  if (out.length === 0) return '';
-  const items = [...Map.groupBy(out, ({ lineUp }) => lineUp)].map(
-    ([lineUp, cells]) => `<li>${escape(titleOf(lineUp))}: ${cells.map(({ cell }) => cell.requirement).join(' ')}</li>`,
-  );
-  return `<section aria-labelledby="left-out"><h2 id="left-out">Skipped for lack of time</h2><ul>${items.join('')}</ul><p>${escape(untestedText(matrix))}</p></section>`;
+  if (allCells(matrix).every(({ cell }) => cell.source !== 'left out')) return '';
+  return `<details class="fold"><summary>Skipped for lack of time</summary><p>${escape(untestedText(matrix))}</p></details>`;
 }
 
-function renderLineUp(lineUp: MatrixLineUp, table: CompatibilityTable): string {
-  const { cells, versions, profile, folder } = lineUp;
-  const columns = Object.entries(table.nameservers);
-  const rows = Object.entries(table.brokers).map(([broker, text]) => {
-    const found = columns.map(([nameservers, column]) => {
-      const cell = cells.find((one) => one.broker === broker && one.nameservers === nameservers)!;
-      return `<td data-h="${escape(column)}">${renderCell(cell)}</td>`;
-    });
-    return `<tr><th scope="row">${escape(text)}</th>${found.join('')}</tr>`;
+function renderGrid(lineUps: readonly MatrixLineUp[], label: string): string {
+  const headings = lineUps.map((lineUp) => headingOf(lineUp).map(escape));
+  const head = lineUps.map(({ cells, folder }, i) => {
+    const text = headings[i]!.join('<br>');
+    const isTested = cells.some(({ verdict }) => verdict !== null);
+    return `<th scope="col">${isTested ? `<a href="${escape(folder)}/report.html">${text}</a>` : text}</th>`;
   });
-  const head = columns.map(([, column]) => `<th scope="col">${escape(column)}</th>`).join('');
-  const isTested = cells.some(({ verdict }) => verdict !== null);
-  const whole = isTested ? ` <a href="${escape(folder)}/report.html">full report</a>` : '';
-  return `<h3>${escape(titleOf(lineUp))}${whole}</h3><p class="rule">${escape(Object.values(versions).join(', '))}; profile ${escape(profile)}</p><table class="mx"><thead><tr><td></td>${head}</tr></thead><tbody>${rows.join('')}</tbody></table>`;
+  const sections = gridOf(lineUps).map(({ brokers, rows }) => {
+    const lines = rows.map(({ nameservers, cells }) => {
+      const found = cells.map(
+        (cell, i) => `<td data-h="${headings[i]!.join(', ')}">${cell ? renderCell(cell) : ''}</td>`,
+      );
+      return `<tr><th scope="row">${escape(nameservers)}</th>${found.join('')}</tr>`;
+    });
+    return `<tbody><tr><th scope="rowgroup" colspan="${lineUps.length + 1}">${escape(brokers)}</th></tr>${lines.join('')}</tbody>`;
+  });
+  return `<div class="scroll" role="region" tabindex="0" aria-label="${label}"><table class="mx"><thead><tr><td></td>${head.join('')}</tr></thead>${sections.join('')}</table></div>`;
 }
 
 function renderCell(cell: MatrixCell): string {

@@ -2,13 +2,16 @@ import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { SetupError } from '../../base/errors.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
 import type { RoleTargets } from '../../lab/settings/role.ts';
-import { releases } from '../../../reference-impl/base/release.ts';
+import { whyNotInOneCluster } from '../../lab/targets/support.ts';
+import { type CompatibilityTable, readCompatibilityTable } from '../report/compatibility.ts';
 
-/** One combination of targets and client that runs the compatibility table. */
+/** One combination of targets and client that runs a table. */
 export interface LineUp {
   readonly name: string;
   /** The value of `--target`. */
   readonly target: string;
+  /** The old release of a rolling upgrade, as the value of `--guest`. */
+  readonly guest?: string;
   /** The values of `--broker-target` and the other role options. */
   readonly roles: RoleTargets;
   /** A stock client to run in addition to the lab's own, or null. */
@@ -18,12 +21,14 @@ export interface LineUp {
 export interface LineUpOptions {
   readonly olds: readonly string[];
   readonly news: readonly string[];
-  /** Whether to also run brokers of one implementation with the NameServers and controllers of another. */
+  /** Whether to compare the guide's table with that of Switchlab's own server. Default: true. */
+  readonly reference?: boolean;
+  /** Whether that comparison includes clusters in which only the brokers, or all but the brokers, are Switchlab's. */
   readonly mixed: boolean;
   readonly clients: readonly string[];
 }
 
-type Identified = Pick<LineUp, 'target' | 'client'> & { readonly roles: object };
+type Identified = Pick<LineUp, 'target' | 'guest' | 'client'> & { readonly roles: object };
 
 /**
  * The baseline with which other line-ups are compared. One with a stock client is compared with the reference plus that
@@ -31,49 +36,62 @@ type Identified = Pick<LineUp, 'target' | 'client'> & { readonly roles: object }
  */
 export const referenceLineUp: LineUp = { name: 'reference', target: 'reference', roles: {}, client: null };
 
-const isReference = (target: string) => target.startsWith('reference:');
-
 /**
- * Builds the line-ups: the reference, and every old target with every new one. With `mixed`, each pair is also split
- * both ways between brokers and the other roles, with the reference as the other half. Each unsplit line-up is repeated
- * with every stock client. Throws `SetupError`.
+ * Builds the line-ups, in the order of `matrix.json`: the reference, and every old target with every new one. With
+ * `mixed`, each pair for the guide's table is also split both ways between brokers and the other roles, with the
+ * reference as the other half. Each unsplit line-up is repeated with every stock client. Throws `SetupError`.
  */
-export function lineUpsOf({ olds, news, mixed, clients }: LineUpOptions): LineUp[] {
-  const sides = { old: olds, new: news };
-  for (const release of releases) for (const target of sides[release]) assertRelease(target, release);
-  const pairs = olds.flatMap((old) => news.map((young) => ({ old, young })));
-  const foreign = pairs.filter(({ old, young }) => !isReference(old) || !isReference(young));
-  const whole = [referenceLineUp, ...foreign.map(({ old, young }) => lineUp(nameOf(old, young), `${young},${old}`))];
-  const halves = foreign.flatMap(({ old, young }) => {
-    const pair = `${young},${old}`;
-    return [
-      lineUp(`${nameOf(old, young)}, reference brokers`, pair, { broker: 'reference' }),
-      lineUp(`reference, brokers of ${nameOf(old, young)}`, 'reference', { broker: pair }),
-    ];
-  });
+export function lineUpsOf({ olds, news, reference = true, mixed, clients }: LineUpOptions): LineUp[] {
+  for (const young of news) assertHasControllerMode(young);
+  const pairs = olds.flatMap((old) => news.filter((young) => young !== old).map((young) => pairOf(old, young)));
+  if (pairs.length === 0) throw new SetupError(`--old and --new are both ${olds[0]}. Name two different releases.`);
+  const foreign = pairs.filter((pair) => pair !== referenceLineUp);
+  const compared = reference ? foreign.filter(({ guest }) => guest === undefined) : [];
+  const whole = compared.length > 0 || pairs.includes(referenceLineUp) ? [referenceLineUp, ...foreign] : foreign;
+  const halves = compared.flatMap(({ name, target }) => [
+    lineUp(`${name}, reference brokers`, target, { broker: 'reference' }),
+    lineUp(`reference, brokers of ${name}`, 'reference', { broker: target }),
+  ]);
   const withClients = clients.flatMap((client) =>
     whole.map((one): LineUp => ({ ...one, name: `${one.name}, client ${quotableCommand(client)}`, client })),
   );
   return [...whole, ...(mixed ? halves : []), ...withClients];
 }
 
-export function referenceFor<L extends Identified>(lineUps: readonly L[], { client }: Identified): L {
-  const isReference = (one: L) => one.target === referenceLineUp.target && Object.keys(one.roles).length === 0;
-  return lineUps.find((one) => isReference(one) && one.client === client)!;
+export function tableOf({ guest }: Pick<LineUp, 'guest'>): CompatibilityTable {
+  return readCompatibilityTable(guest === undefined ? 'compatibility' : 'rolling');
+}
+
+/** The line-up that runs the same table and client on Switchlab's own server, if there is one. */
+export function referenceFor<L extends Identified>(lineUps: readonly L[], own: Identified): L | undefined {
+  return lineUps.find((one) => isReference(one) && one.client === own.client && tableOf(one) === tableOf(own));
+}
+
+/** Separates the pairs that the user named from the comparisons with Switchlab's own server. */
+export function byPurpose<L extends Identified>(lineUps: readonly L[]): Record<'named' | 'comparisons', L[]> {
+  const foreign = lineUps.filter((one) => !isReference(one) && !isSplit(one));
+  const named = foreign.length > 0 ? foreign : [...lineUps];
+  return { named, comparisons: lineUps.filter((one) => !named.includes(one)) };
+}
+
+const isSplit = ({ roles }: Identified) => Object.keys(roles).length > 0;
+const isReference = (one: Identified) => one.target === referenceLineUp.target && !isSplit(one);
+
+function pairOf(old: string, young: string): LineUp {
+  if (old === 'reference:old' && young === 'reference:new') return referenceLineUp;
+  const [from, to] = [parseOneTarget(old), parseOneTarget(young)];
+  const name = `${from.name} + ${to.name}`;
+  if (from.release === 'old') return lineUp(name, `${young},${old}`);
+  const obstacle = whyNotInOneCluster(from, to);
+  if (obstacle !== null) throw new SetupError(obstacle);
+  return { ...lineUp(name, young), guest: old };
 }
 
 function lineUp(name: string, target: string, roles: RoleTargets = {}): LineUp {
   return { name, target, roles, client: null };
 }
 
-function nameOf(old: string, young: string): string {
-  return `${parseOneTarget(old).name} + ${parseOneTarget(young).name}`;
-}
-
-function assertRelease(text: string, release: string): void {
-  const target = parseOneTarget(text);
-  if (target.release === release) return;
-  throw new SetupError(
-    `--${release} ${text}: this target counts as the ${target.release} release. Pass it with --${target.release}.`,
-  );
+function assertHasControllerMode(text: string): void {
+  if (parseOneTarget(text).release === 'old')
+    throw new SetupError(`--new ${text}: this target has no controller mode. Pass it with --old.`);
 }

@@ -6,7 +6,7 @@ import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { findChromium, howToGetChromium } from '../report/browser/chromium.ts';
-import { sample, table } from './fixture/sample.ts';
+import { sample } from './fixture/sample.ts';
 import { renderMatrixHtml } from './html.ts';
 
 const executablePath = await findChromium();
@@ -15,7 +15,7 @@ const skip = executablePath === null && howToGetChromium;
 test('the matrix page has no accessibility violations in either theme, and fits a phone screen', { skip }, async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'matrix.html');
-  writeFileSync(file, renderMatrixHtml(sample(), table));
+  writeFileSync(file, renderMatrixHtml(sample()));
   // Chromium's sandbox does not work as root, and the page is trusted.
   const browser = await chromium.launch({ executablePath: executablePath!, args: ['--no-sandbox', '--disable-gpu'] });
   try {

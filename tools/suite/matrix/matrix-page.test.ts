@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import type { Verdict } from '../report/types.ts';
-import { sample, table } from './fixture/sample.ts';
+import { sample } from './fixture/sample.ts';
 import { renderMatrixHtml } from './html.ts';
 import type { Matrix } from './result.ts';
 import { matrixExitCode, overallOf, matrixSummary } from './summary.ts';
@@ -39,7 +39,7 @@ test('each matrix cell has the documented, reference and observed behaviour, and
 });
 
 test('the text report lists the combinations that differ from the documentation, and those that were skipped', () => {
-  const text = renderText(sample(), table);
+  const text = renderText(sample());
   assert.match(text, /old NameServer {2,}works, no failover {4}✓ {3}✕/);
   assert.match(
     text,
@@ -90,7 +90,7 @@ test('a line-up that cannot start gives exit code 3, and a failed cell gives 1',
 test('the HTML page is self-contained, and escapes target names', () => {
   const matrix = sample();
   const [first, ...others] = matrix.lineUps;
-  const html = renderMatrixHtml({ ...matrix, lineUps: [{ ...first!, target: '<img src=x>' }, ...others] }, table);
+  const html = renderMatrixHtml({ ...matrix, lineUps: [{ ...first!, target: '<img src=x>' }, ...others] });
   assert.ok(!html.includes('<img'));
   assert.ok(html.includes('&lt;img src=x&gt;'));
   assert.ok(!/(src|href)="(https?:)?\/\//.test(html));

@@ -7,7 +7,7 @@ import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { CellCache, copyEvidence, type CellResult } from './cache.ts';
 import { sourceContents, hashOfFeature, hashOfSuite, hashOfTarget } from './content-hash.ts';
-import { pair, plan, scenarioResult, table } from './fixture/sample.ts';
+import { pair, plan, scenarioResult } from './fixture/sample.ts';
 import { type LineUp, lineUpsOf, referenceFor, referenceLineUp } from './line-up.ts';
 import { startingPoint, stillFitting, uncoveredBy } from './starting-point.ts';
 import { planWork, type PlannedCell } from './work.ts';
@@ -26,7 +26,8 @@ test('every old target is paired with every new one, and each pair is also mixed
   assert.deepEqual([half!.target, half!.roles], [own!.target, { broker: 'reference' }]);
   assert.deepEqual([otherHalf!.target, otherHalf!.roles], ['reference', { broker: own!.target }]);
   assert.deepEqual(lineUps(['reference:old'], ['reference:new']), [referenceLineUp]);
-  assert.throws(() => lineUps(['apache:5.3.3'], ['apache:5.5.0']), SetupError);
+  assert.throws(() => lineUps(['apache:5.1.0'], ['apache:5.5.0']), /identify brokers by address/);
+  assert.throws(() => lineUps(['apache:5.3.3'], ['apache:5.3.3']), /two different releases/);
   assert.throws(() => lineUps(['apache:4.9.7'], ['apache:4.9.6']), SetupError);
 });
 
@@ -43,7 +44,7 @@ test('each stock client adds a line-up for the reference and for every pair, and
     ],
   );
   assert.deepEqual(
-    all.map((one) => referenceFor(all, one).name),
+    all.map((one) => referenceFor(all, one)?.name),
     [...Array(4).fill('reference'), ...Array(2).fill(added[0]!.name), ...Array(2).fill(added[2]!.name)],
   );
   const [alone, withGo, withJava] = [referenceLineUp, added[0]!, added[2]!].map((one) => plan(one));
@@ -70,7 +71,6 @@ test('a key changes with the seed, the profile, and the suite', () => {
   assert.notEqual(key(referenceLineUp, 'another suite'), usual);
   assert.notEqual(key(referenceLineUp, 'j', 2), usual);
   const tuned = planWork(referenceLineUp, {
-    cells: table.cells,
     profile: 'tuned',
     seed: 1,
     suiteHash: 'j',

@@ -1,6 +1,7 @@
 import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
+import { cellName } from '../report/compatibility.ts';
 import { assertAllShards } from '../report/merge.ts';
 import { byFileAndLine } from '../report/scenarios/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
@@ -33,7 +34,7 @@ export function mergeMatrices(found: readonly FoundMatrix[], run: string): Matri
       const [own, twice] = ofShards.filter(({ source }) => source !== 'other shard');
       if (own === undefined || twice !== undefined)
         throw new SetupError(
-          `${cell.requirement} of ${lineUp.name} is in ${own ? 'two' : 'none'} of these shards: run them again.`,
+          `${cellName(cell)} of ${lineUp.name} is in ${own ? 'two' : 'none'} of these shards: run them again.`,
         );
       return own;
     });
@@ -47,8 +48,10 @@ export function mergeMatrices(found: readonly FoundMatrix[], run: string): Matri
     durationMs: matrices.reduce((sum, { durationMs }) => sum + durationMs, 0),
     budget: mergedBudget(matrices),
     lineUps: lineUps.map((lineUp) => {
-      const beside = referenceFor(lineUps, lineUp).cells;
-      const cells = lineUp.cells.map((cell, c) => Object.assign({}, cell, { reference: beside[c]!.observed }));
+      const beside = referenceFor(lineUps, lineUp)?.cells;
+      const cells = lineUp.cells.map((cell, c) =>
+        Object.assign({}, cell, { reference: beside?.[c]!.observed ?? null }),
+      );
       return Object.assign({}, lineUp, { cells });
     }),
   };
@@ -84,15 +87,16 @@ export function writeMerged(matrix: Matrix, found: readonly FoundMatrix[], folde
   });
   const { lineUps } = matrix;
   for (const [i, report] of reports.entries()) {
-    const reference = reports[lineUps.indexOf(referenceFor(lineUps, lineUps[i]!))];
+    const reference = reports.find((_, r) => lineUps[r] === referenceFor(lineUps, lineUps[i]!));
     if (report) writeLineUpReport(report, reference ?? report, path.join(folder, lineUps[i]!.folder));
   }
   writeMatrix(matrix, folder);
 }
 
 function identity({ seed, judge, lineUps }: Matrix): Record<(typeof shared)[number], string> {
-  const parts = lineUps.map(({ target, roles, client, profile, versions }) => ({
+  const parts = lineUps.map(({ target, guest, roles, client, profile, versions }) => ({
     target,
+    guest,
     roles,
     client,
     profile,

@@ -6,11 +6,13 @@ export type CellSource = (typeof cellSources)[number];
 
 export interface MatrixCell {
   readonly requirement: string;
-  /** `broker` and `nameservers` are keys of `matrix/compatibility.yaml`. */
+  /** Only in a rolling upgrade, whose cells share one requirement. */
+  readonly scenario?: string;
+  /** `broker` and `nameservers` are keys of the line-up's table. */
   readonly broker: string;
   readonly nameservers: string;
   readonly documented: string;
-  /** The outcome on Switchlab's own server, or null if it is not known yet. */
+  /** The outcome on Switchlab's own server, or null if that has not run the cell. */
   readonly reference: string | null;
   readonly observed: string | null;
   readonly verdict: Verdict | null;
@@ -30,6 +32,8 @@ export interface MatrixCell {
 export interface MatrixLineUp {
   readonly name: string;
   readonly target: string;
+  /** The old release, if the line-up runs `matrix/rolling.yaml` instead of `matrix/compatibility.yaml`. */
+  readonly guest?: string;
   readonly roles: Readonly<Record<string, string>>;
   /** The stock client that ran in addition to the lab's own, or null. */
   readonly client: string | null;
@@ -56,7 +60,7 @@ export interface Matrix {
   readonly shard: Shard | null;
   /** Null if there was no time limit. */
   readonly budget: Budget | null;
-  /** The reference line-up comes first. */
+  /** The reference line-up, if any, comes first, although it runs after the named pairs. */
   readonly lineUps: readonly MatrixLineUp[];
 }
 

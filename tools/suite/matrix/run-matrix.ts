@@ -1,16 +1,16 @@
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
+import { testsCell } from '../report/compatibility.ts';
+import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import type { Shard, ScenarioResult } from '../report/types.ts';
 import { lineUpOf, reportOf } from './assemble.ts';
 import { type CellCache, copyEvidence } from './cache.ts';
 import { hashOfSources } from './content-hash.ts';
-import { referenceFor } from './line-up.ts';
+import { byPurpose, referenceFor, tableOf } from './line-up.ts';
 import { type Matrix, matrixSchema } from './result.ts';
 import { startingPoint, stillFitting, uncoveredBy } from './starting-point.ts';
 import type { PlannedLineUp } from './work.ts';
 import { writeLineUpReport, writeMatrix } from './write.ts';
-
-export const tableFeature = 'features/compatibility/table.feature';
 
 export interface MatrixRun {
   readonly run: string;
@@ -31,13 +31,13 @@ export interface MatrixRun {
   /** Runs the selected scenarios of the table. Throws `SetupError` if the line-up cannot start. */
   readonly runLineUp: (
     lineUp: PlannedLineUp,
-    selection: { readonly run: string; readonly tags: string; readonly stop: AbortSignal },
+    selection: { readonly run: string; readonly features: readonly string[]; readonly stop: AbortSignal },
   ) => Promise<readonly ScenarioResult[]>;
   readonly say: (line: string) => void;
   readonly warn: (line: string) => void;
 }
 
-/** Runs the missing cells of every line-up, and writes the matrix after each line-up. */
+/** Runs the missing cells of every line-up, those of the named releases first, and writes the matrix after each line-up. */
 export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   const { run, folder, planned, startedMs, seed, shard, budget, cache, interrupted, say, warn } = options;
   const start = startingPoint(planned, (key) => (options.readsCache ? cache.find(key) : null), { shard, budget });
@@ -48,15 +48,17 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   const refusals = new Map<string, string>();
   /** The expected seconds of each cell that was attempted, by key. */
   const tried = new Map<string, number>();
-  for (const [i, lineUp] of planned.entries()) {
+  const { named, comparisons } = byPurpose(planned);
+  for (const [turn, lineUp] of [...named, ...comparisons].entries()) {
+    const i = planned.indexOf(lineUp);
     const fitting = budget === null ? start.todo : fittingNow(budget);
     const todo = lineUp.work.filter(({ key }) => fitting.has(key) && !progress.has(key));
-    say(`[${i + 1}/${planned.length}] ${lineUp.name}: ${announce(lineUp, todo)}`);
+    say(`[${turn + 1}/${planned.length}] ${lineUp.name}: ${announce(lineUp, todo)}`);
     if (todo.length === 0 || stop.aborted) continue;
     for (const { key, seconds } of todo) tried.set(key, seconds);
-    const tags = todo.map(({ cell }) => `@${cell.requirement}`).join(' or ');
+    const features = pathsOf(todo.map(({ scenario }) => scenario));
     const results = await options
-      .runLineUp(lineUp, { run: `${run}/${folderOf(lineUp, i)}`, tags, stop })
+      .runLineUp(lineUp, { run: `${run}/${folderOf(lineUp, i)}`, features, stop })
       .catch((thrown: unknown) => {
         if (!(thrown instanceof SetupError)) throw thrown;
         // The other line-ups can still run.
@@ -67,7 +69,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
     const isAsPlanned = hashOfSources() === options.sourcesHash;
     if (!isAsPlanned) warn(`${lineUp.name}: the sources changed during the run, so the result is not cached.`);
     for (const { key, cell } of todo) {
-      const result = results.find((one) => one.requirements.includes(cell.requirement));
+      const result = results.find((one) => testsCell(one, cell));
       // The run may have been stopped before this cell started.
       if (result === undefined || result.steps.length === 0) continue;
       const tested = { result, folder: path.join(folder, folderOf(lineUp, i)) };
@@ -101,9 +103,9 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   /** Writes the matrix as known so far, and the reports and evidence of the `finished` line-ups. */
   function write(finished: readonly PlannedLineUp[]): Matrix {
     const reports = planned.map((lineUp, i) =>
-      reportOf(lineUp, progress, { run: `${run}/${folderOf(lineUp, i)}`, seed, feature: tableFeature }),
+      reportOf(lineUp, progress, { run: `${run}/${folderOf(lineUp, i)}`, seed, feature: tableOf(lineUp).feature }),
     );
-    const referenceOf = (lineUp: PlannedLineUp) => reports[planned.indexOf(referenceFor(planned, lineUp))]!;
+    const referenceOf = (lineUp: PlannedLineUp) => reports.find((_, i) => planned[i] === referenceFor(planned, lineUp));
     for (const lineUp of finished) {
       const i = planned.indexOf(lineUp);
       const own = path.join(folder, folderOf(lineUp, i));
@@ -129,12 +131,12 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
 
   function announce({ work }: PlannedLineUp, todo: PlannedLineUp['work']): string {
     const seconds = Math.ceil(todo.reduce((sum, one) => sum + one.seconds, 0));
-    const known = work.filter(({ key }) => progress.get(key)?.source === 'cache').map(({ cell }) => cell.requirement);
-    const shared = work.filter(({ key }) => progress.get(key)?.source === 'played').map(({ cell }) => cell.requirement);
+    const known = work.filter(({ key }) => progress.get(key)?.source === 'cache');
+    const shared = work.filter(({ key }) => progress.get(key)?.source === 'played');
     const parts = [
       todo.length === 0 ? '' : `${todo.length} to run, about ${seconds} s`,
-      known.length === 0 ? '' : `${known.length} from the cache (${known.join(' ')})`,
-      shared.length === 0 ? '' : `${shared.length} as above (${shared.join(' ')})`,
+      known.length === 0 ? '' : `${known.length} from the cache`,
+      shared.length === 0 ? '' : `${shared.length} as above`,
     ];
     return parts.filter((part) => part !== '').join('; ') || 'nothing to run';
   }

@@ -1,8 +1,10 @@
+import { cellName } from '../report/compatibility.ts';
 import { itemsOfShard } from '../report/scenarios/shards.ts';
 import type { Shard } from '../report/types.ts';
 import type { CellState, CellStates } from './assemble.ts';
 import type { CellResult } from './cache.ts';
-import { coverWithin } from './covering.ts';
+import { type Covering, coverWithin } from './covering.ts';
+import { byPurpose } from './line-up.ts';
 import type { PlannedLineUp, PlannedCell } from './work.ts';
 
 export interface MatrixLimits {
@@ -31,7 +33,7 @@ export function startingPoint(
   const open = [...mine].filter((work) => tested.get(work) === null);
   const before = [...mine].filter((work) => !open.includes(work));
   const shown = new Set(before.flatMap(({ facets }) => facets));
-  const { chosen, leftOut } = coverWithin(open, budget ?? Number.POSITIVE_INFINITY, shown);
+  const { chosen, leftOut } = coverNamedFirst(planned, open, budget ?? Number.POSITIVE_INFINITY, shown);
   const progress = new Map<string, CellState>();
   for (const { key } of all.filter((work) => !mine.has(work)))
     progress.set(key, { source: 'other shard', tested: null });
@@ -47,13 +49,36 @@ export function stillFitting(
   { todo, seconds }: { readonly todo: ReadonlySet<string>; readonly seconds: number },
 ): ReadonlySet<string> {
   const open = distinct(planned).filter(({ key }) => todo.has(key) && !progress.has(key));
-  const { chosen } = coverWithin(open, seconds, shownBy(progress, planned));
+  const { chosen } = coverNamedFirst(planned, open, seconds, shownBy(progress, planned));
   return new Set(chosen.map(({ key }) => key));
 }
 
 export function uncoveredBy(progress: CellStates, planned: readonly PlannedLineUp[]): string[] {
   const shown = shownBy(progress, planned);
   return [...new Set(distinct(planned).flatMap(({ facets }) => facets))].filter((facet) => !shown.has(facet));
+}
+
+/** Comparisons with Switchlab's own server get time only when every cell of the named releases fits. */
+function coverNamedFirst(
+  planned: readonly PlannedLineUp[],
+  open: readonly PlannedCell[],
+  seconds: number,
+  shown: ReadonlySet<string>,
+): Covering<PlannedCell> {
+  const named = new Set(byPurpose(planned).named.flatMap(({ work }) => work.map(({ key }) => key)));
+  const first = coverWithin(
+    open.filter(({ key }) => named.has(key)),
+    seconds,
+    shown,
+  );
+  const left = first.leftOut.length > 0 ? 0 : first.chosen.reduce((rest, one) => rest - one.seconds, seconds);
+  const covered = new Set([...shown, ...first.chosen.flatMap(({ facets }) => facets)]);
+  const last = coverWithin(
+    open.filter(({ key }) => !named.has(key)),
+    left,
+    covered,
+  );
+  return { chosen: [...first.chosen, ...last.chosen], leftOut: [...first.leftOut, ...last.leftOut] };
 }
 
 function shownBy(progress: CellStates, planned: readonly PlannedLineUp[]): ReadonlySet<string> {
@@ -64,7 +89,7 @@ function shownBy(progress: CellStates, planned: readonly PlannedLineUp[]): Reado
 /** The cells, deduplicated by key. Each has the facets of every line-up that shares it. */
 function distinct(planned: readonly PlannedLineUp[]): (PlannedCell & { readonly name: string })[] {
   const named = planned.flatMap(({ name, work }) =>
-    work.map((one) => Object.assign({}, one, { name: `${name} ${one.cell.requirement}` })),
+    work.map((one) => Object.assign({}, one, { name: `${name} ${cellName(one.cell)}` })),
   );
   return [...Map.groupBy(named, ({ key }) => key).values()].map((same) => {
     const facets = [...new Set(same.flatMap((work) => work.facets))];

@@ -1,10 +1,13 @@
 import { reportTitle } from '../report/text/report-name.ts';
 import type { Verdict } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
-import { referenceLineUp } from './line-up.ts';
+import { participantsOf } from './cell-targets.ts';
+import { byPurpose, referenceLineUp } from './line-up.ts';
 import { type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
 
-export function allCells({ lineUps }: Matrix): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell }[] {
+export function allCells({
+  lineUps,
+}: Pick<Matrix, 'lineUps'>): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell }[] {
   return lineUps.flatMap((lineUp) => lineUp.cells.map((cell) => ({ lineUp, cell })));
 }
 
@@ -23,6 +26,7 @@ export function overallOf(matrix: Matrix): Verdict {
 
 /** The named targets without any result, whose cells were all left out for lack of time. */
 function skippedTargets(matrix: Matrix): string[] {
+  if (allCells(matrix).every(({ cell }) => cell.source !== 'left out')) return [];
   const targetsOf = (test: (cell: MatrixCell) => boolean) =>
     new Set(
       allCells(matrix)
@@ -37,14 +41,11 @@ function skippedTargets(matrix: Matrix): string[] {
   );
 }
 
-/** The targets that a cell starts. A line-up names the new target before the old one, and the table's keys name the old servers. */
-function targetsIn({ target, roles }: MatrixLineUp, { broker, nameservers }: MatrixCell): string[] {
-  const oneOf = (pair: string, isOld: boolean) => pair.split(',').at(isOld ? -1 : 0)!;
-  return [
-    oneOf(roles.broker ?? target, broker === 'old'),
-    oneOf(target, nameservers.startsWith('old')),
-    oneOf(target, nameservers === 'old'),
-  ];
+/** The targets that a cell starts. A list of two targets has the new one first. */
+function targetsIn({ target, guest, roles }: MatrixLineUp, cell: MatrixCell): string[] {
+  return participantsOf(cell, (role, release) =>
+    release === 'guest' ? guest! : (roles[role] ?? target).split(',').at(release === 'old' ? -1 : 0)!,
+  ).map((one) => one.target);
 }
 
 export function matrixExitCode(matrix: Matrix): number {
@@ -54,8 +55,28 @@ export function matrixExitCode(matrix: Matrix): number {
   return { pass: 0, deviates: 0, unsupported: 0, fail: 1, inconclusive: 2 }[overall];
 }
 
-/** The one-line result: `2 of 24 combinations do not work as documented.` */
+/** The result for the named releases. It mentions the comparisons only if they decide the exit code. */
 export function matrixSummary(matrix: Matrix): string {
+  const { named, comparisons } = byPurpose(matrix.lineUps);
+  const own = { ...matrix, lineUps: named };
+  if (overallOf(own) === overallOf(matrix)) return summaryOf(own);
+  return `${summaryOf(own)} ${comparisonSummary({ ...matrix, lineUps: comparisons })}`;
+}
+
+export function comparisonSummary(comparisons: Matrix): string {
+  return `With Switchlab’s own server: ${countsText(comparisons)}`;
+}
+
+function summaryOf(matrix: Matrix): string {
+  const skipped = skippedTargets(matrix);
+  if (skipped.length === 0 || overallOf(matrix) === 'fail') return countsText(matrix);
+  const cells = allCells(matrix);
+  const tested = cells.filter(({ cell }) => cell.verdict !== null).length;
+  return `No result for ${skipped.join(', ')}: the time ran out after ${tested} of ${counted(cells.length, 'combination')}. Raise --budget.`;
+}
+
+/** For example, `2 of 24 combinations do not work as documented.` */
+function countsText(matrix: Matrix): string {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const count = (verdict: Verdict) => cells.filter((cell) => cell.verdict === verdict).length;
   const [fail, open, known, unsupported] = [
@@ -70,8 +91,6 @@ export function matrixSummary(matrix: Matrix): string {
   const of = counted(tested, 'combination');
   if (tested === 0) return 'No combination was tested.';
   if (fail > 0) return `${fail} of ${of} ${fail === 1 ? 'does' : 'do'} not work as documented.${more}`;
-  const skipped = skippedTargets(matrix);
-  if (skipped.length > 0) return `No result for ${skipped.join(', ')}: the time ran out after ${of}. Raise --budget.`;
   if (open > 0) return `No difference from the documentation, but ${open} of ${of} could not be completed.${more}`;
   const apart = known === 0 ? '' : `, apart from ${counted(known, 'known issue')}`;
   return `${tested === 1 ? 'The combination works' : `All ${of} work`} as documented${apart}.${more}`;
@@ -82,8 +101,8 @@ export function titleOf({
   roles,
   client,
   ...tested
-}: Pick<MatrixLineUp, 'target' | 'roles' | 'client' | 'titles'>): string {
-  return reportTitle({ ...tested, roles: client === null ? roles : { ...roles, client }, guest: null });
+}: Pick<MatrixLineUp, 'target' | 'guest' | 'roles' | 'client' | 'titles'>): string {
+  return reportTitle({ ...tested, roles: client === null ? roles : { ...roles, client }, guest: tested.guest ?? null });
 }
 
 export const sourceWords: Readonly<Record<CellSource, string>> = {

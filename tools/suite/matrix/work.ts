@@ -1,10 +1,12 @@
+import { assert } from '../../../reference-impl/base/assert.ts';
 import { withAccessControlIf } from '../../lab/settings/profile.ts';
 import { isTargetFile, parseOneTarget, parseTargets, type Targets } from '../../lab/targets/targets.ts';
-import type { DocumentedCell } from '../report/compatibility.ts';
+import { cellName, type DocumentedCell, testsCell } from '../report/compatibility.ts';
+import { type DefinedScenario, scenariosOfFile } from '../report/scenarios/scenario-ids.ts';
 import { participantsOf, type CellParticipant } from './cell-targets.ts';
 import { hashOf, hashOfStockClient, hashOfTarget } from './content-hash.ts';
 import type { CoverCandidate } from './covering.ts';
-import type { LineUp } from './line-up.ts';
+import { type LineUp, tableOf } from './line-up.ts';
 
 /** The average time that a stock client adds to a cell, by starting two JVMs or waiting for a 30 s route refresh. */
 const stockClientSeconds = 10;
@@ -13,6 +15,7 @@ export interface PlannedCell extends CoverCandidate {
   /** The hash of everything that the result depends on. Line-ups share a cell if the same targets run in it. */
   readonly key: string;
   readonly cell: DocumentedCell;
+  readonly scenario: DefinedScenario;
 }
 
 /** A line-up with its parsed targets and its cells. */
@@ -23,7 +26,6 @@ export interface PlannedLineUp extends LineUp {
 }
 
 export interface WorkOptions {
-  readonly cells: readonly DocumentedCell[];
   /** Null selects the targets' default profile. */
   readonly profile: string | null;
   readonly accessControl?: boolean;
@@ -31,26 +33,36 @@ export interface WorkOptions {
   /** Hash of everything but the targets. */
   readonly suiteHash: string;
   /** Seconds that a cell takes with the timings of a profile. */
-  readonly secondsOf: (requirement: string, profile: string) => number;
+  readonly secondsOf: (scenario: DefinedScenario, profile: string) => number;
 }
 
 export function planWork(lineUp: LineUp, options: WorkOptions): PlannedLineUp {
-  const { cells, seed, suiteHash, secondsOf } = options;
-  const targets = parseTargets(lineUp.target, null, lineUp.roles);
+  const { seed, suiteHash, secondsOf } = options;
+  const { cells, feature } = tableOf(lineUp);
+  const scenarios = scenariosOfFile(feature);
+  const targets = parseTargets(lineUp.target, lineUp.guest, lineUp.roles);
   const profile = withAccessControlIf(options.profile ?? targets.defaultProfile, options.accessControl);
   const hashes = hashesOf(lineUp, targets);
   const work = cells.map((cell): PlannedCell => {
-    const cast = participantsOf(cell, targets, lineUp.client);
+    const scenario = scenarios.find(({ id, tags }) =>
+      testsCell({ id, requirements: tags.map((tag) => tag.slice(1)) }, cell),
+    );
+    assert(scenario !== undefined, `${feature} has no scenario for ${cellName(cell)}`);
+    const cast = participantsOf(
+      cell,
+      (role, release) => (release === 'guest' ? targets.guest! : targets.of(role, release)).name,
+    );
+    if (lineUp.client !== null) cast.push({ role: 'client', target: lineUp.client });
     const parts = cast.flatMap(({ role, target }) => [role, target, hashes.get(target)!]);
-    const key = hashOf([suiteHash, cell.requirement, profile, String(seed), ...parts]);
-    const seconds = secondsOf(cell.requirement, profile) + (lineUp.client === null ? 0 : stockClientSeconds);
-    return { key, cell, seconds, facets: facetsOf(lineUp.name, cell, cast) };
+    const key = hashOf([suiteHash, cellName(cell), profile, String(seed), ...parts]);
+    const seconds = secondsOf(scenario, profile) + (lineUp.client === null ? 0 : stockClientSeconds);
+    return { key, cell, scenario, seconds, facets: facetsOf(lineUp.name, cell, cast) };
   });
   return { ...lineUp, targets, profile, work };
 }
 
-function hashesOf({ target, roles, client }: LineUp, targets: Targets): Map<string, string> {
-  const texts = [target, ...Object.values(roles)].flatMap((list) => list.split(','));
+function hashesOf({ target, guest, roles, client }: LineUp, targets: Targets): Map<string, string> {
+  const texts = [target, guest, ...Object.values(roles)].flatMap((list) => list?.split(',') ?? []);
   // A target file defines its own name, so map that name back to the file.
   const files = new Map(texts.filter(isTargetFile).map((file) => [parseOneTarget(file).name, file]));
   return new Map([
@@ -59,15 +71,15 @@ function hashesOf({ target, roles, client }: LineUp, targets: Targets): Map<stri
   ]);
 }
 
-/**
- * The facets that a cell covers: its requirement, its line-up, each target in its role, and each pairing with the
- * broker.
- */
-function facetsOf(lineUp: string, { requirement }: DocumentedCell, cast: readonly CellParticipant[]): string[] {
+/** The facets that a cell covers: itself, its line-up, each target in its role, and each pairing with a broker. */
+function facetsOf(lineUp: string, cell: DocumentedCell, cast: readonly CellParticipant[]): string[] {
   const parts = cast.map(({ role, target }) => `${target} as ${role}`);
-  const broker = cast.find(({ role }) => role === 'broker')!.target;
   const meetings = cast
-    .filter(({ role }) => role !== 'broker')
-    .map(({ role, target }) => `${broker} with ${target} as ${role}`);
-  return [...new Set([requirement, lineUp, ...parts, ...meetings])];
+    .filter(({ role }) => role === 'broker')
+    .flatMap((broker) =>
+      cast
+        .filter(({ role, target }) => role !== 'broker' || target !== broker.target)
+        .map(({ role, target }) => `${broker.target} with ${target} as ${role}`),
+    );
+  return [...new Set([cellName(cell), lineUp, ...parts, ...meetings])];
 }

@@ -2,7 +2,6 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { SetupError } from '../../base/errors.ts';
-import { readCompatibilityTable } from '../report/compatibility.ts';
 import type { RunReport } from '../report/types.ts';
 import { writeReports } from '../report/outputs/write.ts';
 import { renderMatrixHtml } from './html.ts';
@@ -13,19 +12,19 @@ const file = 'matrix.json';
 
 export function writeMatrix(matrix: Matrix, folder: string): void {
   writeFileSync(path.join(folder, file), `${JSON.stringify(matrix, null, 1)}\n`);
-  writeFileSync(path.join(folder, 'matrix.html'), renderMatrixHtml(matrix, readCompatibilityTable()));
+  writeFileSync(path.join(folder, 'matrix.html'), renderMatrixHtml(matrix));
 }
 
 export function reportMatrixToGitHub(matrix: Matrix, env: Readonly<Record<string, string | undefined>>): void {
   if (!env.GITHUB_STEP_SUMMARY) return;
-  const text = stripVTControlCharacters(renderText(matrix, readCompatibilityTable()));
+  const text = stripVTControlCharacters(renderText(matrix));
   appendFileSync(env.GITHUB_STEP_SUMMARY, `### Compatibility matrix\n\n\`\`\`text\n${text}\n\`\`\`\n`);
 }
 
-export function writeLineUpReport(report: RunReport, reference: RunReport, folder: string): void {
+export function writeLineUpReport(report: RunReport, reference: RunReport | undefined, folder: string): void {
   if (report.scenarios.length === 0) return;
   mkdirSync(folder, { recursive: true });
-  writeReports(report, report === reference ? [] : [reference], folder);
+  writeReports(report, report === reference || !reference?.scenarios.length ? [] : [reference], folder);
 }
 
 /**

@@ -6,14 +6,21 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 
 export interface DocumentedCell {
   readonly requirement: string;
+  /** The id of its scenario, if other cells have the same requirement. */
+  readonly scenario?: string;
   readonly broker: string;
   readonly nameservers: string;
   readonly online: boolean;
   readonly switches: boolean;
 }
 
-/** `matrix/compatibility.yaml`: the documented table as data. */
+/** The guide's table of 4.x with 5.x, and the stages of a rolling upgrade within 5.x. Each is a file in `matrix`. */
+export const tableNames = ['compatibility', 'rolling'] as const;
+export type TableName = (typeof tableNames)[number];
+
+/** The keys of `nameservers` and `brokers` name files in `configs/topologies`. */
 export interface CompatibilityTable {
+  readonly feature: string;
   readonly nameservers: Readonly<Record<string, string>>;
   readonly brokers: Readonly<Record<string, string>>;
   readonly cells: readonly DocumentedCell[];
@@ -26,8 +33,25 @@ export interface ObservedCell {
   readonly verdict: Verdict | null;
 }
 
-export function readCompatibilityTable(): CompatibilityTable {
-  return readYaml(path.join(projectRoot, 'matrix/compatibility.yaml'), compatibilityTable);
+const tables: Partial<Record<TableName, CompatibilityTable>> = {};
+
+export function readCompatibilityTable(name: TableName = 'compatibility'): CompatibilityTable {
+  return (tables[name] ??= readYaml(path.join(projectRoot, `matrix/${name}.yaml`), compatibilityTable));
+}
+
+export function tableFeatures(): string[] {
+  return tableNames.map((name) => readCompatibilityTable(name).feature);
+}
+
+export function cellName({ scenario, requirement }: Pick<DocumentedCell, 'scenario' | 'requirement'>): string {
+  return scenario ?? requirement;
+}
+
+export function testsCell(
+  { id, requirements }: Pick<ScenarioResult, 'id' | 'requirements'>,
+  cell: DocumentedCell,
+): boolean {
+  return cell.scenario === undefined ? requirements.includes(cell.requirement) : id === cell.scenario;
 }
 
 /** Names an outcome in the terms of the documented table. */
@@ -48,7 +72,7 @@ function observedWords(scenario: ScenarioResult): string | null {
 }
 
 export function observeCell(cell: DocumentedCell, report: RunReport): ObservedCell {
-  const scenario = report.scenarios.find(({ requirements }) => requirements.includes(cell.requirement));
+  const scenario = report.scenarios.find((one) => testsCell(one, cell));
   return {
     documented: inWords(cell.online, cell.online, cell.switches),
     observed: scenario ? observedWords(scenario) : null,

@@ -1,13 +1,20 @@
 import { z } from 'zod';
 import { number, optional, requirement, text } from '../../base/input/settings-file.ts';
 
-/** The schema of `matrix/compatibility.yaml`. */
-
+/** The schema of `matrix/compatibility.yaml` and `matrix/rolling.yaml`. */
 export const compatibilityTable = z.strictObject({
+  feature: text,
   nameservers: z.record(z.string(), text),
   brokers: z.record(z.string(), text),
   cells: z.array(
-    z.strictObject({ requirement, broker: text, nameservers: text, online: z.boolean(), switches: z.boolean() }),
+    z.strictObject({
+      requirement,
+      scenario: text.optional(),
+      broker: text,
+      nameservers: text,
+      online: z.boolean(),
+      switches: z.boolean(),
+    }),
   ),
 });
 

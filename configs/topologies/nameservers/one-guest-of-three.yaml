@@ -1,0 +1,5 @@
+# Three NameServers with embedded controllers, of which one runs the guest.
+namesrvs:
+  - { release: new, controller: true }
+  - { release: new, controller: true }
+  - { release: new, controller: true, guest: true }

@@ -1,0 +1,5 @@
+# Three NameServers with embedded controllers, of which two run the guest.
+namesrvs:
+  - { release: new, controller: true }
+  - { release: new, controller: true, guest: true }
+  - { release: new, controller: true, guest: true }

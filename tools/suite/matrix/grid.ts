@@ -1,0 +1,57 @@
+// The layout that the page and the terminal share: a column for each line-up, and a row for each combination of servers.
+import { withTitles } from '../report/text/report-name.ts';
+import { tableOf } from './line-up.ts';
+import type { MatrixCell, MatrixLineUp } from './result.ts';
+import { allCells } from './summary.ts';
+
+export interface GridSection {
+  readonly brokers: string;
+  readonly rows: readonly GridRow[];
+}
+
+interface GridRow {
+  readonly nameservers: string;
+  readonly documented: string;
+  /** One for each line-up. Undefined if that runs the other table. */
+  readonly cells: readonly (MatrixCell | undefined)[];
+}
+
+export function gridOf(lineUps: readonly MatrixLineUp[]): GridSection[] {
+  return [...new Set(lineUps.map(tableOf))].flatMap((table) =>
+    Object.entries(table.brokers).map(([broker, brokers]) => ({
+      brokers,
+      rows: Object.entries(table.nameservers).map(([key, nameservers]) => {
+        const cells = lineUps.map((one) =>
+          one.cells.find((cell) => cell.broker === broker && cell.nameservers === key),
+        );
+        return { nameservers, documented: cells.find((cell) => cell !== undefined)!.documented, cells };
+      }),
+    })),
+  );
+}
+
+/** The lines of a column's heading, such as `5.3.3 → 5.5.1` and `client go`. */
+export function headingOf({ target, guest, roles, client, titles }: MatrixLineUp): string[] {
+  const oldToNew = (list: string) =>
+    withTitles(list, titles)
+      .map((name) => name.replace(/^apache:/, ''))
+      .toReversed()
+      .join(' → ');
+  return [
+    oldToNew(guest === undefined ? target : `${target},${guest}`),
+    ...Object.entries(roles).map(([role, list]) => `${role}s: ${oldToNew(list)}`),
+    ...(client === null ? [] : [`client ${client}`]),
+  ];
+}
+
+/** The cells that have a result other than a pass, each with its servers in words. */
+export function differingCells(
+  lineUps: readonly MatrixLineUp[],
+): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell; readonly servers: string }[] {
+  return allCells({ lineUps })
+    .filter(({ cell }) => cell.verdict !== null && cell.verdict !== 'pass')
+    .map(({ lineUp, cell }) => {
+      const { brokers, nameservers } = tableOf(lineUp);
+      return { lineUp, cell, servers: `${brokers[cell.broker]} with ${nameservers[cell.nameservers]}` };
+    });
+}
