@@ -47,3 +47,24 @@ test('an interrupted matrix run caches its finished cells, and the next run reus
   for (const { requirement, seconds } of played) assert.equal(cached.get(requirement)?.seconds, seconds);
   assert.deepEqual(from(after, 'played'), []);
 });
+
+const wrapped = ['--new', 'configs/targets/wrapped-reference.yaml', '--no-clients', '--no-cache', '--shard', '1/12'];
+
+for (const [old, guest] of [
+  ['reference:new', 'reference:new'],
+  ['reference:old', undefined],
+] as const)
+  test(`--old ${old} --no-reference runs only the named pair`, async (t) => {
+    const { run, folder } = matrix(t, `test-matrix-pair-${process.pid}`, '--old', old, '--no-reference', ...wrapped);
+    const { exitCode, all } = await run;
+    assert.equal(exitCode, 0, all);
+    const found = readMatrix(folder)!;
+    assert.deepEqual(
+      found.lineUps.map((one) => one.guest),
+      [guest],
+    );
+    assert.deepEqual(
+      from(found, 'played').map(({ observed, documented }) => observed === documented),
+      [true],
+    );
+  });

@@ -38,14 +38,17 @@ test('each matrix cell has the documented, reference and observed behaviour, and
   );
 });
 
-test('the text report lists the combinations that differ from the documentation, and those that were skipped', () => {
+test('the text report begins with the grid of the named releases, and has one line for the reference', () => {
   const text = renderText(sample());
-  assert.match(text, /old NameServer {2,}works, no failover {4}✓ {3}✕/);
   assert.match(
     text,
-    /^1 of 13 combinations does not work as documented\. 11 more were not tested\.\n\nFAILED {2}old broker with old NameServer \(Apache RocketMQ 5\.3\.3 and 4\.9\.7\)\n {2}documented: works, no failover; seen: works, fails over\n {2}The slave took over\.\n {2}details: 2-x/,
+    /^1 of 1 combination does not work as documented\. 11 more were not tested\.\n\n +documented +4\.9\.7 → 5\.3\.3\nold broker\n {2}old NameServer +works, no failover +✕\n/,
   );
-  assert.match(text, /because 60 s were not enough.*\n {2}Apache RocketMQ 5\.3\.3 and 4\.9\.7: CTL-CMP-02\n/);
+  assert.match(
+    text,
+    /\nFAILED {2}old broker with old NameServer \(Apache RocketMQ 5\.3\.3 and 4\.9\.7\)\n {2}documented: works, no failover; seen: works, fails over\n {2}The slave took over\.\n {2}details: 2-x/,
+  );
+  assert.match(text, /\nWith Switchlab’s own server: All 12 combinations work as documented\.\n\n60 s were not enough/);
   assert.match(text, /apache:5\.3\.3 as controller/);
   assert.match(
     text,
@@ -57,7 +60,7 @@ test('on GitHub Actions the table is written to the step summary', async () => {
   await using folder = await temporaryFolder();
   const summary = path.join(folder.path, 'summary.md');
   reportMatrixToGitHub(sample(), { GITHUB_STEP_SUMMARY: summary });
-  assert.match(readFileSync(summary, 'utf8'), /^### Compatibility matrix\n\n```text\n1 of 13 combinations[^]*```\n$/);
+  assert.match(readFileSync(summary, 'utf8'), /^### Compatibility matrix\n\n```text\n1 of 1 combination[^]*```\n$/);
   reportMatrixToGitHub(sample(), {});
 });
 
@@ -84,7 +87,7 @@ test('a line-up that cannot start gives exit code 3, and a failed cell gives 1',
   );
   const other = { ...matrix, lineUps: [first!, { ...second!, cells: refused }] };
   assert.deepEqual([matrixExitCode(matrix), matrixExitCode(other)], [1, 3]);
-  assert.equal(matrixSummary(other), 'All 12 combinations work as documented. 12 more were not tested.');
+  assert.equal(matrixSummary(other), 'No combination was tested.');
 });
 
 test('the HTML page is self-contained, and escapes target names', () => {
@@ -113,4 +116,19 @@ test('a named release that the budget left without a result gives exit code 2', 
     2,
     'only old servers ran',
   );
+});
+
+test('the page has the named releases in its first table, and the reference in a closed section', () => {
+  const [open, folded] = renderMatrixHtml(sample()).split('<details class="fold">');
+  assert.match(open!, /<\/header>\s*<div[^>]*><table class="mx">.*4\.9\.7 → 5\.3\.3/);
+  assert.deepEqual([open!.includes('1-x/report.html'), folded!.includes('1-x/report.html')], [false, true]);
+});
+
+test('a failure with the reference is in the headline if it alone decides the exit code', () => {
+  const [reference, apache] = sample().lineUps;
+  const lineUps = [
+    { ...reference!, cells: apache!.cells },
+    { ...apache!, cells: reference!.cells },
+  ];
+  assert.match(matrixSummary({ ...sample(), lineUps }), /^All 12 .* own server: 1 of 1 combination does not work/);
 });

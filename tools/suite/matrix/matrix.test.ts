@@ -9,6 +9,8 @@ import { CellCache, copyEvidence, type CellResult } from './cache.ts';
 import { sourceContents, hashOfFeature, hashOfSuite, hashOfTarget } from './content-hash.ts';
 import { pair, plan, scenarioResult } from './fixture/sample.ts';
 import { type LineUp, lineUpsOf, referenceFor, referenceLineUp } from './line-up.ts';
+import { gridOf } from './grid.ts';
+import { runMatrix } from './run-matrix.ts';
 import { startingPoint, stillFitting, uncoveredBy } from './starting-point.ts';
 import { planWork, type PlannedCell } from './work.ts';
 
@@ -202,4 +204,54 @@ test('a budget leaves out cells, cached cells cost nothing, and uncovered facets
 
 test('a source pattern that matches no file is an error', () => {
   assert.throws(() => sourceContents(['tools/cli/gone.ts']), /tools\/cli\/gone.ts matches no file/);
+});
+
+test('a budget that is too short for the named releases gives none to the reference', () => {
+  const all = planned();
+  const named = new Set(all.slice(1, 3).flatMap(({ work }) => work.map(({ key }) => key)));
+  assert.ok(named.isSupersetOf(startingPoint(all, nothing, { shard: null, budget: 20 }).todo));
+  assert.ok(named.isSubsetOf(startingPoint(all, nothing, { shard: null, budget: 30 }).todo));
+});
+
+test('two releases with controller mode meet in every pair of roles, and their cells have keys of their own', () => {
+  const [rolling, ...others] = lineUps(['apache:5.3.3'], ['apache:5.5.1']);
+  assert.deepEqual([rolling!.target, rolling!.guest, others], ['apache:5.5.1', 'apache:5.3.3', []]);
+  const { work } = plan(rolling!);
+  assert.equal(new Set(work.map(({ key }) => key)).size, 12);
+  const facets = new Set(work.flatMap((one) => one.facets));
+  for (const role of ['broker', 'controller', 'namesrv'])
+    for (const both of ['apache:5.3.3 with apache:5.5.1', 'apache:5.5.1 with apache:5.3.3'])
+      assert.ok(facets.has(`${both} as ${role}`), `${both} as ${role}`);
+});
+
+test('the named releases take their turn first, and both kinds of pairs share one grid', async () => {
+  await using folder = await temporaryFolder();
+  const turns: string[] = [];
+  const all = lineUps(['apache:4.9.7', 'apache:5.3.3'], ['apache:5.5.1']);
+  const matrix = await runMatrix({
+    run: 'r',
+    folder: folder.path,
+    planned: all.map((one) => plan(one)),
+    startedMs: 0,
+    seed: 1,
+    suiteHash: 'j',
+    sourcesHash: 's',
+    shard: null,
+    budget: null,
+    cache: new CellCache(path.join(folder.path, 'cache')),
+    readsCache: false,
+    interrupted: AbortSignal.abort(),
+    runLineUp: () => assert.fail('the run was interrupted'),
+    say: (line) => turns.push(line),
+    warn: (line) => assert.fail(line),
+  });
+  assert.deepEqual(
+    turns.map((line) => line.includes('reference')),
+    [false, false, true, true, true],
+  );
+  const rows = gridOf(matrix.lineUps.slice(1, 3)).flatMap((section) => section.rows);
+  assert.deepEqual(
+    rows.map(({ cells }) => cells.findIndex(Boolean)),
+    [...Array(12).fill(0), ...Array(12).fill(1)],
+  );
 });
