@@ -87,6 +87,7 @@ async function campaign(options: CampaignOptions): Promise<number> {
   await using _held = await holdCampaign(runFolderOf(name));
   await using _scratch = await watchedScratch();
   const screen = screenOf(process.stdout);
+  for (const note of variants.flatMap(({ notes }) => notes)) screen.say(note);
   await untilAborted(prepareRules(targets.all, { ...fixes, labDefect: null }), interrupted);
   await untilAborted(prepareTargets(targets.all), interrupted);
   const stage = { target, profile, parallel, seed, screen, ...fixes };

@@ -22,7 +22,9 @@ export function placedProcesses({ namesrvs, controllers, brokers, sites = {} }: 
   const embedded = namesrvs.filter(({ controller }) => controller).length;
   const placed = (name: string, roles: Role[], { host = name, ...node }: ProcessNode, group: string | null = null) => {
     const { config, release, guest } = node;
-    const kind = JSON.stringify([roles, release, guest, Object.entries(config).sort(([a], [b]) => a.localeCompare(b))]);
+    // An id only names a replica.
+    const settings = Object.entries(config).filter(([key]) => key !== 'brokerId');
+    const kind = JSON.stringify([roles, release, guest, settings.sort(([a], [b]) => a.localeCompare(b))]);
     return { name, roles, group, config, kind, host, site: siteOfHost(sites, host) };
   };
   return [

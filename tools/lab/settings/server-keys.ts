@@ -12,7 +12,7 @@ import { printable } from '../../base/text/printable.ts';
 import { type Role, roles } from './role.ts';
 
 /** Marks a key that RocketMQ lacks, such as one of a fork. It is written to the server's file without this prefix, and without a warning. */
-const ownKeyPrefix = '+';
+export const ownKeyPrefix = '+';
 
 /** The largest edit distance from a real key at which an unknown key counts as a typo. */
 const typoEditsMax = 3;

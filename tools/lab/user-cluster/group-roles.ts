@@ -5,7 +5,7 @@ import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../m
 import { atAddress, type PlacedServer, placedReplicas } from '../../model/deployment/placed-servers.ts';
 import { membersOf, ownMember } from '../../model/deployment/raft-members.ts';
 import type { TopologyGroup } from '../settings/topology.ts';
-import { assertResolved } from './kept-settings.ts';
+import { assertResolved } from './scenario-copy.ts';
 
 type Roles = TopologyGroup['roles'];
 

@@ -3,6 +3,7 @@ import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
+import { keysAt } from '../../../reference-impl/config/keys-at.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { Sites } from '../../base/sites.ts';
 import { placedProcesses } from '../settings/placement.ts';
@@ -143,4 +144,34 @@ test('a mode that only looks true is refused with the cause', () => {
     assert.throws(() => read({ 'broker.conf': `brokerName=a\nenableControllerMode=${value}\n` }), cause);
   for (const value of ['true ', 'true\t']) refuses(value, /broker\.conf:2 .*whitespace after/);
   for (const value of ['true # since May', 'yes']) refuses(value, /broker\.conf:2 .*anything but the word true/);
+});
+
+test('each member of a DLedger group keeps its brokerRole, and the id without which a slave does not start', () => {
+  const slave = `${member('n1')}brokerRole=SLAVE\nbrokerId=1\n`;
+  const { topology } = read({ 'broker-0.conf': member('n0'), 'broker-1.conf': slave });
+  assert.deepEqual(topology.brokers[0]!.configs, [{}, { brokerRole: 'SLAVE', brokerId: '1' }, {}]);
+});
+
+test("plain texts and a fork's switches are kept, and any other line is named by its place", () => {
+  const more = 'regionId=east\nacmeFastPath=true\nacmeLicence=hunter2\n';
+  const cluster = read({ 'broker.conf': broker('b1', more) });
+  assert.deepEqual(cluster.topology.brokers[0]!.config, { regionId: 'east', '+acmeFastPath': 'true' });
+  assert.match(cluster.notes.at(-1)!, /does not use: broker\.conf:8\.$/);
+});
+
+test('every switch, number and enumeration of a broker, other than a port or the mode, is kept or reported', () => {
+  const keys = [...keysAt('broker', '5.5.1')].filter(
+    ([key, { spec }]) => spec.kind !== 'string' && !/Port$|^enable(ControllerMode|DLegerCommitLog)$/.test(key),
+  );
+  const lines = keys.map(
+    ([key, { spec }]) => `${key}=${spec.kind === 'boolean' ? 'false' : (spec.words?.at(-1) ?? 7)}`,
+  );
+  for (const start of [broker('b1'), member('n0')]) {
+    const { topology, notes } = read({ 'broker.conf': start + lines.join('\n') }, {}, '5.5.1');
+    const accounted = new Set([...Object.keys(topology.brokers[0]!.config), ...notes.at(-1)!.split(/\W+/)]);
+    assert.deepEqual(
+      keys.map(([key]) => key).filter((key) => !accounted.has(key)),
+      [],
+    );
+  }
 });

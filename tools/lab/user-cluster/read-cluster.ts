@@ -1,5 +1,5 @@
 import { SetupError } from '../../base/errors.ts';
-import { isOn } from '../../base/input/settings-file.ts';
+import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import { resolveSites, type Sites } from '../../base/sites.ts';
 import { listText } from '../../base/text/list.ts';
 import { oneLine } from '../../base/text/one-line.ts';
@@ -17,7 +17,7 @@ import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import type { Role } from '../settings/role.ts';
 import type { Topology, TopologyGroup } from '../settings/topology.ts';
 import { placedGroup, rolesOf } from './group-roles.ts';
-import { keptSettings } from './kept-settings.ts';
+import { differingSettings, scenarioCopy } from './scenario-copy.ts';
 import { readProxy } from './read-proxy.ts';
 
 export interface UserClusterRequest {
@@ -56,11 +56,12 @@ export function readUserCluster({ base, path, sites, hosts, hostsByFolder, relea
   const all = [...namesrvs, ...controllers, ...groups.flatMap(({ replicas }) => replicas)];
 
   const front = readProxy(deployment);
-  const omitted = new Set(front?.omitted);
-  const settingsOf = (file: ConfFile | null | undefined, role: Role) => {
-    const kept = file ? keptSettings(file, role) : { config: {}, omitted: [] };
-    for (const key of kept.omitted) omitted.add(key);
-    return kept.config;
+  const copies: [ConfFile, Settings][] = [];
+  const settingsOf = (file: ConfFile | null | undefined, role: Role): Settings => {
+    if (!file) return {};
+    const copy = scenarioCopy(file, role);
+    copies.push([file, copy]);
+    return copy;
   };
   // Controllers without a file are assumed to have the settings of the first controller.
   const [typical] = deployment.controllers;
@@ -100,6 +101,7 @@ export function readUserCluster({ base, path, sites, hosts, hostsByFolder, relea
       : { sites: Object.fromEntries(resolved.map(([site, own]) => [site, own.map(hostName)])) }),
   };
   const unread = leftOut.map(({ path: file, line, why }) => `Not read: ${oneLine(`${file}:${line}: ${why}`)}.`);
+  const omitted = new Set([...differingSettings(copies), ...(front?.omitted ?? [])]);
   const unused = omitted.size === 0 ? [] : [`Settings that the lab does not use: ${[...omitted].sort().join(', ')}.`];
   const idle =
     hasControllers || typical === undefined
@@ -179,7 +181,7 @@ function groupOf(
   identity: Pick<TopologyGroup, 'group' | 'release' | 'roles'>,
   given: readonly Replica[],
 ): TopologyGroup {
-  // Sort learners last: the first replica starts before the others, and a learner cannot start without a master.
+  // Sort learners last, so that "the first replica" is the first master.
   const replicas = given.toSorted((a, b) => Number(isOn(a.config.asyncLearner)) - Number(isOn(b.config.asyncLearner)));
   const shared = Object.entries(replicas[0]!.config).filter(([key, value]) =>
     replicas.every(({ config }) => config[key] === value),

@@ -2,7 +2,7 @@ import type { Deployment } from '../../model/deployment/deployment.ts';
 import { refuseDamaged } from '../../model/deployment/read/damaged-files.ts';
 import { isProxySetting } from '../settings/proxy-settings.ts';
 import type { Topology } from '../settings/topology.ts';
-import { assertResolved } from './kept-settings.ts';
+import { assertResolved } from './scenario-copy.ts';
 
 export interface UserProxy {
   readonly proxy: NonNullable<Topology['proxy']>;

@@ -77,7 +77,8 @@ export class ScheduleSource {
       this.#isOwn,
     );
     const hasClockJump = sequence.actions.some((action) => action.kind === 'fault' && action.fault === 'clock-jump');
-    const without = [...avoidedParts(random, this.#history), ...(hasClockJump ? dependOnClocks : [])];
+    const avoided = [...avoidedParts(random, this.#history), ...(hasClockJump ? dependOnClocks : [])];
+    const without = [...new Set([...avoided, ...given.flatMap(({ workload }) => workload?.without ?? [])])];
     // The others end their last faults at once, which meets the races of a server that returns during an election.
     const lasts: Action[] = random.int(2) === 0 ? [{ kind: 'command', command: lastingFaultsStep, at: null }] : [];
     const shared = { workload: { without }, actions: [...sequence.actions, ...lasts] };

@@ -3,37 +3,86 @@ import {
   type Deployment,
   inControllerMode,
   hasEmbeddedController,
+  isLearner,
 } from '../../model/deployment/deployment.ts';
 import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { samplePath, userFolder } from '../../base/paths/user-folder.ts';
+import { chooseParts } from '../../lab/traffic/workload/choose-parts.ts';
+import { workloadParts } from '../../lab/traffic/workload/kinds.ts';
+import { differingSettings, scenarioCopy } from '../../lab/user-cluster/scenario-copy.ts';
+import type { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Schedule } from './schedule.ts';
 
-export type UserConfigParts = Required<Pick<Schedule, 'group' | 'settings' | 'controllers'>>;
-
-/**
- * The keys that affect data loss or downtime in a failover: replication, flushing, timer retries, failure detection and speed.
- * Other keys, such as names, addresses and folders, are specific to the user's machines.
- */
-const deciding =
-  /^(allAck|(min|enableAuto)?inSync|flush|syncFlush|slave|haSend|haMax|haHouse|haTransfer|checkSyncStateSet|controllerHeartBeat|brokerHeartbeat|sync(Broker|Controller)Metadata|transientStorePool|timerEnableRetry|mappedFileSize|sendMessageThreadPool|waitTimeMillsInSendQueue)/i;
-const unclean = 'enableElectUncleanMaster';
+export type UserConfigParts = Required<Pick<Schedule, 'group' | 'settings' | 'controllers'>> &
+  Pick<Schedule, 'hasLearner' | 'workload'>;
 
 /** Reads the shape and settings of the first controller-mode group in the user's files. Throws `SetupError`. */
-export function readUserConfig(typed: string): UserConfigParts {
+export function readUserConfig(typed: string): { readonly given: UserConfigParts; readonly notes: readonly string[] } {
   const deployment = readUserDeployment(typed);
   const group = deployment.groups.find(({ replicas }) => inControllerMode(replicas[0]!));
   if (group === undefined)
     throw new SetupError(
       `${typed}: no broker is in controller mode, which a campaign needs to test failovers. See ${samplePath('production')}.`,
     );
-  const pairs = group.replicas[0]!.facts.pairs.filter(({ key }) => deciding.test(key));
+  const broker = group.replicas.find((file) => !isLearner(file)) ?? group.replicas[0]!;
+  // The built-in groups have DLedger controllers.
+  const copy = sharedCopy(group, broker, deployment.controllers, (key) => !/^(controllerType|jRaft)/.test(key));
+  // The size of a file decides how often a fault meets its end.
+  const sizes = copy.differing.filter((key) => key.startsWith('mappedFileSize') && broker.given(key) !== undefined);
+  const settings = { ...copy.settings, ...Object.fromEntries(sizes.map((key) => [key, broker.text(key)])) };
+  const differing = copy.differing.filter((key) => !sizes.includes(key));
+  const { parts } = chooseParts({ release: 'new', versions: [], brokers: [settings], hasProxy: false }, []);
+  const without = workloadParts.filter((part) => !parts.includes(part));
+  const shape = shapeOf(group, deployment);
   return {
-    group: shapeOf(group, deployment),
-    settings: Object.fromEntries(pairs.map(({ key, value }) => [key, value.trim()])),
-    controllers: deployment.controllers.some((file) => file.flag(unclean)) ? { [unclean]: 'true' } : {},
+    given: {
+      group: shape,
+      settings,
+      controllers: copy.controllers,
+      hasLearner: copy.hasLearner || undefined,
+      ...(without.length > 0 && { workload: { without } }),
+    },
+    notes: [
+      `${typed}: running ${group.name} as ${shape}.`,
+      ...(differing.length === 0
+        ? []
+        : [`Settings that the campaign replaces or leaves out: ${differing.join(', ')}.`]),
+      ...(without.length === 0 ? [] : [`Your settings rule out these kinds of messages: ${without.join(', ')}.`]),
+    ],
   };
+}
+
+interface SharedCopy extends Pick<UserConfigParts, 'settings' | 'controllers'> {
+  readonly hasLearner: boolean;
+  /** The settings in which any server differs from its own file. */
+  readonly differing: readonly string[];
+}
+
+/** A schedule has one set of settings for each role: those of `broker` and of the first controller, as far as it `takes` them. */
+export function sharedCopy(
+  { replicas }: ConfiguredGroup,
+  broker: ConfFile,
+  controllerFiles: readonly ConfFile[],
+  takes: (key: string, value: string) => boolean,
+): SharedCopy {
+  const taken = (copy: Readonly<Record<string, string>>) =>
+    Object.fromEntries(Object.entries(copy).filter(([key, value]) => takes(key, value)));
+  const settings = taken(scenarioCopy(broker, 'broker'));
+  const controllers = controllerFiles[0] ? taken(scenarioCopy(controllerFiles[0], 'controller')) : {};
+  const learner = replicas.length > 2 ? replicas.find(isLearner) : undefined;
+  const hasFixedRoles = !inControllerMode(broker) && !broker.flag('enableDLegerCommitLog');
+  const copyOf = (file: ConfFile) => ({
+    ...settings,
+    ...(file === learner && { asyncLearner: true }),
+    ...(hasFixedRoles && file !== broker && { brokerRole: 'SLAVE' }),
+  });
+  const differing = differingSettings([
+    ...replicas.map((file) => [file, copyOf(file)] as const),
+    ...controllerFiles.map((file) => [file, controllers] as const),
+  ]);
+  return { settings, controllers, hasLearner: learner !== undefined, differing };
 }
 
 /** Throws `SetupError`. */

@@ -18,15 +18,22 @@ for (const file of readdirSync(sample)) {
   writeFileSync(path.join(lossy, file), text.replace(/^allAckInSyncStateSet.*$/m, added));
 }
 
-test("a variant takes the group's shape and its failover-related settings from the files", () => {
-  const [own, other] = variantsOf([sample, lossy]).map(({ given }) => given);
-  const settings = { allAckInSyncStateSet: 'true', timerEnableRetryUntilSuccess: 'true', flushDiskType: 'SYNC_FLUSH' };
-  assert.deepEqual(own, { group: 'a group under three controllers', settings, controllers: {} });
-  assert.deepEqual(other?.settings, {
-    haMaxTimeSlaveNotCatchup: '9000',
+test("a variant takes the group's shape and settings from the files, and names those that it cannot keep", () => {
+  const [own, other] = variantsOf([sample, lossy]);
+  const shared = {
+    autoCreateTopicEnable: 'false',
+    fileReservedTime: '72',
     timerEnableRetryUntilSuccess: 'true',
     flushDiskType: 'SYNC_FLUSH',
+  };
+  assert.deepEqual(own!.given, {
+    group: 'a group under three controllers',
+    settings: { ...shared, allAckInSyncStateSet: 'true' },
+    controllers: { enableElectUncleanMaster: 'false', notifyBrokerRoleChanged: 'true' },
+    hasLearner: undefined,
   });
+  assert.deepEqual(other!.given.settings, { ...shared, haMaxTimeSlaveNotCatchup: '9000' });
+  assert.match(own!.notes.at(-1)!, /leaves out: autoCreateSubscriptionGroup, deleteWhen, mappedFileSize\.$/);
   assert.throws(() => variantsOf([sample, sample]), SetupError);
   assert.throws(() => variantsOf([path.join(projectRoot, 'configs/samples/production-4.9')]), /controller mode/);
 });

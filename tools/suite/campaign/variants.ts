@@ -12,6 +12,8 @@ export interface Variant {
   /** The path as the user typed it. */
   readonly name: string;
   readonly given: UserConfigParts;
+  /** How the campaign's cluster differs from the files. */
+  readonly notes: readonly string[];
 }
 
 /**
@@ -19,12 +21,10 @@ export interface Variant {
  * settings.
  */
 export function variantsOf(typed: readonly string[]): Variant[] {
-  const variants = typed.map((name) => ({ name, given: readUserConfig(name) }));
+  const variants = typed.map((name) => Object.assign({ name }, readUserConfig(name)));
   const [one, other] = variants;
   if (one !== undefined && isDeepStrictEqual(one.given, other?.given))
-    throw new SetupError(
-      `${one.name} and ${other!.name} do not differ in any setting that affects data loss or downtime in a failover.`,
-    );
+    throw new SetupError(`${one.name} and ${other!.name} do not differ in any setting that a campaign keeps.`);
   return variants;
 }
 
@@ -38,7 +38,7 @@ export async function measureVariants(
   variants: readonly Variant[],
   options: ScheduleRunOptions,
 ): Promise<ReadonlyMap<Variant, number>> {
-  const once = (): Schedule[] => variants.map(({ given }) => ({ ...given, actions: [] }));
+  const once = (): Schedule[] => variants.map(({ given }) => ({ ...given, workload: undefined, actions: [] }));
   const schedules = Array.from({ length: rounds }, once).flat();
   const runs = await runSchedules(schedules, { ...options, parallel: 1, must: ['the speed of sending is measured'] });
   keepEvidence(runs);
@@ -50,15 +50,20 @@ export async function measureVariants(
   return new Map(speeds.filter(([, speed]) => speed > 0));
 }
 
+const clusterOf = ({ group, settings, controllers, hasLearner }: Omit<Schedule, 'actions'>) => [
+  group,
+  settings,
+  controllers,
+  hasLearner,
+];
+
 export function compareVariants(
   variants: readonly Variant[],
   entries: readonly JournalEntry[],
   speeds: ReadonlyMap<Variant, number>,
 ): string {
   const lines = variants.map((variant) => {
-    const own = entries.filter(({ schedule: { group, settings, controllers } }) =>
-      isDeepStrictEqual({ group, settings, controllers }, variant.given),
-    );
+    const own = entries.filter(({ schedule }) => isDeepStrictEqual(clusterOf(schedule), clusterOf(variant.given)));
     const speed = speeds.get(variant);
     const price = speed === undefined ? '' : ` Throughput: ${speed.toLocaleString('en')} sends per second.`;
     return `With ${variant.name}: ${failoverCostSummary(own.flatMap(({ masters }) => masters))}${price}`;

@@ -145,11 +145,12 @@ function roleCases(processes: readonly PlacedProcess[], roles: Roles): Draft[] {
     ['leading controller', 'the leading controller', controllers[0]],
     ['NameServer', 'the first NameServer', withRole(processes, 'namesrv')[0]],
   ] as const;
+  const isAnyLeader = roles === 'dledger' && withRole(processes, 'broker').every(({ kind }) => kind === master.kind);
   const draft = (title: string, kind: FailureKind, when: string, hit: readonly PlacedProcess[]): Draft => ({
     title,
     kind,
     area: null,
-    given: roles === 'dledger' ? [] : [`the master is on host "${master.host}"`],
+    given: isAnyLeader ? [] : [`the master is on host "${master.host}"`],
     when,
     master,
     hit,

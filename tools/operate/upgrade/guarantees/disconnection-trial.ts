@@ -20,7 +20,7 @@ import type { Targets } from '../../../lab/targets/targets.ts';
 import { Trial } from '../../../lab/trial/trial.ts';
 import { upgradeTargets } from '../../../lab/upgrade/cluster-site.ts';
 import { type Site, type SiteMember, isRunning, roleModeOf } from '../../../lab/upgrade/site.ts';
-import { keptSettings } from '../../../lab/user-cluster/kept-settings.ts';
+import { scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
 import { withOwnTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
 import { GroupCheck, watchedGroup } from '../../../lab/assertions/group/group-check.ts';
@@ -107,8 +107,8 @@ export function disconnectionCasesOf(site: Site, before: ReadonlySet<string>): D
 const canBeElected = (config: Settings) => roleModeOf(config) === 'elected' && !isOn(config.asyncLearner);
 
 function labSettingsOf({ prepared: { target, config } }: SiteMember, role: SiteMember['role']): Settings {
-  const { brokerPermission: _, ...own } = config;
-  return keptSettings(confFileOf(role, target, own), role).config;
+  const { brokerPermission: _, brokerId: _id, ...own } = config;
+  return scenarioCopy(confFileOf(role, target, own), role);
 }
 
 /**

@@ -4,7 +4,7 @@ import { SetupError } from '../../../base/errors.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
 import type { PlanStage, PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { keptSettings } from '../../../lab/user-cluster/kept-settings.ts';
+import { replicaKeys, scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { laterReleases } from '../../doctor/releases/better-release.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
@@ -105,9 +105,9 @@ function assertSafeForStores(chosen: Settings, { servers, to }: Upgrade): void {
 
 /** A rehearsal applies the values unchanged, so none may be a path or an address that leads to the user's cluster. */
 function assertRehearsable(chosen: Settings, { to }: Upgrade): void {
-  const applied = { ...keptSettings(confFileOf('broker', to, chosen), 'broker').config, ...keepAllMessagesSettings };
+  const applied = { ...scenarioCopy(confFileOf('broker', to, chosen), 'broker'), ...keepAllMessagesSettings };
   const key = Object.keys(chosen).find(
-    (one) => !Object.hasOwn(applied, one) || one === 'brokerPermission' || one === 'enableDLegerCommitLog',
+    (one) => !Object.hasOwn(applied, one) || one === 'brokerPermission' || replicaKeys.includes(one),
   );
   if (key !== undefined)
     throw new SetupError(

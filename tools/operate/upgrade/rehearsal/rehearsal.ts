@@ -30,7 +30,7 @@ import { clusterNotStartedError } from './not-started.ts';
 import type { RehearsalPhase } from './progress.ts';
 import { compareOriginalLog, type OriginalLogComparison } from '../stores/original-log.ts';
 import { type PendingOutcome, awaitPendingOutcome } from '../stores/pending-outcome.ts';
-import type { SettingChange } from '../site/rewrite.ts';
+import type { SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { doctorNotes, type UserFiles } from './doctor-notes.ts';

@@ -4,7 +4,7 @@ import { maskedSettingValue } from '../../../base/secrets.ts';
 import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { displayText } from '../runbook/display-text.ts';
-import type { SettingChange } from '../site/rewrite.ts';
+import type { SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { stageTitle } from '../runbook/runbook.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';

@@ -8,9 +8,15 @@ import { propertiesText } from '../../../base/text/properties-text.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
+import { changesOf } from '../../../lab/user-cluster/copy-settings.ts';
 import { labAddresses } from './lab-addresses.ts';
 import { rewriteConfig } from './rewrite.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
+
+function copyOf(...[server, given]: Parameters<typeof rewriteConfig>) {
+  const config = rewriteConfig(server, given);
+  return { config, changes: changesOf(server.file, config) };
+}
 
 const options = (addresses: ReadonlyMap<string, string>) => ({
   addresses,
@@ -25,7 +31,7 @@ test('addresses, ports and paths are rewritten, message expiry is disabled, and 
   const all = sampleServers(['production']);
   const addresses = await labAddresses(all);
   const broker = all.find(({ name }) => name === 'broker-a-0')!;
-  const { config, changes } = rewriteConfig(broker, options(addresses));
+  const { config, changes } = copyOf(broker, options(addresses));
   const untouched = broker.file.facts.pairs.filter(({ key }) => !changes.some((change) => change.key === key));
   for (const { key, value } of untouched) assert.equal(config[key], value, key);
   assert.ok(untouched.some(({ key }) => key === 'allAckInSyncStateSet'));
@@ -57,7 +63,7 @@ test('every server gets its own local address, and all brokers get the same Name
   const addresses = await labAddresses(all);
   const lists = all
     .filter(({ role }) => role === 'broker')
-    .map((broker) => rewriteConfig(broker, options(addresses)).config.namesrvAddr);
+    .map((broker) => copyOf(broker, options(addresses)).config.namesrvAddr);
   assert.equal(new Set(lists).size, 1);
 });
 
@@ -66,7 +72,7 @@ test('a reference to a server without a configuration file is rejected, with fil
   const addresses = new Map([...(await labAddresses(all))].filter(([address]) => !address.includes('mq-ctl-2')));
   const broker = all.find(({ role }) => role === 'broker')!;
   assert.throws(
-    () => rewriteConfig(broker, options(addresses)),
+    () => copyOf(broker, options(addresses)),
     (error) => error instanceof SetupError && /\.conf:\d+ controllerAddr refers to mq-ctl-2/.test(error.message),
   );
 });
@@ -82,8 +88,7 @@ test('haMasterAddress and a DNS name for all controllers are rewritten to local 
   write('named.conf', { ...usual, enableControllerMode: true, brokerIP1: 'n', ...dns });
   const all = sampleServers([folder.path]);
   const addresses = await labAddresses(all);
-  const configOf = (name: string) =>
-    rewriteConfig(all.find((server) => server.name === name)!, options(addresses)).config;
+  const configOf = (name: string) => copyOf(all.find((server) => server.name === name)!, options(addresses)).config;
   const master = addresses.get('m:10911')!;
   assert.equal(configOf('slave').haMasterAddress, `127.0.0.1:${Number(master.split(':')[1]) + 1}`);
   const { controllerAddr, fetchControllerAddrByDnsLookup } = configOf('named');
@@ -104,11 +109,11 @@ test('any other key that points to another machine is rejected unless it is over
   const addresses = await labAddresses(all);
   const broker = all.find(({ role }) => role === 'broker')!;
   assert.throws(
-    () => rewriteConfig(broker, options(addresses)),
+    () => copyOf(broker, options(addresses)),
     /broker\.conf:\d+ rmqAddressServerDomain points to another machine, names\.example\.com:8080/,
   );
   const overrides = { rmqAddressServerDomain: '' };
-  assert.equal(rewriteConfig(broker, { ...options(addresses), overrides }).config.rmqAddressServerDomain, '');
+  assert.equal(copyOf(broker, { ...options(addresses), overrides }).config.rmqAddressServerDomain, '');
 });
 
 async function withKey(key: string, value: string) {
@@ -118,7 +123,7 @@ async function withKey(key: string, value: string) {
   writeFileSync(path.join(folder.path, 'namesrv.conf'), 'listenPort=9876\nkvConfigPath=/kv\n');
   const all = sampleServers([folder.path]);
   const addresses = await labAddresses(all);
-  return { addresses, ...rewriteConfig(all.find(({ role }) => role === 'broker')!, options(addresses)) };
+  return { addresses, ...copyOf(all.find(({ role }) => role === 'broker')!, options(addresses)) };
 }
 
 for (const value of [
@@ -179,7 +184,7 @@ test('every absolute path is moved into the rehearsal folder, regardless of its 
   }
   const all = sampleServers([folder.path]);
   const broker = all.find(({ role }) => role === 'broker')!;
-  const { config } = rewriteConfig(broker, options(await labAddresses(all)));
+  const { config } = copyOf(broker, options(await labAddresses(all)));
   assert.equal(config.storeCheckpoint, '/site/broker-a-0/files/data/checkpoint');
   assert.equal(config.storePathCommitLog, '/site/broker-a-0/files/a/log,/site/broker-a-0/files/b/log');
   assert.equal(config.messageDelayLevel, '1s 5s');
@@ -193,7 +198,7 @@ test('every commit log folder in a list is moved into the rehearsal folder, with
     writeFileSync(path.join(folder.path, 'broker.conf'), propertiesText(keys));
     const all = sampleServers([folder.path]);
     const broker = all.find(({ role }) => role === 'broker')!;
-    return rewriteConfig(broker, options(await labAddresses(all))).config.storePathCommitLog;
+    return copyOf(broker, options(await labAddresses(all))).config.storePathCommitLog;
   };
   const both = '/site/broker-a-0/files/data1/log,/site/broker-a-0/files/data2/log';
   assert.equal(await moved('/data1/log, /data2/log'), both);
@@ -209,7 +214,7 @@ test('spaces in values are preserved as RocketMQ reads them, and rocketmqHome is
   writeFileSync(path.join(folder.path, 'namesrv.conf'), 'listenPort=9876\nkvConfigPath=/kv\n');
   const all = sampleServers([folder.path]);
   const broker = all.find(({ role }) => role === 'broker')!;
-  const { config, changes } = rewriteConfig(broker, options(await labAddresses(all)));
+  const { config, changes } = copyOf(broker, options(await labAddresses(all)));
   const read = Object.fromEntries(parseProperties(propertiesText(config), 'b').map(({ key, value }) => [key, value]));
   assert.deepEqual(
     [read.allAckInSyncStateSet, read.minInSyncReplicas, read.messageDelayLevel, read.rocketmqHome],
@@ -225,7 +230,7 @@ test('a rehearsal reproduces a space in an address list, but rejects one in a pe
     writeFileSync(path.join(folder.path, 'broker.conf'), propertiesText(keys));
     const all = sampleServers([folder.path]);
     const broker = all.find(({ role }) => role === 'broker')!;
-    return rewriteConfig(broker, options(await labAddresses(all))).config.namesrvAddr;
+    return copyOf(broker, options(await labAddresses(all))).config.namesrvAddr;
   };
   assert.match(String(await written({})), /^127\.0\.0\.1:\d+ ; 127\.0\.0\.1:\d+$/);
   const dLegerPeers = 'n0-m:40911; n1-n:40911';
@@ -235,4 +240,9 @@ test('a rehearsal reproduces a space in an address list, but rejects one in a pe
 test('a boolean setting is case-insensitive, but a trailing space makes it false', () => {
   assert.equal(roleModeOf({ enableControllerMode: 'TRUE' }), 'elected');
   assert.equal(roleModeOf({ enableControllerMode: 'true ' }), 'fixed');
+});
+
+test('a rehearsal asks no address server for NameServers', async () => {
+  const key = 'fetchNamesrvAddrByAddressServer';
+  assert.partialDeepStrictEqual((await withKey(key, 'true')).changes, [{ key, from: 'true', to: 'false' }]);
 });

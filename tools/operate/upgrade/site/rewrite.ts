@@ -2,6 +2,7 @@ import path from 'node:path';
 import { parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
 import { isSecret } from '../../../base/secrets.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
+import { copySettings } from '../../../lab/user-cluster/copy-settings.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { withLabAddresses } from './local-addresses.ts';
@@ -9,23 +10,6 @@ import { type LabAddresses, peerAddress } from './lab-addresses.ts';
 import { isStoreInHome } from './store-in-home.ts';
 import type { DeployedServer } from './server.ts';
 import { splitList } from './namesrvs.ts';
-
-/**
- * A setting that the rehearsal changed so that the cluster runs on this machine and does not touch the user's servers
- * or data.
- */
-export interface SettingChange {
-  readonly key: string;
-  /** The line in the user's file; null for an added key. */
-  readonly line: number | null;
-  readonly from: string | null;
-  readonly to: string;
-}
-
-export interface RewrittenConfig {
-  readonly config: Settings;
-  readonly changes: readonly SettingChange[];
-}
 
 export interface RewriteOptions {
   readonly addresses: LabAddresses;
@@ -46,47 +30,25 @@ const dnsSwitch = 'fetchControllerAddrByDnsLookup';
 const peerLists = ['controllerDLegerPeers', 'dLegerPeers'];
 const ownHosts = ['brokerIP1', 'brokerIP2', 'bindAddress'];
 const loopback = '127.0.0.1';
-/** Disables metrics export, so that the rehearsal does not report to the user's monitoring. */
-const withoutExporters: Readonly<Record<string, string>> = {
-  metricsExporterType: 'DISABLE',
-  metricsGrpcExporterTarget: '',
-};
 
-/**
- * Rewrites a user's configuration with local addresses, ports and paths, and with message expiry disabled. All other
- * keys are kept. Throws `SetupError`.
- */
-export function rewriteConfig(server: DeployedServer, options: RewriteOptions): RewrittenConfig {
-  const { file } = server;
-  const changes: SettingChange[] = [];
-  const config: Record<string, string> = {};
-  for (const { key, value, line } of file.facts.pairs) {
-    if (key === 'rocketmqHome') {
-      changes.push({ key, line, from: value, to: '(the folder of the release in the rehearsal)' });
-      continue;
-    }
+/** The copy of a user's file for a rehearsal, with local addresses, ports and paths. Throws `SetupError`. */
+export function rewriteConfig(server: DeployedServer, options: RewriteOptions): Settings {
+  const config = copySettings(
+    server.file,
     // Keep trailing spaces: they make RocketMQ read a boolean as false and a number as its default.
-    const to = (isSecret(key) ? null : rewritten(server, key, value.trim(), options)) ?? value;
-    config[key] = to;
-    if (to !== value) changes.push({ key, line, from: value, to });
-  }
-  for (const [key, to] of Object.entries(added(server, config, options))) {
-    config[key] = to;
-    changes.push({ key, line: null, from: null, to });
-  }
-  for (const [key, value] of Object.entries(options.overrides)) {
-    if (server.role !== 'broker') continue;
-    changes.push({ key, line: null, from: config[key] ?? null, to: String(value) });
-    config[key] = String(value);
-  }
-  return { config, changes };
+    (key, value) => (isSecret(key) ? null : rewritten(server, key, value.trim(), options)) ?? value,
+  );
+  const overrides = Object.entries(server.role === 'broker' ? options.overrides : {});
+  return {
+    ...config,
+    ...added(server, config, options),
+    ...Object.fromEntries(overrides.map(([key, value]) => [key, String(value)])),
+  };
 }
 
 /** Returns the new value of a key; null if it is unchanged. */
 function rewritten(server: DeployedServer, key: string, value: string, options: RewriteOptions): string | null {
   const at = (address: string) => placed(server, key, address, options.addresses);
-  // Disable the DNS lookup, which would resolve to the user's real controllers.
-  if (key === dnsSwitch) return 'false';
   if (key === 'controllerAddr' && server.file.flag(dnsSwitch)) return options.controllers.join(';');
   if (peerLists.includes(key) && /;\s|\s;/.test(value))
     throw new SetupError(
@@ -102,15 +64,12 @@ function rewritten(server: DeployedServer, key: string, value: string, options: 
   if (key === 'listenPort') return portOf(at(server.address));
   if (key === 'haListenPort') return String(Number(portOf(at(server.address))) + 1);
   if (takesFreePort(key, value)) return String(options.freePort());
-  if (key.startsWith('metrics')) return withoutExporters[key] ?? null;
+  // No exporter reads these, and a label can look like an address.
+  if (key.startsWith('metrics')) return null;
   const moved = movedPaths(server, key, value, options.folder);
   if (moved !== null) return moved;
-  if (server.role === 'broker') {
-    // The user's override replaces this value later.
-    if (options.overrides[key] !== undefined) return null;
-    const kept = keepAllMessagesSettings[key];
-    if (kept !== undefined) return kept;
-  }
+  // The user's override replaces this value later.
+  if (server.role === 'broker' && options.overrides[key] !== undefined) return null;
   const home = withLabAddresses(value, options.addresses, (place) => {
     const remedy = `${server.role === 'broker' ? `give another value with --set ${key}=…, or ` : ''}leave the key out of a copy of the file`;
     throw new SetupError(

@@ -13,11 +13,12 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { standaloneControllerOf, namesrvWithControllerKeys } from '../../../lab/upgrade/move-controller.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { changesOf, type SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { withoutAccessControl, type SiteAccess } from './access/site-access.ts';
 import { settingsOf } from '../plan/fit.ts';
 import { namesrvsForControllers, planAddsControllers } from './joining.ts';
 import { labAddresses } from './lab-addresses.ts';
-import { pathInRehearsal, type SettingChange, rewriteConfig, takesFreePort } from './rewrite.ts';
+import { pathInRehearsal, rewriteConfig, takesFreePort } from './rewrite.ts';
 import type { DeployedServer } from './server.ts';
 import { plaintextSiteTls, type SiteTls } from './tls/site-tls.ts';
 import { userPathTranslator } from '../platforms/user-paths.ts';
@@ -110,11 +111,9 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       freePort,
       overrides,
     });
-    const shared = plan.start.controllersMove ? sharedFolder(server, storeFolder) : [];
+    const shared = plan.start.controllersMove ? sharedFolder(server, storeFolder) : {};
     const entry = access.of(server);
-    changes.set(server, [...rewritten.changes, ...shared, ...entry.changes]);
-    const moved = Object.fromEntries(shared.map((change) => [change.key, change.to]));
-    const config = { ...rewritten.config, ...moved, ...entry.config };
+    const config = { ...rewritten, ...shared, ...entry.config };
     const controllerAddress = server.controllerAddress === null ? null : at(server.controllerAddress);
     const serves = [{ role: server.role, listens: at(server.address) }];
     if (server.role === 'namesrv' && controllerAddress !== null)
@@ -135,6 +134,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       tls: { options: tls.optionsOf(server), client: tls.client },
     });
     resources.use(prepared);
+    changes.set(server, [...changesOf(server.file, config), ...entry.changes]);
     const { host } = parseAddress(server.address);
     const { address, name } = server;
     const platform = platforms.get(server)!;
@@ -191,11 +191,11 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
  * Sets an absolute `controllerStorePath`. In the rehearsal each process has its own home, so a NameServer and its
  * controller would not share a default folder.
  */
-function sharedFolder({ file }: DeployedServer, storeFolder: string | null): SettingChange[] {
+function sharedFolder({ file }: DeployedServer, storeFolder: string | null): Settings {
   const key = 'controllerStorePath';
   const given = file.given(key);
-  if (storeFolder === null || file.role === 'broker' || path.isAbsolute(given?.value.trim() ?? '')) return [];
-  return [{ key, line: given?.line ?? null, from: given?.value ?? null, to: storeFolder }];
+  if (storeFolder === null || file.role === 'broker' || path.isAbsolute(given?.value.trim() ?? '')) return {};
+  return { [key]: storeFolder };
 }
 
 /**

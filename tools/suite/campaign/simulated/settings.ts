@@ -4,7 +4,7 @@ import { controllerFileKeys } from '../../../../reference-impl/config/controller
 import type { KeyTable } from '../../../../reference-impl/config/key-table.ts';
 import { recoveryMs } from '../../../lab/judge/recovery.ts';
 import { simulatedSizes } from './layout.ts';
-import { isHarmlessKey } from '../../../lab/user-cluster/kept-settings.ts';
+import { canKeep } from '../../../lab/user-cluster/scenario-copy.ts';
 import { unsimulatedPart } from '../../../lab/host/simulated/targets.ts';
 
 const keys: KeyTable = { ...controllerFileKeys, ...brokerFileKeys };
@@ -20,11 +20,10 @@ export function needsRocksDb(key: string, value: string): boolean {
 
 export function isSimulatedSetting(key: string, value: string): boolean {
   if (/[\r\n\\]/.test(value)) return false;
-  if (key === 'brokerRole') return true;
   // A healthy group would miss the deadline of a check.
   if (duration.test(key) && Number(value) > recoveryMs / 3) return false;
   return (
-    isHarmlessKey(key, keys[key]?.kind) &&
+    canKeep(key, keys[key]?.kind, value) &&
     !unsuitable.test(key) &&
     !(key in simulatedSizes) &&
     unsimulatedPart(key, value) === undefined

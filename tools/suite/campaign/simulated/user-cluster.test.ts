@@ -31,3 +31,8 @@ test('files that cannot be simulated are refused', async () => {
   await assert.rejects(read(`${elected} storeType=defaultRocksDB`), /broker-0\.conf:5 storeType needs RocksDB/);
   await assert.rejects(read('brokerId=0'), /no broker has a replica/);
 });
+
+test('a setting that only some replicas have is reported, because a schedule gives all the same', async () => {
+  const { notes } = await read(`${elected} slaveTimeout=700`, `${elected} brokerRole=SLAVE`);
+  assert.match(notes.join(), /leaves out: brokerRole, slaveTimeout\./);
+});

@@ -2,7 +2,7 @@ import { type Document, isMap, isSeq, parseDocument, Scalar } from 'yaml';
 import type { ParsedAccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { HomeFiles } from '../../../../lab/access/access-control.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
-import type { SettingChange } from '../rewrite.ts';
+import type { SettingChange } from '../../../../lab/user-cluster/copy-settings.ts';
 import { rewriteAllowList, serverAddress } from './allow-list.ts';
 
 const mainFile = 'plain_acl.yml';

@@ -5,7 +5,7 @@ import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { parseAddress } from '../../../../model/deployment/host.ts';
 import { isOn, type Settings } from '../../../../base/input/settings-file.ts';
 import { settingsOf } from '../../plan/fit.ts';
-import type { SettingChange } from '../rewrite.ts';
+import type { SettingChange } from '../../../../lab/user-cluster/copy-settings.ts';
 import type { DeployedServer } from '../server.ts';
 import type { ParsedAccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { accountsFor, adminsIn } from './accounts-files.ts';
@@ -31,6 +31,7 @@ export interface SiteAccessOptions {
 export interface BrokerAccess {
   readonly config: Settings;
   readonly homeFiles: HomeFiles;
+  /** The changes in `homeFiles`. */
   readonly changes: readonly SettingChange[];
 }
 
@@ -109,23 +110,17 @@ function hasUsers({ authenticationEnabled, authorizationEnabled }: Settings): bo
 }
 
 /** @param own the lab user to add to the broker; null if the broker already knows the signing account */
-function accessOf(
-  { server, settings, accounts }: Checking,
-  own: Account | null,
-  hosts: readonly string[],
-): BrokerAccess {
+function accessOf({ settings, accounts }: Checking, own: Account | null, hosts: readonly string[]): BrokerAccess {
   const key = 'initAuthenticationUser';
   const user = own === null || !hasUsers(settings) ? null : { username: own.accessKey, password: own.secretKey };
   const value = JSON.stringify(user);
-  const given = server.file.given(key);
-  const made = { key, line: given?.line ?? null, from: given?.value ?? null, to: value };
   // A 5.3 broker can import the accounts of a file even when `aclEnable` is off.
   const readsFiles = isOn(settings.aclEnable) || accounts.length > 0;
   const { homeFiles, changes } = readsFiles ? labAccountsFiles(accounts, own, hosts) : nothing;
   return {
     config: user === null ? {} : { [key]: value },
     homeFiles,
-    changes: [...(user === null ? [] : [made]), ...changes],
+    changes,
   };
 }
 
