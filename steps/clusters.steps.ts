@@ -10,10 +10,12 @@ import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import { assertOnlySlavesConnected } from '../tools/lab/assertions/replication/connections.ts';
 import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/controllers.ts';
 import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
+import { roleOf } from '../tools/lab/settings/overridden-settings.ts';
+import { leadingController, serversOf } from '../tools/lab/trial/who.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { SettingParameter } from './support/params.ts';
+import { state } from './support/state.ts';
 import { traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -27,7 +29,7 @@ const dledgerStoreOf = (party: MixedClusterParty) => ['nameservers/old', `broker
 
 Given(
   'brokers with the settings',
-  traits((table: DataTable) => ({ settings: table.rowsHash() }), beforeCluster),
+  traits((table: DataTable) => ({ settings: table.rowsHash(), role: 'broker' }), beforeCluster),
   function (this: SwitchlabWorld, table: DataTable) {
     this.set('broker', table.rowsHash());
   },
@@ -35,7 +37,7 @@ Given(
 
 Given(
   'brokers that wait for every in-sync replica',
-  traits(() => ({ settings: { allAckInSyncStateSet: true } }), beforeCluster),
+  traits(() => ({ settings: { allAckInSyncStateSet: true }, role: 'broker' }), beforeCluster),
   function (this: SwitchlabWorld) {
     this.set('broker', { allAckInSyncStateSet: true });
   },
@@ -51,7 +53,7 @@ Given(
 
 Given(
   'controllers with {setting}',
-  traits((settings: SettingParameter) => ({ settings }), beforeCluster),
+  traits((settings: SettingParameter) => ({ settings, role: 'controller' }), beforeCluster),
   function (this: SwitchlabWorld, setting: SettingParameter) {
     this.set('controller', setting);
   },
@@ -59,7 +61,7 @@ Given(
 
 Given(
   '{place} with {setting}',
-  traits((_name: string, settings: SettingParameter) => ({ settings }), beforeCluster),
+  traits((name: string, settings: SettingParameter) => ({ settings, role: roleOf(name) }), beforeCluster),
   function (this: SwitchlabWorld, name: string, setting: SettingParameter) {
     this.setOf(name, setting);
   },
@@ -186,9 +188,10 @@ Given(
 Given(
   'a controller of the {party} leads the others',
   after('a group under two controllers of the implementation under test and one of the second'),
-  async function (this: SwitchlabWorld, party: MixedClusterParty) {
-    await makeControllerLeader(this.trial, party);
-  },
+  state<MixedClusterParty>({
+    arrange: makeControllerLeader,
+    check: async (trial, party) => assertRunsParty(trial, [await leadingController(trial)], party),
+  }),
 );
 
 When('a controller of the {party} takes the lead', async function (this: SwitchlabWorld, party: MixedClusterParty) {

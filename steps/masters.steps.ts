@@ -34,7 +34,7 @@ Then(
   'another replica becomes master if it is in the SyncStateSet',
   afterLostMaster,
   async function (this: SwitchlabWorld) {
-    await awaitFailoverIfPossible(this.trial);
+    await awaitFailoverIfPossible(this.trial.requireControllerMode());
   },
 );
 
@@ -46,12 +46,12 @@ Then(
   'another replica is elected after controllerHeartBeatTimeoutMills, within one scan',
   after('the master is paused'),
   async function (this: SwitchlabWorld) {
-    await assertReplacedInTime(this.trial);
+    await assertReplacedInTime(this.trial.requireControllerMode());
   },
 );
 
 Then('the same replica is master with a newer epoch', after('a fault'), async function (this: SwitchlabWorld) {
-  await this.trial.with(ControllerRecord).awaitSameMasterReelected();
+  await this.trial.requireControllerMode().with(ControllerRecord).awaitSameMasterReelected();
 });
 
 Then('at most one broker was master in each epoch', function (this: SwitchlabWorld) {
@@ -71,20 +71,20 @@ When(
   traits(() => faultOn('master', 'replaced by an operator')),
   async function (this: SwitchlabWorld, who: string) {
     const [server] = await serversOf(this.trial, who);
-    await this.trial.with(ControllerRecord).moveMaster(server!);
+    await this.trial.requireControllerMode().with(ControllerRecord).moveMaster(server!);
   },
 );
 
 Then('an operator cannot elect {who}', async function (this: SwitchlabWorld, who: string) {
   const [server] = await serversOf(this.trial, who);
-  await assertElectionRefused(this.trial, server!);
+  await assertElectionRefused(this.trial.requireControllerMode(), server!);
 });
 
 When(
   'the master changes {int} times under traffic',
   traits(() => faultOn('master', 'replaced repeatedly'), afterTraffic),
   async function (this: SwitchlabWorld, times: number) {
-    await this.trial.with(MasterChanges).electUnderTraffic(times);
+    await this.trial.requireControllerMode().with(MasterChanges).electUnderTraffic(times);
   },
 );
 
@@ -92,7 +92,7 @@ When(
   'the master changes {int} times without a message',
   traits(() => faultOn('master', 'replaced repeatedly while idle')),
   async function (this: SwitchlabWorld, times: number) {
-    await this.trial.with(MasterChanges).electIdle(times);
+    await this.trial.requireControllerMode().with(MasterChanges).electIdle(times);
   },
 );
 

@@ -118,7 +118,7 @@ When(
   'each replica in turn is killed as master and comes back',
   traits(() => faultOn('master', 'killed in turn')),
   async function (this: SwitchlabWorld) {
-    await killInTurn(this.trial, this.trial.replicas.length);
+    await killInTurn(this.trial, this.trial.electable.length);
   },
 );
 
@@ -142,15 +142,15 @@ Then('{who} {state}', async function (this: SwitchlabWorld, who: string, state: 
 });
 
 Then('only {who} is in the SyncStateSet', async function (this: SwitchlabWorld, who: string) {
-  await awaitOnlyInSync(this.trial, await serversOf(this.trial, who));
+  await awaitOnlyInSync(this.trial.requireControllerMode(), await serversOf(this.trial, who));
 });
 
 Then('the SyncStateSet stays the same{period}', async function (this: SwitchlabWorld, durationMs: number | null) {
-  await assertSetStaysTheSame(this.trial, durationMs);
+  await assertSetStaysTheSame(this.trial.requireControllerMode(), durationMs);
 });
 
 Then('no replica left the SyncStateSet meanwhile', afterFault, async function (this: SwitchlabWorld) {
-  await assertSetUnchanged(this.trial);
+  await assertSetUnchanged(this.trial.requireControllerMode());
 });
 
 Then(

@@ -6,7 +6,7 @@ import { siteName, splitHosts } from '../tools/base/sites.ts';
 import { checkFailover, failoverCheckStep, measureOnTimeout } from '../tools/lab/actions/faults/failover-check.ts';
 import { LostServers } from '../tools/lab/actions/faults/lost-servers.ts';
 import { Partition } from '../tools/lab/actions/faults/partition.ts';
-import { moveLeaderInto, moveMasterInto } from '../tools/lab/actions/leaders.ts';
+import { awaitInArea, moveLeaderInto, moveMasterInto } from '../tools/lab/actions/leaders.ts';
 import { restartOneByOne } from '../tools/lab/actions/rolling-restart.ts';
 import { OutageMeter } from '../tools/lab/assertions/messages/outage-meter.ts';
 import {
@@ -21,6 +21,7 @@ import { withOwnTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';
 import { readUserCluster } from '../tools/lab/user-cluster/read-cluster.ts';
 import { after, afterLostMaster, afterTraffic, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
+import { state } from './support/state.ts';
 import { faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -81,13 +82,21 @@ Given(
   },
 );
 
-Given('the master is in/on {area}', async function (this: SwitchlabWorld, area: string) {
-  await measureOnTimeout(this.trial, moveMasterInto(this.trial, area));
-});
+Given(
+  'the master is in/on {area}',
+  state<string>({
+    arrange: (trial, area) => measureOnTimeout(trial, moveMasterInto(trial, area)),
+    check: (trial, area) => awaitInArea(trial, 'the master', area),
+  }),
+);
 
-Given('the leading controller is in/on {area}', async function (this: SwitchlabWorld, area: string) {
-  await moveLeaderInto(this.trial, area);
-});
+Given(
+  'the leading controller is in/on {area}',
+  state<string>({
+    arrange: moveLeaderInto,
+    check: (trial, area) => awaitInArea(trial, 'the leading controller', area),
+  }),
+);
 
 When(
   '{who} is/are lost',

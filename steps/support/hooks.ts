@@ -31,6 +31,9 @@ Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
 BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
   this.beginStep(pickleStep.text, pickleStep.type === PickleStepType.ACTION && isGenerated(pickle));
   const position = pickle.steps.findIndex(({ id }) => id === pickleStep.id);
+  // The keyword * has no type of its own.
+  const typed = pickle.steps.slice(0, position + 1).findLast(({ type }) => type !== PickleStepType.UNKNOWN);
+  this.followsThen = typed?.type === PickleStepType.OUTCOME;
   this.laterSentences = pickle.steps.slice(position + 1).map(({ text }) => text);
   if (pickle.steps.slice(0, position).every(({ type }) => type === PickleStepType.CONTEXT)) this.syncSetup();
   await this.beginAudit();

@@ -1,24 +1,31 @@
+import { DLedgerCode } from '../../../reference-impl/remoting/codes.ts';
 import { ScenarioError } from '../../base/errors.ts';
-import { isOn } from '../../base/input/settings-file.ts';
+import { until } from '../../base/waiting/until.ts';
 import { ControllerRecord } from '../assertions/controllers/controller-record.ts';
 import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
-import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
+import { addressOf, dledgerAddressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { areaOf } from '../trial/areas.ts';
 import type { Trial } from '../trial/trial.ts';
-import { leadingController } from '../trial/who.ts';
+import { leadingController, serversOf } from '../trial/who.ts';
 
 /** Elects a replica in the host or site, unless the master is there already. */
 export async function moveMasterInto(trial: Trial, phrase: string): Promise<void> {
   const { name, servers } = areaOf(trial, phrase);
-  if (servers.includes(await trial.master())) return;
-  if (trial.options.topology.brokers[0]!.roles === 'dledger') return swapInto(trial, phrase, await trial.master());
-  const next = trial.replicas.find((one) => servers.includes(one) && !isOn(trial.cluster.configOf(one).asyncLearner));
-  if (next === undefined || !trial.isElected)
-    throw new ScenarioError(`${name} has no replica of ${trial.group} that the controllers can elect.`);
-  await storeOneMessage(trial);
-  await trial.with(ControllerRecord).moveMaster(next);
+  const master = await trial.master();
+  if (servers.includes(master)) return;
+  const next = trial.electable.find((one) => servers.includes(one));
+  const { roles } = trial.options.topology.brokers[0]!;
+  if (next === undefined || roles === 'fixed')
+    throw new ScenarioError(`${name} has no replica of ${trial.group} that can be elected.`);
+  if (roles === 'dledger') {
+    if (twinOf(trial, master, servers) !== undefined) return swapInto(trial, phrase, master);
+    await transferLeadership(trial, next);
+  } else {
+    await storeOneMessage(trial);
+    await trial.with(ControllerRecord).moveMaster(next);
+  }
   await awaitListedAsMaster(trial, next);
   await awaitGroupOnline(trial);
 }
@@ -49,12 +56,61 @@ function swapInto(trial: Trial, phrase: string, leader: PlannedServer): void {
   if (servers.includes(leader)) return;
   if (trial.faults.all.length > 0 || trial.cluster.links.some(({ fault }) => fault !== 'none'))
     throw new ScenarioError(`This step places the leading ${leader.role}, so it must come before the first fault.`);
-  const twin = servers.find(
-    ({ process, member }) =>
-      member?.group === leader.member?.group && placement.of(process).kind === placement.of(leader.process).kind,
-  );
+  const twin = twinOf(trial, leader, servers);
   if (twin === undefined)
     throw new ScenarioError(`${name} has no ${leader.role} with the same settings as the leading one.`);
   placement.swap(leader.process, twin.process);
   trial.observe('placed', leader.process, `${leader.process} leads, and takes the place of ${twin.process} in ${name}`);
+}
+
+function twinOf(
+  { cluster: { placement } }: Trial,
+  leader: PlannedServer,
+  among: readonly PlannedServer[],
+): PlannedServer | undefined {
+  return among.find(
+    ({ process, member }) =>
+      member?.group === leader.member?.group && placement.of(process).kind === placement.of(leader.process).kind,
+  );
+}
+
+const [dledgerSuccess, termsMax] = [200, 100];
+
+/** Asks the leader of a DLedger group to hand over. The request must name the term, which no response reveals, so each is tried. */
+async function transferLeadership(trial: Trial, next: PlannedServer): Promise<void> {
+  const idOf = ({ member }: PlannedServer) => `n${member!.index}`;
+  const transfer = async () => {
+    const leader = await trial.master();
+    const request = { group: trial.group, remoteId: idOf(leader), transferId: idOf(leader), transfereeId: idOf(next) };
+    if (leader === next) return true;
+    for (let term = 0; term < termsMax; term++) {
+      const body = Buffer.from(JSON.stringify({ ...request, term }));
+      const response = await trial.ask(
+        leader,
+        { code: DLedgerCode.LEADERSHIP_TRANSFER, body },
+        dledgerAddressOf(leader),
+      );
+      if ((JSON.parse(response.body?.toString() ?? '{}') as { code?: number }).code === dledgerSuccess) return true;
+    }
+    return false;
+  };
+  await until(
+    `${next.name} takes over as leader`,
+    transfer,
+    Boolean,
+    trial.within('switch'),
+    () => 'the leader refused',
+  );
+}
+
+/** Waits until the server that has a role is in the host or site, without moving it. */
+export async function awaitInArea(trial: Trial, who: string, phrase: string): Promise<void> {
+  const { name, servers } = areaOf(trial, phrase);
+  await until(
+    `${who} is in ${name}`,
+    async () => (await serversOf(trial, who))[0]!,
+    (server) => servers.includes(server),
+    trial.within('switch'),
+    (server) => `it was ${server.name}, on host ${trial.cluster.placement.of(server.process).host}`,
+  );
 }

@@ -1,11 +1,12 @@
 import type { BrokerEpochs } from '../../../reference-impl/client/broker-calls.ts';
 import { electMaster } from '../assertions/roles/elect-master.ts';
 import { awaitFailover, awaitListedAsMaster } from '../assertions/roles/masters.ts';
-import { awaitInSync } from '../assertions/roles/sync-state-set.ts';
+import { awaitJoined } from '../assertions/roles/sync-state-set.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
+import { serversOf } from '../trial/who.ts';
 import { injectFault } from './faults/faults.ts';
 
 /** One master change: the epoch that the controller assigned, and the elected replica's log end before and after. */
@@ -35,10 +36,10 @@ export class MasterChanges {
 
   async electIdle(times: number): Promise<void> {
     for (let i = 0; i < times; i++) {
-      const [next] = (await this.#trial.slaves()) as [PlannedServer];
+      const [next] = (await serversOf(this.#trial, 'an electable slave')) as [PlannedServer];
       const endBefore = (await this.#epochsOf(next)).maxOffset;
       const masterEpoch = await elect(this.#trial, next);
-      await awaitInSync(this.#trial, this.#trial.replicas);
+      await awaitJoined(this.#trial);
       this.#changes.push({ server: next, masterEpoch, endBefore, endAfter: (await this.#epochsOf(next)).maxOffset });
     }
   }
@@ -87,6 +88,6 @@ export async function killInTurn(trial: Trial, times: number): Promise<void> {
       await until('another replica is master', () => trial.master(), isOther, trial.within('switch'));
     }
     await trial.cluster.mend(master);
-    await awaitInSync(trial, trial.replicas);
+    await awaitJoined(trial);
   }
 }

@@ -6,7 +6,7 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 import { injectFault } from './faults/faults.ts';
 
-/** Restarts each slave, elects one of them, and restarts the former master. Each action waits until the group is in sync. */
+/** Restarts each slave, elects one of them if controllers can, and restarts the former master. Each action waits until the group is in sync. */
 export async function restartOneByOne(trial: Trial): Promise<void> {
   const [master, slaves] = [await trial.master(), await trial.slaves()];
   const restart = async (server: PlannedServer) => {
@@ -16,8 +16,11 @@ export async function restartOneByOne(trial: Trial): Promise<void> {
   };
   trial.with(OutageMeter).beginSeries();
   for (const slave of slaves) await restart(slave);
-  await trial.with(ControllerRecord).moveMaster(slaves[0]!);
-  await awaitListedAsMaster(trial, slaves[0]!);
-  await awaitGroupOnline(trial);
+  const next = slaves.find((slave) => trial.electable.includes(slave));
+  if (trial.isElected && next !== undefined) {
+    await trial.with(ControllerRecord).moveMaster(next);
+    await awaitListedAsMaster(trial, next);
+    await awaitGroupOnline(trial);
+  }
   await restart(master);
 }

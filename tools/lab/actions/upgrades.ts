@@ -1,4 +1,4 @@
-import { awaitInSync, awaitListed } from '../assertions/roles/sync-state-set.ts';
+import { awaitJoined, awaitListed } from '../assertions/roles/sync-state-set.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
@@ -25,6 +25,6 @@ export async function upgradeServers(trial: Trial, who: string): Promise<void> {
     observe('upgraded', server.name, `${server.name} runs ${server.target.name} after its next start`);
     if (!isWell) continue;
     await cluster.mend(server);
-    await (server.role === 'broker' ? awaitInSync(trial, [server]) : awaitListed(trial, trial.running));
+    await (server.role === 'broker' ? awaitJoined(trial, [server]) : awaitListed(trial, trial.running));
   }
 }

@@ -1,5 +1,5 @@
 import type { PlannedServer } from '../cluster/plan-servers.ts';
-import { ScenarioError } from '../../base/errors.ts';
+import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
@@ -58,22 +58,35 @@ const each =
     for (const server of servers) await holds(trial, server);
   };
 
+const inControllerMode =
+  (holds: Holds): Holds =>
+  (trial, servers) =>
+    holds(trial.requireControllerMode(), servers);
+
+async function assertStaysMaster(trial: Trial, server: PlannedServer): Promise<void> {
+  if (!trial.isElected) return await assertStaysListedAsMaster(trial, server);
+  const record = trial.with(ControllerRecord);
+  await record.assertNoElection();
+  if (record.before.masterAddress !== trial.cluster.addressOf(server))
+    throw new ConditionFailure(`${server.name} should stay master, but was not the master.`);
+}
+
 const ofBrokers: Readonly<Record<string, Holds>> = {
   'is the master': each(awaitListedAsMaster),
   'is a slave': each(awaitListedAsSlave),
-  'is elected': each(assertElected),
+  'is elected': inControllerMode(each(assertElected)),
   'stands in for the master': each(awaitActingMaster),
   'stays listed as master': each(assertStaysListedAsMaster),
   'stays registered': assertStayListed,
-  'stays master': (trial) => trial.with(ControllerRecord).assertNoElection(),
-  'is in the SyncStateSet': set.awaitInSync,
-  'leaves the SyncStateSet': set.awaitLeaveSet,
-  'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before': set.assertLeaveSetInTime,
-  'left the SyncStateSet meanwhile': set.awaitSetChanged,
-  'stays outside the SyncStateSet': set.assertStayOutsideSet,
-  'counts as alive': set.awaitCountedAlive,
-  'counts as dead': set.awaitCountedDead,
-  'counts as dead after controllerHeartBeatTimeoutMills, not before': set.assertCountedDeadInTime,
+  'stays master': each(assertStaysMaster),
+  'is in the SyncStateSet': inControllerMode(set.awaitInSync),
+  'leaves the SyncStateSet': inControllerMode(set.awaitLeaveSet),
+  'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before': inControllerMode(set.assertLeaveSetInTime),
+  'left the SyncStateSet meanwhile': inControllerMode(set.awaitSetChanged),
+  'stays outside the SyncStateSet': inControllerMode(set.assertStayOutsideSet),
+  'counts as alive': inControllerMode(set.awaitCountedAlive),
+  'counts as dead': inControllerMode(set.awaitCountedDead),
+  'counts as dead after controllerHeartBeatTimeoutMills, not before': inControllerMode(set.assertCountedDeadInTime),
   'has the topic of the producers': logs.awaitTopicOnReplicas,
   'has these topics': (trial, servers) => trial.with(NewTopics).assertOn(servers),
   'has all of those topics': each((trial, server) => trial.with(ManyTopics).assertOn(server)),

@@ -5,14 +5,17 @@ import type { Observer } from './observer.ts';
 import type { PlannedProcess } from './plan.ts';
 
 /**
- * Controllers and NameServers first; then the first broker of each group, which becomes its master; then the others.
+ * Controllers and NameServers first; then the first broker of each group that is no learner, which becomes its master; then the others.
  * The members of a DLedger group start together, because none can lead alone. Other replicas cannot: the first to
  * register wins the election, and a fixed-role slave that registers before its master finds it only a period later.
  */
 export function startWaves(processes: readonly PlannedProcess[]): PlannedProcess[][] {
-  const wave = ({ servers, config }: PlannedProcess) =>
-    isOn(config.enableDLegerCommitLog) ? 1 : 1 + (servers[0]!.member?.index ?? -1);
-  const waves = Object.groupBy(processes, (process) => Math.min(wave(process), 2));
+  const groupOf = ({ servers }: PlannedProcess) => servers[0]!.member?.group.group;
+  const isFirst = (process: PlannedProcess) =>
+    process === processes.find((one) => groupOf(one) === groupOf(process) && !isOn(one.config.asyncLearner));
+  const waves = Object.groupBy(processes, (process) =>
+    groupOf(process) === undefined ? 0 : isOn(process.config.enableDLegerCommitLog) || isFirst(process) ? 1 : 2,
+  );
   return [waves[0] ?? [], waves[1] ?? [], waves[2] ?? []];
 }
 

@@ -1,4 +1,5 @@
 import type { Settings } from '../../base/input/settings-file.ts';
+import type { Role } from './role.ts';
 
 /** What a step declares about its scenario. Traits are read before the run, to plan endings and to compute the scenario's hash. */
 export interface StepTraits {
@@ -8,6 +9,8 @@ export interface StepTraits {
   readonly clusterFiles?: string;
   readonly plan?: string;
   readonly settings?: Settings;
+  /** The role into whose files the step writes `settings`. */
+  readonly role?: Role;
   readonly hasTraffic?: boolean;
   readonly faults?: readonly FaultTrait[];
 }
@@ -16,3 +19,6 @@ export interface FaultTrait {
   readonly on: 'master' | 'slave' | 'controller' | 'namesrv' | 'area' | 'network';
   readonly what: string;
 }
+
+export const lateSettingsText =
+  'The servers have started, so these settings would have no effect. Move the step before the start, or check a value with "every broker has key=value".';

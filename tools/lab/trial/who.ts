@@ -1,7 +1,6 @@
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { isOn } from '../../base/input/settings-file.ts';
 import { roleOf } from '../settings/overridden-settings.ts';
 import type { FaultTrait } from '../settings/step-traits.ts';
 import { areaExamples, areaOf, isArea } from './areas.ts';
@@ -44,7 +43,7 @@ const table: Readonly<Record<string, Find>> = {
   'the master before it': ({ faults }) => faults.lostMasters.slice(1, 2),
   'a slave': async (trial) => (await trial.slaves()).slice(0, 1),
   'an electable slave': async (trial) =>
-    (await trial.slaves()).filter((server) => !isOn(trial.cluster.configOf(server).asyncLearner)).slice(0, 1),
+    (await trial.slaves()).filter((server) => trial.electable.includes(server)).slice(0, 1),
   'the slave': async (trial) => {
     const hit = trial.faults.lastSlaveFault;
     return hit === undefined ? (await trial.slaves()).slice(0, 1) : [hit.server];
@@ -54,7 +53,7 @@ const table: Readonly<Record<string, Find>> = {
   'all replicas': everyReplica,
   'every broker': everyReplica,
   'the last broker': ({ running }) => running.slice(0, 1),
-  'the learner': ({ cluster, replicas }) => replicas.filter((server) => isOn(cluster.configOf(server).asyncLearner)),
+  'the learner': ({ electable, replicas }) => replicas.filter((server) => !electable.includes(server)),
   'the new broker': newBrokers,
   'the new brokers': newBrokers,
   'both new brokers': newBrokers,

@@ -1,4 +1,4 @@
-import { awaitInSync } from '../../assertions/roles/sync-state-set.ts';
+import { awaitJoined } from '../../assertions/roles/sync-state-set.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { Inconclusive } from '../../../base/errors.ts';
 import type { BackgroundProducer } from '../../traffic/background-producer.ts';
@@ -39,7 +39,7 @@ export class WaitingSends {
     const [slave] = (await trial.slaves()) as [PlannedServer];
     await elect(trial, slave);
     await trial.with(Partition).heal();
-    await awaitInSync(trial, trial.replicas);
+    await awaitJoined(trial);
     await trial.with(UnreplicatedWrites).assertTruncated();
     await trial.with(MasterChanges).electIdle(1);
     const tookMs = Date.now() - this.#sinceMs;

@@ -7,7 +7,7 @@ import { IdentityFile } from '../../assertions/controllers/identity-file.ts';
 import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
 import { assertLogsConverge, logFolder } from '../../assertions/replication/replica-logs.ts';
 import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
-import { awaitInSync, awaitListed } from '../../assertions/roles/sync-state-set.ts';
+import { awaitJoined } from '../../assertions/roles/sync-state-set.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -67,8 +67,7 @@ export async function recoverServers(trial: Trial, who: string, way: RecoveryVar
   await mendAll(trial, servers, way);
   // Wait until the old master can be elected again, in case the next step takes down the new one. Campaigns skip the
   // wait on purpose.
-  if (who === 'the old master' && way === plainRecovery && trial.isElected && !trial.hurries)
-    await awaitInSync(trial, trial.replicas);
+  if (who === 'the old master' && way === plainRecovery && trial.isElected && !trial.hurries) await awaitJoined(trial);
 }
 
 export async function restartServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
@@ -95,7 +94,7 @@ async function mendAll(
 }
 
 async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
-  await (trial.isElected ? awaitInSync : awaitListed)(trial, trial.replicas);
+  await awaitJoined(trial);
   if ((await trial.master()) === server)
     throw new ConditionFailure(`${server.name} should be a slave of the new master, but is master again.`);
   const afterMs = Date.now() - sinceMs;

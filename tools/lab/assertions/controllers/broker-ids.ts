@@ -9,7 +9,7 @@ import { withNames } from '../../trial/descriptions.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { leadingController } from '../../trial/who.ts';
 import { ControllerRecord } from './controller-record.ts';
-import { awaitInSync } from '../roles/sync-state-set.ts';
+import { awaitJoined } from '../roles/sync-state-set.ts';
 import { TrialCondition } from '../trial-condition.ts';
 import { replicasAt, replicasIn } from '../../../model/cluster/conditions/record-conditions.ts';
 
@@ -40,7 +40,7 @@ export async function clusterNameOf({ operator }: Trial): Promise<string> {
 }
 
 export async function assertIdsStartAtOne(trial: Trial): Promise<void> {
-  await awaitInSync(trial, trial.replicas);
+  await awaitJoined(trial);
   const ids = (await knownIds(trial)).map(({ brokerId }) => brokerId);
   const next = await nextId(trial);
   trial.observe('ids', ids.join(', '), `ids ${ids.join(', ')}, the next one is ${next}`);
@@ -52,7 +52,7 @@ export async function assertIdsStartAtOne(trial: Trial): Promise<void> {
 }
 
 export async function assertIdsListed(trial: Trial): Promise<void> {
-  await awaitInSync(trial, trial.replicas);
+  await awaitJoined(trial);
   const master = addressOf(await trial.master());
   const entries = (await knownIds(trial)).map(({ brokerId, brokerAddress }) =>
     brokerAddress === master ? `${masterRoleId} ${master}` : `${brokerId} ${brokerAddress}`,
@@ -120,7 +120,7 @@ export class BrokerIdSnapshot {
   }
 
   async assertUnchanged(): Promise<void> {
-    await awaitInSync(this.#trial, this.#trial.replicas);
+    await awaitJoined(this.#trial);
     const now = await this.#text();
     if (now !== this.#noted)
       throw new BrokenPromise('The broker ids should stay the same.', {

@@ -51,7 +51,7 @@ export class ControllerRecord {
     const { cluster, isElected, running, hurries } = this.#trial;
     if (hurries || !isElected || cluster.running('controller').length === 0) return;
     this.#masterBefore = (await this.#askMaster().catch(() => null)) ?? this.#masterBefore;
-    const followers = running.filter((server) => cluster.configOf(server).asyncLearner !== true);
+    const followers = running.filter((server) => this.#trial.electable.includes(server));
     const isSettled = (info: ReplicasInfoResponse) => info.inSyncReplicas.length >= followers.length;
     try {
       const all = 'every running replica is in sync';

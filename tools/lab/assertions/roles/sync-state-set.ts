@@ -34,6 +34,20 @@ export async function awaitInSync(trial: Trial, members: Servers): Promise<void>
   await awaitListed(trial, members);
 }
 
+/**
+ * Waits until replicas have their place in the group, in any mode: all are listed, and those that belong in the
+ * SyncStateSet are in it. By default, these are all that have been started and have no fault.
+ */
+export async function awaitJoined(trial: Trial, replicas: Servers = unharmed(trial)): Promise<void> {
+  const members = trial.isElected ? trial.electable.filter((one) => replicas.includes(one)) : [];
+  if (members.length > 0) await awaitInSync(trial, members);
+  if (members.length < replicas.length) await awaitListed(trial, replicas);
+}
+
+function unharmed({ replicas, cluster, faults }: Trial): Servers {
+  return replicas.filter((one) => cluster.process(one.name).state !== 'ready to start' && !faults.open.includes(one));
+}
+
 export async function awaitOnlyInSync(trial: Trial, members: Servers): Promise<void> {
   const isAll = (names: readonly string[]) => names.length === members.length && hasAll(members)(names);
   await until(
