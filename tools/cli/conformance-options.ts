@@ -45,6 +45,7 @@ export interface ConformanceOptions extends ProgramOptions {
   readonly knownFailing?: string;
   readonly labDefect?: string;
   readonly fixes?: string | true;
+  readonly dryRun?: true;
   readonly json?: true;
   readonly shard?: Shard;
   readonly confirm: boolean;
@@ -55,8 +56,6 @@ export interface ConformanceOptions extends ProgramOptions {
   readonly trackRecord?: string | true;
   readonly planted?: string | true;
 }
-
-const clientFeature = 'features/compatibility/table.feature';
 
 export const program = createProgram('conformance')
   .description('Tests whether controller mode behaves as documented in a RocketMQ release, or in a server of your own.')
@@ -105,10 +104,13 @@ export const program = createProgram('conformance')
   .addOption(
     new Option(
       '--client-target <client>',
-      `also use a published client in ${clientFeature}, alongside Switchlab's own`,
+      "also use a published client in the compatibility tables, alongside Switchlab's own",
     ).choices(stockClientNames),
   )
-  .option('--guest <target>', 'second implementation: also run features/mixed, which mixes both in one group')
+  .option(
+    '--guest <target>',
+    'second implementation: also run the scenarios tagged @mixed, which have both in one group',
+  )
   .option(
     '--profile <name>',
     'timings: compressed, tuned or documented (default: by target). On a busy machine, documented is the most reliable',
@@ -162,6 +164,12 @@ export const program = createProgram('conformance')
       'planted',
       'trackRecord',
     ]),
+  )
+  .addOption(
+    new Option(
+      '--dry-run',
+      'check the steps and the files that they name, and list the scenarios, without starting a server',
+    ).conflicts(['resume', 'planted', 'trackRecord']),
   )
   .option('--no-confirm', 'do not run failed and inconclusive scenarios a second time')
   .option('--no-endings', 'skip the restarts and failovers of the final audit')

@@ -1,5 +1,6 @@
 import { editDistanceRatio } from '../../base/text/nearest.ts';
 import { editDistance as align } from '../../../reference-impl/base/edit-distance.ts';
+import { areOpposite } from './opposites.ts';
 import type { StepText } from './step-library.ts';
 
 const parameter = /^\{[^}]*\}\S?$/;
@@ -10,10 +11,12 @@ const differenceMax = 0.5;
 
 export function nearestStep(said: string, steps: readonly StepText[]): StepText | null {
   const words = wordsOf(said);
-  const measured = steps.map((step) => {
-    const own = wordsOf(step.text);
-    return { step, difference: distance(words, own) / Math.max(words.length, own.length) };
-  });
+  const measured = steps
+    .filter(({ text }) => !areOpposite(said, text))
+    .map((step) => {
+      const own = wordsOf(step.text);
+      return { step, difference: distance(words, own) / Math.max(words.length, own.length) };
+    });
   const [best] = measured.sort((a, b) => a.difference - b.difference);
   return best !== undefined && best.difference <= differenceMax ? best.step : null;
 }

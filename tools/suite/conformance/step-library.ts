@@ -61,6 +61,13 @@ export async function loadParameterValues(): Promise<ParameterValues> {
 
 /** The internals of the support code library, which Cucumber's public type omits. */
 interface Definitions {
+  readonly parameterTypeRegistry: {
+    readonly parameterTypes: Iterable<{
+      readonly name: string;
+      readonly regexpStrings: readonly string[];
+      readonly builtin?: boolean;
+    }>;
+  };
   readonly stepDefinitions: readonly {
     readonly id: string;
     readonly keyword: string;
@@ -94,6 +101,13 @@ export function stepTextsOf(library: ISupportCodeLibrary): Map<string, StepText>
       return [id, { keyword, text: String(pattern), uri, line, order, former, fits }];
     }),
   );
+}
+
+/** The regular expression of each parameter type that the steps define, by its name. */
+export function parameterPatternsOf(library: ISupportCodeLibrary): Map<string, string> {
+  const { parameterTypeRegistry } = library as ISupportCodeLibrary & Definitions;
+  const own = [...parameterTypeRegistry.parameterTypes].filter(({ builtin }) => !builtin);
+  return new Map(own.map(({ name, regexpStrings }) => [name, regexpStrings.join('|')]));
 }
 
 /** The traits that the steps of a scenario declare. A step without a definition has none. */

@@ -1,5 +1,8 @@
+import path from 'node:path';
 import { type ISupportCodeLibrary, runCucumber } from './cucumber.ts';
 import type { Envelope, GherkinDocument, Pickle } from '@cucumber/messages';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { displayPath } from '../../base/paths/user-folder.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { type DroppedLine, droppedLinesOf, droppedLineText } from './dropped-steps.ts';
 import { nearestStep } from './nearest-step.ts';
@@ -101,8 +104,13 @@ function stepLines(node: object): (readonly [id: string, line: number])[] {
   });
 }
 
+/** Cucumber's paths are relative to Switchlab's folder, and the user's to their own. */
+export function placeText({ uri, line }: Pick<Mismatch, 'uri' | 'line'>): string {
+  return `${displayPath(path.resolve(projectRoot, uri))}:${line}`;
+}
+
 export function renderUnmatchedStep(wrong: UnmatchedStep): string {
-  const head = `${wrong.uri}:${wrong.line}: `;
+  const head = `${placeText(wrong)}: `;
   if ('problem' in wrong) return head + droppedLineText(wrong);
   const { text, candidates, ambiguous } = wrong;
   const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);

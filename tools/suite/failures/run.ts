@@ -33,6 +33,7 @@ import type { RunReport, TableView } from '../report/types.ts';
 import { type FailureCase, failureCases, topologyOfGroup } from './cases.ts';
 import { isKnown } from './client-cells.ts';
 import { featureOf, topologyFile } from './feature.ts';
+import type { DryRun } from '../conformance/dry-run.ts';
 import { type ClusterInput, readInputCluster, withProfile } from './input.ts';
 import { programFailures, programFeature, type ProgramLimits, programTopology } from './program-cases.ts';
 import { programRowOf, viewOfProgram } from './program-table.ts';
@@ -78,15 +79,7 @@ export async function prepareFailureRun(
   held: AsyncDisposableStack,
 ): Promise<{ readonly request: ConformanceRequest; readonly folder: HeldFolder }> {
   const { cluster: input } = options;
-  const targets = parseTargets(asked.target, null, asked.roles);
-  const profile = readProfile(asked.profile ?? (input === null ? targets.defaultProfile : 'documented'));
-  const read =
-    input === null
-      ? { topology: programTopology, notes: [] }
-      : withoutSecrets(
-          readInputCluster(input, targets.of('broker', namedRelease(asked.roles?.broker ?? asked.target)).rocketmq),
-        );
-  const topology = withProfile(read.topology, profile);
+  const { targets, profile, topology, notes } = clusterOf(asked, input);
   const program = userProgramOf(asked.client);
   const { plan, feature, groups } =
     program === null
@@ -123,10 +116,30 @@ export async function prepareFailureRun(
     : undefined;
   write(
     planFile,
-    JSON.stringify({ ...plan, notes: [timeouts, ...plan.notes, ...read.notes], caveat } satisfies FailurePlan),
+    JSON.stringify({ ...plan, notes: [timeouts, ...plan.notes, ...notes], caveat } satisfies FailurePlan),
   );
   const features = [path.relative(projectRoot, path.join(folder.path, 'failures.feature'))];
   return { request: { ...request, features }, folder };
+}
+
+/** The rows that a run would measure, and how its cluster would differ from the user's files. */
+export function dryFailureRun(asked: ConformanceRequest, options: FailureOptions): DryRun {
+  const { topology, notes } = clusterOf(asked, options.cluster);
+  const rows =
+    userProgramOf(asked.client) === null ? failureCases(topology).map(({ title }) => title) : programRows(topology);
+  return { scenarios: selected(rows, options.rows).map((name) => ({ name })), notes };
+}
+
+function clusterOf(asked: ConformanceRequest, input: ClusterInput | null) {
+  const targets = parseTargets(asked.target, null, asked.roles);
+  const profile = readProfile(asked.profile ?? (input === null ? targets.defaultProfile : 'documented'));
+  const read =
+    input === null
+      ? { topology: programTopology, notes: [] }
+      : withoutSecrets(
+          readInputCluster(input, targets.of('broker', namedRelease(asked.roles?.broker ?? asked.target)).rocketmq),
+        );
+  return { targets, profile, topology: withProfile(read.topology, profile), notes: read.notes };
 }
 
 async function ofCluster(
@@ -160,13 +173,16 @@ async function ofCluster(
   };
 }
 
-function ofProgram({ brokers }: Topology, command: string, options: FailureOptions): Generated {
+function programRows({ brokers }: Topology): string[] {
   const { group, replicas, roles } = brokers[0]!;
   if (replicas === 1) throw new SetupError(`${group} has one replica, so it cannot fail over. Add a second.`);
-  const titles = selected(
-    Object.keys(programFailures).filter((title) => roles === 'elected' || title !== 'planned switch'),
-    options.rows,
-  );
+  return Object.keys(programFailures).filter((title) => roles === 'elected' || title !== 'planned switch');
+}
+
+function ofProgram(topology: Topology, command: string, options: FailureOptions): Generated {
+  const { brokers } = topology;
+  const { group } = brokers[0]!;
+  const titles = selected(programRows(topology), options.rows);
   const notes =
     brokers.length === 1
       ? []

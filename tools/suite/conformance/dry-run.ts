@@ -1,0 +1,98 @@
+// `conformance --dry-run`: finds the mistakes that need no server. It writes no file, and installs no release.
+import { PickleStepType } from '@cucumber/messages';
+import { ScenarioError, SetupError } from '../../base/errors.ts';
+import { displayPath, userFolder } from '../../base/paths/user-folder.ts';
+import { counted } from '../../base/text/units.ts';
+import { readProfile } from '../../lab/settings/profile.ts';
+import { assertKnownKeys } from '../../lab/settings/server-keys.ts';
+import { lateSettingsText, type StepTraits } from '../../lab/settings/step-traits.ts';
+import { readTopology } from '../../lab/settings/topology.ts';
+import { parseTargets } from '../../lab/targets/targets.ts';
+import { readPlan } from '../../lab/upgrade/plan-file.ts';
+import { readUserCluster } from '../../lab/user-cluster/read-cluster.ts';
+import { type DefinedScenario, pathsOf } from '../report/scenarios/scenario-ids.ts';
+import type { ISupportCodeLibrary } from './cucumber.ts';
+import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
+import { planScenarios, selectScenarios } from './select-scenarios.ts';
+import { stepTextsOf, traitsOf } from './step-library.ts';
+import { loadStepsWithoutRun } from './step-list.ts';
+import { findUnmatchedSteps, placeText, renderUnmatchedStep } from './wrong-steps.ts';
+
+export interface DryRun {
+  /** A generated scenario has no place. */
+  readonly scenarios: readonly { readonly name: string; readonly place?: string }[];
+  readonly notes: readonly string[];
+}
+
+/** Throws `SetupError` with every mistake in the selected scenarios and in the files that they name. */
+export async function dryRun(request: ConformanceRequest): Promise<DryRun> {
+  const targets = parseTargets(request.target, request.guest, request.roles);
+  const profile = readProfile(request.profile ?? targets.defaultProfile);
+  const tags = tagsOf(request, targets);
+  await assertValidRequest(request, targets, tags);
+  const scenarios = planScenarios(await selectScenarios(request.features, tags), request.shard, profile.name);
+  if (scenarios.length === 0) return { scenarios: [], notes: [] };
+  const library = await loadStepsWithoutRun();
+  const unmatched = await findUnmatchedSteps({ paths: pathsOf(scenarios) }, library);
+  const mistakes = [
+    ...unmatched.map(renderUnmatchedStep),
+    ...scenarios.flatMap((one) => mistakesOf(one, library, targets.of('broker', 'new').rocketmq)),
+  ];
+  if (mistakes.length > 0) throw new SetupError(mistakes.join('\n'));
+  return {
+    scenarios: scenarios.map((one) => ({ name: one.name, place: placeText(one) })),
+    notes: scenarios.filter(({ uri }) => !uri.startsWith('features/')).flatMap((one) => actionsAfterThen(one, library)),
+  };
+}
+
+export function renderDryRun({ scenarios, notes }: DryRun): string {
+  return [
+    ...scenarios.map(({ name, place }) => (place === undefined ? name : `${place}  ${name}`)),
+    '',
+    ...notes,
+    `${counted(scenarios.length, 'scenario')} would run. No server was started.`,
+  ].join('\n');
+}
+
+const startsCluster = ({ topology, clusterFiles, plan }: StepTraits) =>
+  (topology ?? clusterFiles ?? plan) !== undefined;
+
+function mistakesOf(scenario: DefinedScenario, library: ISupportCodeLibrary, release: string | null): string[] {
+  const steps = scenario.steps.flatMap((step) =>
+    traitsOf({ ...scenario, steps: [step] }, library).map((traits) => ({ text: step.text, traits })),
+  );
+  return steps.flatMap(({ text, traits }, i) => {
+    try {
+      checkStep(
+        traits,
+        steps.slice(0, i).some((earlier) => startsCluster(earlier.traits)),
+        release,
+      );
+      return [];
+    } catch (thrown) {
+      if (!(thrown instanceof SetupError || thrown instanceof ScenarioError)) throw thrown;
+      return `${placeText(scenario)}: in the step "${text}": ${thrown.message}`;
+    }
+  });
+}
+
+function checkStep(traits: StepTraits, hasCluster: boolean, release: string | null): void {
+  const { topology, clusterFiles, plan, role, settings = {}, faults } = traits;
+  if (topology !== undefined) readTopology(...topology);
+  if (plan !== undefined) readPlan(plan);
+  if (clusterFiles !== undefined)
+    readUserCluster({ base: userFolder(), path: displayPath(clusterFiles), sites: {}, hosts: [], release });
+  if (role !== undefined && hasCluster) throw new ScenarioError(lateSettingsText);
+  if (role !== undefined) assertKnownKeys(role, settings);
+  if (faults !== undefined && !hasCluster) throw new ScenarioError('No earlier step starts a cluster.');
+}
+
+function actionsAfterThen(scenario: DefinedScenario, library: ISupportCodeLibrary): string[] {
+  const actions = [...stepTextsOf(library).values()].filter(({ keyword }) => keyword === 'When');
+  return scenario.steps
+    .filter(({ type, text }) => type === PickleStepType.OUTCOME && actions.some(({ fits }) => fits(text)))
+    .map(
+      ({ text }) =>
+        `${placeText(scenario)}: "${text}" follows Then, but is an action that the lab carries out. Write When.`,
+    );
+}
