@@ -9,6 +9,7 @@ dledger-leader-resumes-with-shorter-log: 2
 dledger-queues-differ-after-crash: 2
 dledger-queues-keep-truncated-entries: 2
 dledger-queues-not-rebuilt-after-crash: 2
+dledger-store-pool-refuses-sends: 2
 dledger-timer-messages-skipped: 2
 epoch-file-not-flushed: 2
 expired-first-message-garbles-pull: 2

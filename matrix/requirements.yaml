@@ -304,3 +304,4 @@
     - { id: CTL-REG-58, page: issue 6226, text: a closed HA connection leaves no thread }
     - { id: CTL-REG-59, page: issue 6849, text: a send is acknowledged as soon as the last slave has the message }
     - { id: CTL-REG-70, page: found by a campaign, text: a message that is larger than a commit log file is refused }
+    - { id: CTL-REG-71, page: issue 2457, text: a DLedger leader accepts sends with the transient store pool }

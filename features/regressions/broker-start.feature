@@ -166,6 +166,19 @@ Feature: What a broker recovers and sets up when it starts
       When producers and consumers start
       Then sends are acknowledged
 
+  @CTL-REG-71
+  Rule: A DLedger broker that starts as a slave can use the transient store pool as leader
+
+    @id:dledger-store-pool-slave-leads
+    Scenario: a DLedger broker with brokerRole=SLAVE and transientStorePoolEnable=true accepts writes as leader
+      Given brokers with the settings
+        | brokerRole               | SLAVE |
+        | brokerId                 | 1     |
+        | transientStorePoolEnable | true  |
+      And three new brokers in a DLedger group
+      When producers and consumers start
+      Then sends are acknowledged
+
   @CTL-REG-20
   Rule: The only member of a SyncStateSet becomes master again after it moves to a new address
 

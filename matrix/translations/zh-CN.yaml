@@ -601,6 +601,10 @@
   "磁盘卡住的 Master 虽然无法确认任何消息，却不会被替换。"
 "Monitor FLUSH_DISK_TIMEOUT, and stop the master or run mqadmin electMaster.":
   "请监控 FLUSH_DISK_TIMEOUT，并停止该 Master 或运行 mqadmin electMaster。"
+"A DLedger broker that starts with brokerRole=SLAVE and transientStorePoolEnable refuses every send once it is the leader.":
+  "以 brokerRole=SLAVE 启动并开启 transientStorePoolEnable 的 DLedger Broker，成为 Leader 后会拒绝所有发送。"
+"Remove brokerRole, which DLedger assigns itself, or set transientStorePoolEnable=false.":
+  "请删除 brokerRole（角色由 DLedger 自行分配），或设置 transientStorePoolEnable=false。"
 "With transientStorePoolEnable in controller mode, a new master is very slow or refuses all sends as busy.":
   "在 Controller 模式下开启 transientStorePoolEnable 后，新 Master 会非常慢，或以繁忙为由拒绝所有发送。"
 "A former master that has truncated a timer message can stop delivering timer messages when it is elected again.":

@@ -211,6 +211,9 @@
 - issue: proxy-exits-on-metrics-exporter
   text: Check whether the proxy starts without that key.
 
+- issue: dledger-store-pool-refuses-sends
+  text: Check whether the leader's file has brokerRole=SLAVE.
+
 - issue: store-pool-refuses-sends
   text: Check whether the master had started as a slave.
 
