@@ -7,7 +7,7 @@ import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
 import type { CellResult } from './cache.ts';
 import type { MatrixCell, MatrixLineUp, CellSource } from './result.ts';
-import type { PlannedLineUp } from './work.ts';
+import type { PlannedCell, PlannedLineUp } from './work.ts';
 
 /** A cell's result so far, and where it came from. */
 export interface CellState {
@@ -66,7 +66,7 @@ export function lineUpOf(
   folder: string,
 ): MatrixLineUp {
   const { name, target, guest, roles, client, profile, targets, work } = planned;
-  const cells = work.map(({ key, cell }): MatrixCell => {
+  const cellOf = ({ key, cell }: PlannedCell): MatrixCell => {
     const { source, tested, reason }: CellState = progress.get(key) ?? { source: 'interrupted', tested: null };
     const scenario = tested?.result ?? null;
     const { documented, observed, verdict } = observeCell(cell, report);
@@ -85,7 +85,7 @@ export function lineUpOf(
       reason: whyNot(scenario) ?? reason ?? null,
       evidence: scenario === null ? null : `${folder}/report.html#${scenarioAnchor(scenario)}`,
     };
-  });
+  };
   // A rolling upgrade starts no server of 4.x.
   const versions = Object.entries(targets.versions).filter(([one]) => guest === undefined || one !== targets.old.name);
   return {
@@ -98,7 +98,7 @@ export function lineUpOf(
     profile,
     versions: { ...Object.fromEntries(versions), ...stockClientVersions(client) },
     folder,
-    cells,
+    cells: work.map(cellOf),
   };
 }
 
