@@ -43,7 +43,7 @@ const refused: readonly (readonly [asked: Partial<ConformanceRequest>, said: Reg
     /of an old release\. For example, add --guest/,
   ],
   [{ features: ['features/identity'], client: 'go' }, /--client-target go is used only in features\/comp/],
-  [{ features: [table], guest: 'apache:5.3.3' }, /--guest apache:5\.3\.3 is used only in features\/mixed/],
+  [{ features: [table], guest: 'apache:5.3.3' }, /--guest apache:5\.3\.3 is used only in scenarios tagged @mixed/],
 ];
 
 for (const [asked, said] of refused)
