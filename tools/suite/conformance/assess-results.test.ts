@@ -46,7 +46,7 @@ test('a known issue applies to a release with a planted defect, and explains not
   assert.deepEqual([verdictListing({ 'idle-failover-mixes-epochs': 1 }), verdictListing({})], ['deviates', 'fail']);
 });
 
-test("a guest's known issues apply only to the scenarios that it takes part in", async () => {
+test("a guest's known issues apply only to the scenarios and roles that it takes part in", async () => {
   await using folder = await temporaryFolder();
   const evidence = path.join(folder.path, evidenceFolder(failed));
   mkdirSync(evidence, { recursive: true });
@@ -63,4 +63,13 @@ test("a guest's known issues apply only to the scenarios that it takes part in",
       ['fail', undefined],
     ],
   );
+  const verdictWithGuestAs = (guest: string) => {
+    const servers = ['namesrv-0', 'broker-a-0'].map((name) => ({
+      name,
+      target: name === guest ? 'apache:5.3.3' : 'reference:new',
+    }));
+    writeFileSync(path.join(evidence, 'cluster.json'), JSON.stringify({ servers }));
+    return assess(results, folder.path)[0]!.verdict;
+  };
+  assert.deepEqual(['broker-a-0', 'namesrv-0'].map(verdictWithGuestAs), ['deviates', 'fail']);
 });

@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gte } from 'semver';
 import { issuesDespite, knownIssues } from '../../model/known-issues/known-issue.ts';
@@ -6,6 +7,7 @@ import { ruledOutIssues } from '../../lab/targets/build-issues.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { inheritedRelease } from '../../lab/targets/target.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
+import { roleOf } from '../../lab/settings/overridden-settings.ts';
 import { roles } from '../../lab/settings/role.ts';
 import { cluesOf } from '../report/clues.ts';
 import { readEvidence, withEvidence } from '../report/evidence.ts';
@@ -49,22 +51,38 @@ function guestReleases({ guest }: Targets): TargetRelease[] {
 /** Adds the evidence from the run's folder to the results, and applies the known issues of its releases. */
 export type Assessor = (results: readonly ScenarioResult[], runFolder: string, isRerun?: boolean) => ScenarioResult[];
 
-/** The issues that can explain a failure of the build: in ordinary scenarios, and in those with the guest. */
-function issuesOfBuild(targets: Targets, changes: CodeChanges): Record<'issues' | 'withGuest', ApplicableIssue[]> {
+/**
+ * The releases of a scenario with a guest, by the roles that they ran. Otherwise a bug of the old release would excuse
+ * the same failure of the new one.
+ */
+function mixedReleases(targets: Targets, setupFile: string): TargetRelease[] {
+  const [own, guests] = [targetReleases(targets), guestReleases(targets)];
+  if (!existsSync(setupFile)) return [...own, ...guests];
+  const { servers } = JSON.parse(readFileSync(setupFile, 'utf8')) as { servers: { name: string; target: string }[] };
+  const ran =
+    (isGuest: boolean) =>
+    ({ role }: TargetRelease) =>
+      servers.some(({ name, target }) => roleOf(name) === role && (target === targets.guest?.name) === isGuest);
+  return [...own.filter(ran(false)), ...guests.filter(ran(true))];
+}
+
+/** Returns a function that gives the issues that can explain a failure of some of the build's releases. */
+function issuesOfBuild(targets: Targets, changes: CodeChanges): (tested: TargetRelease[]) => ApplicableIssue[] {
   const { fixes = [], labDefect, knownFailing } = changes;
   const unfixed = issuesDespite(fixes, ruledOutIssues(targets.all, changes));
   // A release with changed code or its own list of issues is a custom build, in which a known issue may fail to show.
   const isStock = fixes.length === 0 && labDefect === null && knownFailing === undefined;
-  const tested = targetReleases(targets).map((one) => Object.assign(one, { original: one.original && isStock }));
-  return {
-    issues: applicableIssues(unfixed, tested),
-    withGuest: applicableIssues(unfixed, [...tested, ...guestReleases(targets)]),
-  };
+  return (tested) =>
+    applicableIssues(
+      unfixed,
+      tested.map((one) => Object.assign(one, { original: one.original && isStock })),
+    );
 }
 
 /** The known issues are read now, before any scenario runs. */
 export function assessorOf(targets: Targets, changes: CodeChanges = { labDefect: null }): Assessor {
-  const { issues, withGuest } = issuesOfBuild(targets, changes);
+  const issuesOf = issuesOfBuild(targets, changes);
+  const issues = issuesOf(targetReleases(targets));
   const ofApache = targetReleases(targets).length === 0 ? [] : knownIssues();
   const fixedIssues = ofApache.filter(({ id, fixed }) => fixed !== null && issues.every((one) => one.id !== id));
   return (results, runFolder, isRerun = false) => {
@@ -77,8 +95,10 @@ export function assessorOf(targets: Targets, changes: CodeChanges = { labDefect:
       const clues = cluesOf(result, { timeline, processes: processesOf(result), fixedIssues });
       return clues.length === 0 ? result : { ...result, clues };
     };
-    return found.flatMap((result) =>
-      applyKnownIssues([result], result.tags.includes('@mixed') ? withGuest : issues, processesOf).map(withClues),
-    );
+    const issuesIn = ({ tags, evidence }: ScenarioResult) =>
+      tags.includes('@mixed')
+        ? issuesOf(mixedReleases(targets, path.join(runFolder, evidence ?? '', 'cluster.json')))
+        : issues;
+    return found.flatMap((result) => applyKnownIssues([result], issuesIn(result), processesOf).map(withClues));
   };
 }

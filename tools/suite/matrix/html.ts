@@ -101,8 +101,9 @@ function renderCell(cell: MatrixCell): string {
   ];
   const rest = facts.map(([name, value]) => `<dt>${escape(name!)}</dt><dd>${escape(value!)}</dd>`).join('');
   const seen = link(cell, outcomeWords(observed ?? 'no result'));
+  const but = isAsDocumented && verdict !== 'pass' ? ', but another check did not pass' : '';
   const cached = source === 'cache' ? ` <small>${sourceWords.cache}</small>` : '';
-  return `<div${isAsDocumented ? '' : ' class="differs"'}>${seen} ${badge(verdict)}${cached}</div>${rest === '' ? '' : `<dl>${rest}</dl>`}`;
+  return `<div${isAsDocumented ? '' : ' class="differs"'}>${seen}${but} ${badge(verdict)}${cached}</div>${rest === '' ? '' : `<dl>${rest}</dl>`}`;
 }
 
 function link({ evidence }: MatrixCell, text: string): string {
