@@ -27,4 +27,7 @@ shows:
     steps: [sends are acknowledged]
     failure:
       - { kind: timeout, id: [send-outcome], fields: { remark: '.*REJECTREQUEST.*' } }
+  - log: 'Finish handling broker role change succ=true .*role=LEADER'
+    failure:
+      - { kind: timeout, fields: { lastRemark: '.*REJECTREQUEST.*system busy.*' } }
 note: 4.9.7 has the same check of the role, but uses the pool only with ASYNC_FLUSH. It has not been run with these settings.

@@ -248,14 +248,10 @@ export class Traffic implements AsyncDisposable {
     };
     const enough = ({ gained }: ReturnType<typeof poll>) =>
       gained.length > 0 && gained.every((count) => count >= conclusiveStreak);
-    await until(
-      'messages are acknowledged',
-      poll,
-      enough,
-      this.#options.deadline,
-      ({ gained }) =>
-        `${describeSends(this.ledger.attempts.slice(-conclusiveStreak))}, and each producer needs ${conclusiveStreak} acknowledgements (received: ${gained.join(', ') || 0})`,
-    );
+    await until('messages are acknowledged', poll, enough, this.#options.deadline, ({ gained, remark }) => ({
+      seen: `${describeSends(this.ledger.attempts.slice(-conclusiveStreak))}, and each producer needs ${conclusiveStreak} acknowledgements (received: ${gained.join(', ') || 0})`,
+      fields: remark === null ? undefined : { lastRemark: remark },
+    }));
   }
 
   async awaitFlow(): Promise<void> {

@@ -9,7 +9,7 @@ import { classicLossCause, classicPauseCause, classicWriteCauses, isClassic } fr
 /** An interruption of writes that is no longer than the send timeout of stock clients needs no remedy. */
 const harmlessStopMs = 3_000;
 
-export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): string[] {
+export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly', isKnownIssue = false): string[] {
   const { kind, area, group, failed, rest, hasMaster } = failure;
   if (writes === 'partly')
     return [
@@ -33,7 +33,7 @@ export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): st
       `Only ${living.controllers} of ${counted(controllers, 'controller')} remain, so no master is elected and no slave leaves the SyncStateSet. Spread the controllers over three ${area?.kind === 'site' ? 'sites' : 'hosts'}, none with half of them or more.`,
     );
   if (living.namesrvs === 0) found.push(`No NameServer is left to tell clients the route. Add one${outside}.`);
-  return found.length > 0
+  return found.length > 0 || isKnownIssue
     ? found
     : ['Neither the settings nor the placement explain why writes stopped. See the timeline in the report.'];
 }

@@ -67,7 +67,9 @@ export function rowOf(
     clients,
     verdict,
     remedies: [
-      ...(writesContinue === 'no' || writesContinue === 'partly' ? writeRemedies(failure, writesContinue) : []),
+      ...(writesContinue === 'no' || writesContinue === 'partly'
+        ? writeRemedies(failure, writesContinue, isExplained)
+        : []),
       ...(writesContinue === 'yes' ? lostMajority(failure) : []),
       ...(outage?.wasOverloaded ? [overload] : []),
       ...stopRemedies(failure, stoppedMs, outage?.failedOver ?? false),
