@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/plan.schema.json
 title: Move a cluster in controller mode from accounts in plain_acl.yml to users and rules
 about: >-
   The brokers switch from aclEnable to authenticationEnabled and authorizationEnabled, one replica at a time, the master
@@ -12,105 +13,37 @@ requirements: [CTL-ACC-01, CTL-ACC-02, CTL-ACC-03, CTL-OPS-04]
 from: '>=5.3.0'
 to: '>=5.3.0'
 mayKeepRelease: true
-start:
-  namesrv: to
-  controller: to
-  broker: from
-  roles: elected
-  controllers: anywhere
-  replicasLeast: 2
-  accounts: true
-stages:
+start: { namesrv: to, controller: to, broker: from, roles: elected, controllers: anywhere, replicasLeast: 2, accounts: true }
+steps:
   - title: Prepare the accounts
     for: once
     steps:
-      - do: add accounts
-        on: replicas
-        requirement: CTL-ACC-02
-        before: [online]
-        hand:
-          - >-
-            Find the clients that connect without an account: scripts, monitoring and others whose address is in
-            globalWhiteRemoteAddresses. Give each an account in the plain_acl.yml of every broker, and configure the client
-            with its credentials. The new access control has no IP allow list that skips authentication.
-      - do: { check: online }
-        on: replicas
-        requirement: CTL-ACC-02
+      - add accounts: replicas
+      - check: online
         hand:
           - >-
             In the plain_acl.yml of every broker, add RMQ_SYS_TRACE_TOPIC=PUB to the topicPerms of accounts whose clients send
             traces. The files must be the same on all brokers.
-      - do: copy accounts
-        on: replicas
-        requirement: CTL-ACC-02
-        hand:
-          - >-
-            The new release creates users from the files in its own conf folder, which lack these changes. Copy the account files
-            again, and also one that -Drocketmq.acl.plain.file names. From now on, change no account until the last step.
-          - { use: copy accounts }
+      - copy accounts: replicas
   - title: Migrate each slave
     for: each slave
-    steps:
-      - do: stop
-        requirement: CTL-OPS-04
-        before: [online]
-        after: [stopped]
-        hand: ['Stop {name}:', { use: stop }]
-        rollback:
-          do: start
-          after: [serves, in the SyncStateSet, online]
-          hand: ['Start {name}:', { use: start }]
-      - &upgrade
-        do: { upgrade: to }
-        requirement: CTL-ACC-03
-        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
-        rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
-      - &set
-        do:
-          set:
-            aclEnable: false
-            authenticationEnabled: true
-            authenticationMetadataProvider: org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
-            authorizationEnabled: true
-            authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
-            innerClientAuthenticationCredentials: '{credentials}'
-            migrateAuthFromV1Enabled: true
-        requirement: CTL-ACC-03
-        hand:
-          - { use: change }
-          - 'Use the credentials of an account that has admin: true in plain_acl.yml. Use the same account on every broker.'
-        rollback:
-          do:
-            restore:
-              - aclEnable
-              - authenticationEnabled
-              - authenticationMetadataProvider
-              - authorizationEnabled
-              - authorizationMetadataProvider
-              - innerClientAuthenticationCredentials
-              - migrateAuthFromV1Enabled
-          hand: [{ use: undo }]
-      - &synchronous
-        do: keep synchronous
-        requirement: CTL-BRK-19
-        hand:
-          - { use: change }
-          - 'Without this change, a master on the new release can acknowledge messages that no slave has.'
-        rollback:
-          do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
-          hand: [{ use: undo }]
-      - &start
-        do: start
-        requirement: CTL-ACC-01
+    steps: &broker
+      - stop
+      - upgrade
+      - set:
+          aclEnable: false
+          authenticationEnabled: true
+          authenticationMetadataProvider: org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+          authorizationEnabled: true
+          authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+          innerClientAuthenticationCredentials: '{credentials}'
+          migrateAuthFromV1Enabled: true
+        note: 'Use the credentials of an account that has admin: true in plain_acl.yml. Use the same account on every broker.'
+      - keep synchronous
+      - start: it
         after: [serves, in the SyncStateSet, online, offsets copied, acknowledged]
-        hand:
-          - 'Start {name}:'
-          - { use: start }
-          - 'Once it is in sync, its broker.log must have no new "SyncTopicConfig Exception".'
-        rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }
-      - &rights
-        do: { check: serves }
-        requirement: CTL-ACC-02
+        note: Once it is in sync, its broker.log must have no new "SyncTopicConfig Exception".
+      - check: serves
         after: [accounts accepted]
         hand:
           - >-
@@ -120,30 +53,10 @@ stages:
           - { read: [mqadmin, listAcl, -b, '{address}'] }
   - title: Migrate each master
     for: each master
-    steps:
-      - do: stop
-        requirement: CTL-OPS-04
-        before: [online]
-        after: [stopped]
-        hand: ['Stop {name}:', { use: stop }]
-        rollback:
-          do: start
-          after: [serves, in the SyncStateSet, online]
-          hand: ['Start {name}:', { use: start }]
-      - *upgrade
-      - *set
-      - *synchronous
-      - *start
-      - *rights
+    steps: *broker
   - title: Finish the migration
     for: once
     steps:
-      - do: { unset: [migrateAuthFromV1Enabled] }
+      - unset: [migrateAuthFromV1Enabled]
         on: replicas
-        requirement: CTL-ACC-02
-        hand:
-          - { use: change }
-          - 'No restart is needed. While this key is set, a user that you delete is created again at the next start.'
-        rollback:
-          do: { set: { migrateAuthFromV1Enabled: true } }
-          hand: [{ use: undo }]
+        note: No restart is needed. While this key is set, a user that you delete is created again at the next start.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/plan.schema.json
 title: Move controllers into the NameServers
 about: >-
   One at a time, each controller moves into the NameServer on its host. It keeps its address, its membership in the Raft
@@ -8,46 +9,15 @@ outage: none; controllers and NameServers restart one by one
 requirements: [CTL-DEP-01, CTL-DEP-02]
 from: '>=5.1.1'
 to: '>=5.1.1'
-start:
-  namesrv: to
-  controller: to
-  controllersMove: true
-  broker: to
-  roles: elected
-  controllers: apart
-  replicasLeast: 2
-stages:
+start: { namesrv: to, controller: to, controllersMove: true, broker: to, roles: elected, controllers: apart, replicasLeast: 2 }
+steps:
   - title: Move each controller into a NameServer
     for: each controller
     steps:
-      - do: stop
-        requirement: CTL-DEP-06
-        before: [online]
-        after: [stopped, acknowledged]
-        hand: ['Stop the controller:', { use: stop }]
-        rollback:
-          do: start
-          after: [serves, led]
-          hand: ['Start the controller:', { use: start }]
-      - do: stop
+      - stop
+      - { stop: its NameServer, before: [], after: [stopped, acknowledged] }
+      - set: { enableControllerInNamesrv: true }
         on: its NameServer
-        requirement: CTL-DEP-02
-        after: [stopped, acknowledged]
-        hand: ['Stop the NameServer:', { use: stop }]
-        rollback:
-          do: start
-          after: [serves, online]
-          hand: ['Start the NameServer:', { use: start }]
-      - do: { set: { enableControllerInNamesrv: true } }
-        on: its NameServer
-        requirement: CTL-DEP-01
-        hand: [{ use: change }, 'Also add the controller''s settings unchanged, including controllerStorePath.']
-        rollback:
-          do: { restore: [enableControllerInNamesrv] }
-          hand: [{ use: undo }, 'Also remove the controller''s settings from this file.']
-      - do: start
-        on: its NameServer
-        requirement: CTL-DEP-01
-        after: [serves, led, online, master elected]
-        hand: ['Start the NameServer:', { use: start }]
-        rollback: { do: stop, after: [stopped], hand: ['Stop the NameServer:', { use: stop }] }
+        note: Also add the controller's settings unchanged, including controllerStorePath.
+        rollback: { hand: [{ use: undo }, Also remove the controller's settings from this file.] }
+      - { start: its NameServer, after: [serves, led, online, master elected] }

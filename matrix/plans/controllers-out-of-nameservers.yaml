@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/plan.schema.json
 title: Move controllers out of the NameServers
 about: >-
   One at a time, each embedded controller becomes a standalone process. It keeps its address, its membership in the Raft
@@ -8,43 +9,16 @@ outage: none; controllers and NameServers restart one by one
 requirements: [CTL-DEP-02, CTL-DEP-03]
 from: '>=5.1.1'
 to: '>=5.1.1'
-start:
-  namesrv: to
-  controller: to
-  controllersMove: true
-  broker: to
-  roles: elected
-  controllers: in NameServers
-  replicasLeast: 2
-stages:
+start: { namesrv: to, controller: to, controllersMove: true, broker: to, roles: elected, controllers: in NameServers, replicasLeast: 2 }
+steps:
   - title: Move each controller out of its NameServer
     for: each NameServer
     steps:
-      - do: stop
-        requirement: CTL-DEP-06
-        before: [online]
-        after: [stopped, acknowledged]
-        hand: ['Stop the NameServer:', { use: stop }]
-        rollback:
-          do: start
-          after: [serves, online, led]
-          hand: ['Start the NameServer:', { use: start }]
-      - do: { unset: [enableControllerInNamesrv] }
-        requirement: CTL-CFG-01
-        hand: [{ use: change }]
-        rollback:
-          do: { restore: [enableControllerInNamesrv] }
-          hand: [{ use: undo }]
-      - do: start
-        requirement: CTL-DEP-02
-        after: [serves, online]
-        hand: ['Start the NameServer:', { use: start }]
-        rollback: { do: stop, after: [stopped], hand: ['Stop the NameServer:', { use: stop }] }
-      - do: start
-        on: its controller
-        requirement: CTL-DEP-03
+      - { stop: it, after: [stopped, acknowledged], rollback: { after: [serves, online, led] } }
+      - unset: [enableControllerInNamesrv]
+      - { start: it, after: [serves, online] }
+      - start: its controller
         after: [serves, led, master elected]
         hand:
           - 'Put the NameServer''s controller settings, including controllerStorePath, in {conf}. Then start the controller:'
           - { use: start }
-        rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }

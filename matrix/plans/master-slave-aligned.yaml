@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/plan.schema.json
 title: Move master/slave groups to controller mode, with slaves fully caught up
 about: >-
   Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again in controller mode
@@ -9,128 +10,21 @@ outage: each group refuses writes until its slaves have caught up and its master
 requirements: [CTL-UPG-03, CTL-UPG-08]
 from: '<5.0.0'
 to: '>=5.1.1'
-start:
-  namesrv: to
-  controller: to
-  broker: from
-  roles: fixed
-  controllers: apart
-  replicasLeast: 2
-stages:
+start: { namesrv: to, controller: to, broker: from, roles: fixed, controllers: apart, replicasLeast: 2 }
+steps:
   - title: Move the broker group to controller mode
     for: each group
     steps:
-      - do: forbid writes
-        on: master
-        requirement: CTL-UPG-03
-        before: [online]
-        after: [writes forbidden]
-        hand:
-          - { use: back up conf }
-          - 'Forbid writes to {name}:'
-          - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '4'] }
-          - { use: restore conf }
-          - { use: keep writes forbidden }
-          - 'Producers stop sending to {group} within 30 s, when they refresh their routes.'
-        rollback:
-          do: allow writes
-          after: [acknowledged]
-          hand: [{ use: allow writes }]
-      - do: freeze
-        on: master
-        onlyOn: 4.x
-        requirement: CTL-UPG-03
-        hand:
-          - >-
-            Check that the disk of the logs of {name} has room, and wait until writes have been forbidden for 30 s. The role SLAVE then
-            makes it keep due delayed messages and retries for later, while it still replicates its log.
-          - { use: freeze }
-          - >-
-            The output must contain "update broker config success". Go on without delay: while a transaction is open, the frozen master
-            can take most of a core and log megabytes of errors per second. The transaction is kept.
-        rollback: { do: unfreeze, hand: [{ use: unfreeze }] }
-      - do: { wait: aligned }
-        on: replicas
-        requirement: CTL-UPG-03
-        hand:
-          - 'Wait until commitLogMaxOffset of {name} equals that of the other replicas of {group}:'
-          - { read: [mqadmin, brokerStatus, -b, '{address}'] }
-        rollback:
-          do: { wait: caught up }
-          hand:
-            - 'Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:'
-            - { read: [mqadmin, brokerStatus, -b, '{address}'] }
-      - do: stop
-        on: slaves
-        requirement: CTL-UPG-03
-        after: [stopped]
-        hand: ['Stop {name}:', { use: stop }]
-        rollback:
-          do: start
-          after: [serves, online]
-          hand: ['Start {name}:', { use: start }]
-      - do: stop
-        on: master
-        requirement: CTL-UPG-03
-        after: [stopped]
-        hand: ['Stop {name}:', { use: stop }]
-        rollback:
-          do: start
-          after: [serves]
-          hand:
-            - { use: restore conf }
-            - { use: keep writes forbidden }
-            - >-
-              Skip neither change: the old release cannot start with a file that the new one has rewritten, and the master
-              must refuse writes until its slaves are back. Start {name}:
-            - { use: start }
-      - do: { upgrade: to }
-        on: replicas
-        requirement: CTL-UPG-03
-        before: [stopped, aligned]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
-        rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
-      - do: { set: { enableControllerMode: true, controllerAddr: '{controllers}' } }
-        on: replicas
-        requirement: CTL-BRK-02
-        hand: [{ use: change }]
-        rollback:
-          do: { restore: [enableControllerMode, controllerAddr] }
-          hand: [{ use: undo }]
-      - do: { unset: [brokerRole, brokerId] }
-        on: replicas
-        requirement: CTL-UPG-03
-        hand: [{ use: change }, 'From now on the controllers assign roles and broker ids.']
-        rollback:
-          do: { restore: [brokerRole, brokerId] }
-          hand: [{ use: undo }]
-      - do: keep synchronous
-        on: replicas
-        requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps replication synchronous: SYNC_MASTER has no effect in controller mode.']
-        rollback:
-          do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
-          hand: [{ use: undo }]
-      - do: start
-        on: master
-        requirement: CTL-UPG-03
-        before: [no learner]
-        after: [serves, elected]
-        hand: ['Start the old master first:', { use: start }]
-        rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }
-      - do: allow writes
-        on: master
-        requirement: CTL-UPG-03
-        after: [acknowledged]
-        hand: [{ use: allow writes }]
-        rollback:
-          do: forbid writes
-          after: [writes forbidden]
-          hand: [{ use: forbid writes }]
-      - do: start
-        on: slaves
-        requirement: CTL-UPG-03
-        before: [master elected]
-        after: [serves, in the SyncStateSet, online]
-        hand: ['Start {name}:', { use: start }]
-        rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }
+      - forbid writes: master
+      - { freeze: master, onlyOn: 4.x }
+      - { wait: not written, onlyOn: 5.x }
+      - wait: aligned
+      - stop: slaves
+      - stop: master
+      - upgrade: replicas
+      - { set: { enableControllerMode: true, controllerAddr: '{controllers}' }, on: replicas }
+      - { unset: [brokerRole, brokerId], on: replicas }
+      - keep synchronous: replicas
+      - start: master
+      - allow writes: master
+      - start: slaves

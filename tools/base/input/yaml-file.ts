@@ -67,6 +67,19 @@ export function readNamedYaml<S extends z.ZodType>(kind: Kind, name: string, sch
   );
 }
 
+/** The file and line of a value in a file that `readNamedYaml` has accepted, such as `plan.yaml:7`. */
+export function placeInNamedYaml(kind: Kind, name: string, keys: readonly PropertyKey[]): string {
+  const isOwn = /\.ya?ml$/i.test(name);
+  const where = isOwn ? name : `${folders[kind]}/${name}.yaml`;
+  return placeInYaml(textOf(isOwn ? resolveUserPath(name) : path.join(projectRoot, where), where), where, keys);
+}
+
+export function placeInYaml(text: string, where: string, keys: readonly PropertyKey[]): string {
+  const lines = new LineCounter();
+  const parsed = parseWithinLimits(text, lines, { uniqueKeys: true });
+  return `${where}:${'why' in parsed ? parsed.line : lineOf(parsed.documents[0]!, keys, lines)}`;
+}
+
 export function namesOf(kind: Kind): string[] {
   const files = globSync('**/*.yaml', { cwd: path.join(projectRoot, folders[kind]) });
   return files.map((file) => file.slice(0, -'.yaml'.length).replaceAll(path.sep, '/')).sort();
@@ -92,7 +105,11 @@ function inside(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
   if (issue.code !== 'invalid_union') return [issue];
   const isOther = (within: z.core.$ZodIssue) => within.code === 'invalid_type' && within.path.length === 0;
   const [nearest] = issue.errors.filter((issues) => !issues.some(isOther)).sort((a, b) => a.length - b.length);
-  return nearest?.map((within) => Object.assign(within, { path: [...issue.path, ...within.path] })) ?? [issue];
+  return (
+    nearest?.flatMap(inside).map((within) => Object.assign(within, { path: [...issue.path, ...within.path] })) ?? [
+      issue,
+    ]
+  );
 }
 
 /** Converts the document to a value. This can still fail, for a syntactically valid alias without an anchor. */

@@ -63,7 +63,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],
   'tools/lab/actions': [...belowTrial, ...server('store'), ...lab('trial assertions')],
-  'tools/lab/upgrade': [...belowTrial, ...lab('trial assertions audit')],
+  'tools/lab/upgrade': [...belowTrial, ...server('admin'), ...lab('trial assertions audit')],
   'tools/lab/stock-clients': [...belowTrial, ...server('filter store'), ...lab('trial assertions audit')],
 
   'tools/api': belowTrial,

@@ -17,6 +17,13 @@ export class InitialState {
     this.#loaded = new Map(this.#initial);
   }
 
+  /** Records that a running process has taken over the settings in which its file differs from `before`. */
+  recordLiveChange(member: SiteMember, before: Settings): void {
+    const [loaded, { config }] = [this.#loaded.get(member), member.prepared];
+    const changed = Object.fromEntries(changedKeys(before, config).map((key) => [key, config[key]!]));
+    if (loaded !== undefined) this.#loaded.set(member, { ...loaded, config: { ...loaded.config, ...changed } });
+  }
+
   recordStart(member: SiteMember): void {
     this.#loaded.set(member, setupOf(member));
   }
@@ -42,9 +49,9 @@ export class InitialState {
 }
 
 /** `allow writes` leaves the default permission in the file. */
-const defaults: Settings = { brokerPermission: 6 };
+export const liveDefaults: Settings = { brokerPermission: 6 };
 
 function changedKeys(before: Settings, after: Settings): string[] {
-  const valueIn = (settings: Settings, key: string) => String(settings[key] ?? defaults[key]).trim();
+  const valueIn = (settings: Settings, key: string) => String(settings[key] ?? liveDefaults[key]).trim();
   return Object.keys({ ...before, ...after }).filter((key) => valueIn(before, key) !== valueIn(after, key));
 }

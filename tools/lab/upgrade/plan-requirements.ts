@@ -3,6 +3,7 @@ import type { Target } from '../targets/target.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { Role } from '../settings/role.ts';
 import type { UpgradePlan } from './plan-file.ts';
+import { rolesOn } from './selectors.ts';
 import { hostsController, roleModeOf, type Site, type SiteMember } from './site.ts';
 
 /** The first release that ignores `aclEnable`, and the first with a different default folder for controller data. */
@@ -74,12 +75,6 @@ export function upgradedRoles({ stages }: Pick<UpgradePlan, 'stages'>): Set<Role
         .flatMap(({ on }) => rolesOn(on === 'it' ? place : on)),
     ),
   );
-}
-
-function rolesOn(selector: string): Role[] {
-  if (selector === 'everything') return ['namesrv', 'controller', 'broker'];
-  if (selector.endsWith('NameServer') || selector === 'NameServers') return ['namesrv'];
-  return [selector.includes('controller') ? 'controller' : 'broker'];
 }
 
 export function unmetRequirement(plan: UpgradePlan, facts: ClusterFacts): string | null {

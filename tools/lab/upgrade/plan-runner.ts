@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { failureDetails, ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import type { FailureDetails } from '../../base/failure.ts';
@@ -7,19 +8,23 @@ import { t } from '../../base/text/language.ts';
 import type { Deadline } from '../../base/waiting/until.ts';
 import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
+import { type Instruction, distinct } from './instructions/instruction.ts';
+import { type WriteGap, writeGaps } from './load/write-gaps.ts';
+import { type PlanHarm, type UpgradePlan, demonstratesHarm } from './plan-file.ts';
+import type { PlanWarning } from './rules/order-rule.ts';
+import { provoke } from './rules/provocation.ts';
 import { runAction } from './run-action.ts';
 import { type Downtime, downtimes, type Load, type LoadCounts } from './load/load.ts';
 import { checkCondition } from './conditions/conditions.ts';
 import type { ConditionContext } from './conditions/condition-context.ts';
-import type { PlanHarm, UpgradePlan } from './plan-file.ts';
 import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
+import { groupsOf } from './script-builder.ts';
 import { type Masters, mastersOf, scriptOf, type ScriptStep } from './script.ts';
 import { InitialState } from './initial-state.ts';
 import { isRunning, type Site, type SiteMember } from './site.ts';
 import { offsetsCopyPeriodMs } from './conditions/slave-conditions.ts';
 import { convertStores } from './stores/store-conversion.ts';
 import { untilHolds } from './conditions/until-holds.ts';
-import type { Instruction } from './instructions/instruction.ts';
 import { isTaskNeeded } from './group-record.ts';
 import { inTaskOrder, type RollbackTask, type ScriptRollback } from './rollback-task.ts';
 
@@ -33,6 +38,8 @@ export type PlanEvent = { readonly atMs: number; readonly number: number; readon
   | { readonly kind: 'progress'; readonly text: string }
   | { readonly kind: 'step held' | 'rollback held'; readonly ms: number }
   | { readonly kind: 'step failed' | 'rollback failed'; readonly ms: number; readonly reason: string }
+  /** The lab has brought about the circumstance of a warning. */
+  | { readonly kind: 'provoked'; readonly text: string }
   /** The step would cause damage and was not run. */
   | { readonly kind: 'stopped before harm'; readonly reason: string }
   /** The step causes damage, and is run to demonstrate it. */
@@ -65,6 +72,8 @@ export interface PlanResult {
   /** The downtime of every group that acknowledged anything, between the first and the last step. */
   readonly downtimes: readonly Downtime[];
   readonly refusedOnPurpose: number;
+  /** Each period in which a group acknowledged nothing, with its steps. */
+  readonly gaps?: readonly WriteGap[];
 }
 
 export interface PlanRunnerOptions {
@@ -77,6 +86,8 @@ export interface PlanRunnerOptions {
   readonly mayGoOn?: (step: ScriptStep) => Promise<boolean>;
   /** Also runs harmful steps and steps with unmet preconditions, so that the damage can be measured. */
   readonly showTheLoss?: boolean;
+  /** Brings about the harm of each warning, and stops once it is certain. A scenario stages its own circumstances. */
+  readonly provokes?: boolean;
 }
 
 interface Objection {
@@ -86,6 +97,8 @@ interface Objection {
 
 /** A grace period for preconditions, because the effect of an earlier step may still be propagating. */
 const preconditionMs = 2_000;
+/** The share of the deadline that a wait gets in a step with a warning, where its failure is expected. */
+const shareAfterWarning = 1 / 4;
 
 /** Runs an upgrade plan step by step on a running site, and rolls it back. The site's owner stops the processes. */
 export class PlanRunner {
@@ -96,11 +109,13 @@ export class PlanRunner {
   readonly originally: ReadonlyMap<SiteMember, Settings>;
   readonly #options: PlanRunnerOptions;
   readonly #initial: InitialState;
+  readonly #warnings: readonly PlanWarning[];
   readonly #results: PlanStepResult[] = [];
   readonly #harms: PlanHarm[] = [];
   /** The steps that were started and not rolled back. */
   readonly #done: ScriptStep[] = [];
   readonly #times: StepTime[] = [];
+  readonly #rollbackTimes: StepTime[] = [];
   #startedMs = 0;
 
   private constructor(options: PlanRunnerOptions, masters: Masters) {
@@ -109,6 +124,8 @@ export class PlanRunner {
     this.#initial = new InitialState(options.site.members);
     this.originally = new Map(options.site.members.map((member) => [member, member.prepared.config]));
     this.script = scriptOf(options.plan, options.site, masters);
+    this.#warnings =
+      options.provokes && !demonstratesHarm(options.plan) ? this.script.flatMap(({ warnings = [] }) => warnings) : [];
   }
 
   /** Finds the masters and expands the plan for the site. Throws `SetupError` if the plan does not fit it. */
@@ -143,7 +160,9 @@ export class PlanRunner {
   async rollBack(): Promise<void> {
     if (this.noReturn !== null) throw new ConditionFailure(`Rollback is not possible: ${this.noReturn}`);
     for (let step = this.#done.at(-1); step !== undefined; step = this.#done.at(-1)) {
+      const fromMs = Date.now();
       await this.#rollBackStep(step);
+      this.#rollbackTimes.push({ step, fromMs, untilMs: Date.now() });
       this.#done.pop();
     }
     const left = this.#initial.differences();
@@ -151,6 +170,30 @@ export class PlanRunner {
       throw new ConditionFailure(
         t`The cluster is not as it was before the upgrade: ${left.join('; ')}. Give each step that changes a server a rollback, or noReturn.`,
       );
+  }
+
+  /** The periods of the rollback in which a group acknowledged nothing. */
+  get rollbackGaps(): WriteGap[] {
+    return writeGaps(this.#options.load.attempts, this.#rollbackTimes);
+  }
+
+  async #provoke({ number }: ScriptStep): Promise<void> {
+    const { site, load, deadlines } = this.#options;
+    for (const provocation of distinct(this.#warnings.flatMap((warning) => warning.provocation ?? [])))
+      if (provocation.step === number)
+        this.#emit({ kind: 'provoked', number, text: await provoke(provocation, site, load, deadlines) });
+  }
+
+  /** The first harm of a warning that the cluster's state makes certain before the step with this number. */
+  async #certainHarm(step: ScriptStep, number: number): Promise<Objection | null> {
+    for (const { proof, harm: what } of this.#warnings) {
+      if (proof?.step !== number) continue;
+      const { members, condition: unless } = proof;
+      const reason = await this.#whyNot({ ...step, members, groups: groupsOf(members) }, unless);
+      if (reason !== null)
+        return { harm: { unless, what, counted: 'acknowledged messages' }, reason: `${what} ${reason}` };
+    }
+    return null;
   }
 
   async #runStep(step: ScriptStep): Promise<PlanStepResult> {
@@ -180,6 +223,7 @@ export class PlanRunner {
       return result;
     };
     this.#emit({ kind: 'step started', number, title: `${stage}: ${actionText(action)}`, hand });
+    await this.#provoke(step);
     const refusal = await this.#refusal(step);
     if (refusal !== null) {
       this.#emit({ kind: 'stopped before harm', number, reason: refusal });
@@ -190,6 +234,8 @@ export class PlanRunner {
       if (action.verb === 'convert') verified = await this.#convert(step, seen);
       await this.#perform(step, action, step.after, seen);
       for (awaited of step.after) await this.#await(step, awaited, seen);
+      const left = number === this.script.length ? await this.#certainHarm(step, number + 1) : null;
+      if (left !== null) throw new ConditionFailure(left.reason);
     } catch (thrown) {
       if (thrown instanceof Inconclusive) throw thrown;
       const reason = errorText(thrown);
@@ -249,6 +295,9 @@ export class PlanRunner {
     const { site, load, deadlines } = this.#options;
     const report = (text: string) => this.#report(step, seen, text);
     if (action.verb === 'load') await load[action.of]();
+    if (action.verb === 'pause') await delay(action.of * 1000);
+    const files =
+      action.verb === 'mqadmin' ? site.brokers.map((broker) => [broker, broker.prepared.config] as const) : [];
     const context = {
       site,
       load,
@@ -262,13 +311,16 @@ export class PlanRunner {
       const text = await runAction(action, member, context);
       if (text !== '') report(text);
     }
+    for (const [broker, before] of files) this.#initial.recordLiveChange(broker, before);
     if (action.verb === 'check') report(await this.#waitFor(step, action.of, this.#atOnce));
     if (action.verb === 'wait') await this.#await(step, action.of, seen);
   }
 
   async #await(step: ScriptStep, condition: Condition, seen: string[]): Promise<void> {
     const extraMs = condition === 'offsets copied' ? offsetsCopyPeriodMs(step.members) : 0;
-    const deadlineMs = this.#options.deadlines.online + extraMs;
+    const isDoomed =
+      step.warnings?.some((warning) => this.#warnings.includes(warning)) && this.#rollbackTimes.length === 0;
+    const deadlineMs = this.#options.deadlines.online * (isDoomed ? shareAfterWarning : 1) + extraMs;
     this.#report(step, seen, await this.#waitFor(step, condition, { deadlineMs }));
   }
 
@@ -296,6 +348,8 @@ export class PlanRunner {
 
   /** The step's unmet precondition or the damage that it would cause. Null if the step is safe. */
   async #objection(step: ScriptStep): Promise<Objection | null> {
+    const certain = await this.#certainHarm(step, step.number);
+    if (certain !== null) return certain;
     for (const unless of step.before) {
       const reason = await this.#whyNot(step, unless);
       const what = `Step ${step.number} was run although its preconditions were not met.`;
@@ -338,6 +392,7 @@ export class PlanRunner {
       refusedOnPurpose: refusedOnPurpose(load.attempts, this.#times, this.masters),
       steps,
       harms: [...this.#harms],
+      gaps: writeGaps(load.attempts, this.#times),
       // The last step of a completed plan may have retired its group. After an incomplete run, a group may still be down.
       downtimes: downtimes(
         load.attempts,
@@ -362,6 +417,10 @@ type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K>
 /** For example, `stop`, `wait: aligned` or `set: enableControllerMode, controllerAddr`. */
 export function actionText({ verb, of }: PlanAction): string {
   if (of === null) return verb;
+  // The arguments of a command may be secret.
+  if (verb === 'run') return verb;
+  if (verb === 'mqadmin') return `${verb}: ${of[0]}`;
+  if (typeof of === 'number') return `${verb}: ${of}s`;
   if (typeof of === 'string') return `${verb}: ${of}`;
   return `${verb}: ${(Array.isArray(of) ? of : Object.keys(of)).join(', ')}`;
 }

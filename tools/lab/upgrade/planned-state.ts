@@ -1,109 +1,242 @@
-import type { Settings } from '../../base/input/settings-file.ts';
+import { lt } from 'semver';
+import { type Settings, isOn } from '../../base/input/settings-file.ts';
 import type { Target } from '../targets/target.ts';
-import type { PlanAction } from './action.ts';
-import { changedSettings, type KeyChange, keyChanges } from './instructions/key-changes.ts';
+import type { Condition } from './conditions/condition.ts';
 import type { UpgradePlan } from './plan-file.ts';
-import { isConfiguredMaster, roleModeOf, type Site, type SiteMember } from './site.ts';
-import { replicasNeeded, synchronousSettings, affordableSettings } from './synchronous-replication.ts';
+import type { Masters } from './script.ts';
+import { type Site, type SiteMember, hostsController, roleModeOf } from './site.ts';
+import { replicasNeeded, roleOf } from './synchronous-replication.ts';
 
-interface MemberState {
+interface Setup {
   readonly settings: Settings;
   readonly target: Target;
-  readonly runs: boolean;
-  /** A step has switched the member to the new release. */
-  readonly isSwitched: boolean;
 }
 
-/** Simulates how the steps of a plan change the configuration, release and run state of every member. */
+/** `settings` and `target` are those of the next start. */
+export interface MemberState extends Setup {
+  /** What the process runs with; null while it is stopped. */
+  readonly process: Setup | null;
+  /** A step has switched the member to the new release. */
+  readonly isSwitched: boolean;
+  readonly store: 'plain' | 'dledger' | 'empty';
+  readonly hasTopics: boolean;
+  readonly hasBackup: boolean;
+  /** The epochs of a broker, or the data of a controller, as releases up to 5.1.0 write them. */
+  readonly hasOldRecords: boolean;
+  /** A step has shown that the log has everything that the master's has. */
+  readonly isAligned: boolean;
+  /** The replica has caught up since its last start. */
+  readonly isInSync: boolean;
+  /** If the log may end before the first epoch of its group, the last step before which it could fall behind. */
+  readonly behindSince: number | null;
+  /** `forbid writes` has backed up the configuration. */
+  readonly hasConfBackup: boolean;
+}
+
+export interface GroupState {
+  /** The replica that is the master, or was the last one. */
+  readonly master: SiteMember;
+  /** The controllers know the group. Otherwise they elect the first broker that starts. */
+  readonly isRecorded: boolean;
+  /** The NameServers list no writable queue, whatever the brokers permit. */
+  readonly isUnrouted: boolean;
+  /** What steps have waited for since the group last accepted writes. */
+  readonly shown: readonly Condition[];
+  /** The last steps before which the master could append, consumers could fall behind, and the master ran. */
+  readonly lastAppend: number;
+  readonly lastBacklog: number;
+  readonly lastServed: number;
+}
+
+/** What a producer gets from a group. `unconfirmed` is the SLAVE_NOT_AVAILABLE of a 4.x master, which stores the message. */
+export type Sends = 'acknowledged' | 'unconfirmed' | 'refused';
+
+/** What is certain about every server and group at one point of a plan. The verbs change it; nothing runs. */
 export class PlannedState {
-  readonly #site: Site;
+  readonly site: Site;
+  hasProducers = true;
   readonly #initial: ReadonlyMap<SiteMember, MemberState>;
-  readonly #current: Map<SiteMember, MemberState>;
+  readonly #servers: Map<SiteMember, MemberState>;
+  readonly #groups = new Map<string, GroupState>();
 
-  constructor({ start }: UpgradePlan, site: Site) {
-    const initial = (member: SiteMember): MemberState => ({
-      settings: member.settings ?? member.prepared.config,
-      target: start[member.role] === 'from' && !member.joins ? site.from : site.to,
-      runs: !member.joins,
-      isSwitched: false,
-    });
-    this.#site = site;
+  constructor({ start }: UpgradePlan, site: Site, masters: Masters) {
+    const initial = (member: SiteMember): MemberState => {
+      const { joins, settings = member.prepared.config } = member;
+      const setup = { settings, target: start[member.role] === 'from' && !joins ? site.from : site.to };
+      const mode = roleModeOf(settings);
+      return {
+        ...setup,
+        process: joins ? null : setup,
+        isSwitched: false,
+        store: joins ? 'empty' : mode === 'dledger' ? 'dledger' : 'plain',
+        hasTopics: !joins,
+        hasBackup: false,
+        hasOldRecords: (mode === 'elected' || hostsController(member)) && writesOldRecords(setup.target),
+        isAligned: false,
+        isInSync: !joins,
+        behindSince: null,
+        hasConfBackup: false,
+      };
+    };
+    this.site = site;
     this.#initial = new Map(site.members.map((member) => [member, initial(member)]));
-    this.#current = new Map(this.#initial);
+    this.#servers = new Map(this.#initial);
+    for (const name of [...site.groups(false), ...site.groups(true)]) {
+      const master = masters.get(name) ?? site.replicas(name)[0]!;
+      const isRecorded = !master.joins && this.modeOf(master) === 'elected';
+      this.#groups.set(name, {
+        master,
+        isRecorded,
+        isUnrouted: false,
+        shown: [],
+        lastAppend: 0,
+        lastBacklog: 0,
+        lastServed: 0,
+      });
+    }
   }
 
-  /** Applies an action to a member, and returns the changes to its configuration. */
-  apply(action: PlanAction, member: SiteMember): KeyChange[] {
-    const { settings, target, runs, isSwitched } = this.#current.get(member)!;
-    const changes = keyChanges(action, settings);
-    this.#current.set(member, {
-      settings: changes.length === 0 ? settings : changedSettings(settings, changes),
-      target: action.verb === 'upgrade' ? this.#site[action.of] : target,
-      runs: action.verb === 'start' || (runs && action.verb !== 'stop'),
-      isSwitched: action.verb === 'upgrade' ? action.of === 'to' : isSwitched,
-    });
-    return changes;
+  of(member: SiteMember): MemberState {
+    return this.#servers.get(member)!;
   }
 
-  /** Whether a member's start files point to the new release at this point. */
-  isSwitched(member: SiteMember): boolean {
-    return this.#current.get(member)!.isSwitched;
+  initialOf(member: SiteMember): MemberState {
+    return this.#initial.get(member)!;
+  }
+
+  group(name: string): GroupState {
+    return this.#groups.get(name)!;
+  }
+
+  change(member: SiteMember, changes: Partial<MemberState>): void {
+    this.#servers.set(member, { ...this.of(member), ...changes });
+  }
+
+  changeGroup(name: string, changes: Partial<GroupState>): void {
+    this.#groups.set(name, { ...this.group(name), ...changes });
+  }
+
+  /** Changes settings of the process, if one runs. */
+  changeLive(member: SiteMember, settings: Settings): void {
+    const { process } = this.of(member);
+    if (process !== null)
+      this.change(member, { process: { ...process, settings: { ...process.settings, ...settings } } });
+  }
+
+  /** Lets any amount of time pass before a step, so that what traffic can undo is no longer certain. */
+  passTime(name: string, step: number): void {
+    if (this.isOpen(name)) this.changeGroup(name, { shown: [], lastBacklog: step });
+    if (!this.hasMaster(name)) return;
+    this.changeGroup(name, { lastServed: step });
+    const { master, shown } = this.group(name);
+    const isDue = shown.includes('drained') && !shown.includes('nothing pending');
+    if (isDue) this.changeGroup(name, { lastBacklog: step });
+    if (this.isFrozen(master) || shown.includes('not written') || shown.includes('nothing pending')) return;
+    this.changeGroup(name, { lastAppend: step });
+
+    for (const replica of this.site.replicas(name)) this.change(replica, { isAligned: false });
+  }
+
+  /** Records that a condition has been seen to hold. */
+  learn(condition: Condition, members: readonly SiteMember[], groups: readonly string[]): void {
+    if (condition === 'in the SyncStateSet') for (const member of members) this.change(member, { isInSync: true });
+    for (const name of groups) {
+      const compared =
+        condition === 'aligned' ? this.site.replicas(name) : condition === 'caught up' ? this.running(name) : [];
+      for (const replica of compared) this.change(replica, { isAligned: true, isInSync: true });
+      if (!this.isOpen(name)) this.changeGroup(name, { shown: [...this.group(name).shown, condition] });
+    }
+  }
+
+  runs(member: SiteMember): boolean {
+    return this.of(member).process !== null;
+  }
+
+  running(group: string): SiteMember[] {
+    return this.site.replicas(group).filter((replica) => this.runs(replica));
+  }
+
+  /** The mode of the process, or else of the next start. */
+  modeOf(member: SiteMember): ReturnType<typeof roleModeOf> {
+    return roleModeOf(this.#setupOf(member).settings);
   }
 
   /** The release series that a member is set up to run at this point. */
   seriesOf(member: SiteMember): '4.x' | '5.x' {
-    return this.#current.get(member)!.target.release === 'old' ? '4.x' : '5.x';
+    return this.of(member).target.release === 'old' ? '4.x' : '5.x';
   }
 
-  /**
-   * The settings that a broker lacks for its group to stay synchronous on the new release. Existing values are kept.
-   */
-  missingForSynchronous(member: SiteMember): Settings {
-    if (member.group === null) return {};
-    const site = this.#site;
-    const old = site.replicas(member.replaces ?? member.group).map((replica) => this.#initial.get(replica)!);
-    const now = site.replicas(member.group).map((replica) => this.#current.get(replica)!);
-    const wanted = synchronousSettings(
-      { replicas: old.map(({ settings }) => settings), target: old[0]!.target },
-      { replicas: now.map(({ settings }) => settings), target: site.to },
+  isController(member: SiteMember): boolean {
+    return member.role === 'controller' || isOn(this.#setupOf(member).settings.enableControllerInNamesrv);
+  }
+
+  /** Whether a majority of the controllers runs. New controllers count once the others know them. */
+  get canElect(): boolean {
+    const all = this.site.withControllerAddress;
+    const running = all.filter((member) => this.runs(member) && this.isController(member));
+    const peers = running.map((member) => String(this.#setupOf(member).settings.controllerDLegerPeers ?? '{peers}'));
+    const size = new Set(all.map(({ controllerAddress }) => controllerAddress)).size;
+    return peers.some(
+      (list) => running.length > (list === '{peers}' ? size : list.split(';').filter(Boolean).length) / 2,
     );
-    const { settings } = this.#current.get(member)!;
-    return Object.fromEntries(Object.entries(wanted).filter(([key]) => settings[key] === undefined));
   }
 
-  /** The settings that a `configure` step changes on a broker. */
-  missingOf({ recommended, chosen }: Extract<PlanAction, { verb: 'configure' }>['of'], member: SiteMember): Settings {
-    const settingsOf = (replica: SiteMember) => this.#current.get(replica)!.settings;
-    const own = settingsOf(member);
-    const affordable = affordableSettings(recommended, this.#site.replicas(member.group!).map(settingsOf));
-    return Object.fromEntries([
-      ...Object.entries(affordable).filter(([key]) => own[key] === undefined),
-      ...Object.entries(chosen).filter(([key, value]) => String(own[key]) !== String(value)),
-    ]);
+  hasMaster(group: string): boolean {
+    const { master } = this.group(group);
+    const lacksMajority =
+      this.modeOf(master) === 'dledger' && this.running(group).length <= this.site.replicas(group).length / 2;
+    return this.runs(master) && !lacksMajority;
+  }
+
+  isReadOnly(member: SiteMember): boolean {
+    return !permitsWrites(this.#setupOf(member).settings);
+  }
+
+  isFrozen(master: SiteMember): boolean {
+    return this.runs(master) && this.modeOf(master) === 'fixed' && roleOf(this.#setupOf(master).settings) === 'SLAVE';
+  }
+
+  /** Whether producers reach a master that permits writes. It may still lack replicas. */
+  isOpen(group: string): boolean {
+    const { master, isUnrouted } = this.group(group);
+    return (
+      this.hasProducers && this.hasMaster(group) && !isUnrouted && !this.isReadOnly(master) && !this.isFrozen(master)
+    );
+  }
+
+  /** What producers get once any election is over. */
+  sendsTo(group: string): Sends {
+    if (!this.isOpen(group)) return 'refused';
+    if (!this.lacksReplicas(group)) return 'acknowledged';
+    return this.#setupOf(this.group(group).master).target.release === 'old' ? 'unconfirmed' : 'refused';
   }
 
   /** Whether a group has a running master that cannot acknowledge messages until more of its replicas run. */
   lacksReplicas(group: string): boolean {
-    const replicas = this.#site.replicas(group).map((replica) => this.#current.get(replica)!);
-    const running = replicas.filter(({ runs }) => runs);
-    return running.some(
-      ({ settings, target }) =>
-        roleModeOf(settings) !== 'dledger' && replicasNeeded(settings, target, replicas.length) > running.length,
-    );
+    const [{ length: size }, running] = [this.site.replicas(group), this.running(group)];
+    return running
+      .map((replica) => this.#setupOf(replica))
+      .some(
+        ({ settings, target }) =>
+          roleModeOf(settings) !== 'dledger' && replicasNeeded(settings, target, size) > running.length,
+      );
   }
 
-  /**
-   * Whether a group stores new messages at this point, once any election is over. A 4.x master stores them even while
-   * its slave is down.
-   */
-  acceptsWrites(group: string): boolean {
-    const replicas = this.#site.replicas(group).map((replica) => this.#current.get(replica)!);
-    const running = replicas.filter(({ runs }) => runs);
-    const masters = running.filter(({ settings }) => roleModeOf(settings) !== 'fixed' || isConfiguredMaster(settings));
-    const accepts = ({ settings, target }: MemberState) =>
-      String(settings.brokerPermission).trim() !== '4' &&
-      ((target.release === 'old' && roleModeOf(settings) === 'fixed') ||
-        replicasNeeded(settings, target, replicas.length) <= running.length);
-    return masters.length > 0 && masters.every(accepts);
+  isAligned(member: SiteMember): boolean {
+    return this.of(member).isAligned || this.group(member.group!).master === member;
+  }
+
+  /** Whether consumers are known to have every message of the group, including those that were not due yet. */
+  isDrained(group: string): boolean {
+    const { shown } = this.group(group);
+    return shown.includes('nothing pending') && shown.lastIndexOf('drained') > shown.indexOf('nothing pending');
+  }
+
+  #setupOf(member: SiteMember): Setup {
+    return this.of(member).process ?? this.of(member);
   }
 }
+
+export const writesOldRecords = ({ rocketmq }: Target) => rocketmq !== null && lt(rocketmq, '5.1.1');
+
+export const permitsWrites = ({ brokerPermission = 6 }: Settings) => (Number(brokerPermission) & 2) !== 0;

@@ -9,6 +9,8 @@ import { keepAllMessagesSettings } from '../settings/keep-all-messages.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { PlanAction } from './action.ts';
+import { brokersUpdatedBy, localCallOf, runAdminCall } from './commands/admin-call.ts';
+import { localSettings } from './commands/local-values.ts';
 import { copyRules, copyUsers } from './copy-users.ts';
 import type { Load } from './load/load.ts';
 import { isRunning, processOf, type Site, type SiteMember } from './site.ts';
@@ -25,7 +27,7 @@ import {
 import { unconvertStore } from './stores/store-conversion.ts';
 import { roleOf } from './synchronous-replication.ts';
 import type { Masters } from './script.ts';
-import { fillSettings, placeholderValuesOf } from './instructions/placeholders.ts';
+import { placeholderValuesOf } from './instructions/placeholders.ts';
 import { electBroker, forgetGroup } from './group-record.ts';
 import { setAsideSuffix, setLeftoversAside } from './stores/leftovers.ts';
 
@@ -43,7 +45,7 @@ export interface ActionContext {
 const permission = { forbid: 4, allow: 6 } as const;
 
 /**
- * Applies an action to one member and returns a description of what was done. The runner itself handles `wait`, `check`
+ * Applies an action to one member and returns a description of what was done. The runner itself handles `wait`, `check`, `pause`
  * and `convert`.
  */
 export async function runAction(action: PlanAction, member: SiteMember, context: ActionContext): Promise<string> {
@@ -63,7 +65,7 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       site.accountFiles.switchRelease(member, site[action.of]);
       return `${name} will run ${site[action.of].name} from its next start`;
     case 'set': {
-      const keys = fillSettings(action.of, placeholderValuesOf(site, member, context.masters));
+      const keys = localSettings(action.of, site, placeholderValuesOf(site, member, context.masters));
       // The audit needs every message, so the lab's own settings for deleting them stay.
       const applied = without(keys, Object.keys(keepAllMessagesSettings));
       prepared.reconfigure({ config: { ...prepared.config, ...applied } });
@@ -88,6 +90,8 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       return await permit(member, permission.allow, context);
     case 'suspend writes':
       return await changeLive(member, 'brokerPermission', String(permission.forbid), context);
+    case 'mqadmin':
+      return await administer(action.of, member, context);
     case 'elect':
       await electBroker(site, member);
       return `${name} was elected`;
@@ -152,6 +156,19 @@ async function permit(member: SiteMember, brokerPermission: number, { site }: Ac
     await site.operator.updateConfig('broker', address, 'brokerPermission', String(brokerPermission));
   prepared.reconfigure({ config: { ...prepared.config, brokerPermission } });
   return `${name}: brokerPermission=${brokerPermission}`;
+}
+
+async function administer(
+  args: readonly string[],
+  member: SiteMember,
+  { site, masters }: ActionContext,
+): Promise<string> {
+  const call = localCallOf(args, site, placeholderValuesOf(site, member, masters));
+  await runAdminCall(call, site);
+  // A broker saves the change in its file, which the lab writes again at the next edit.
+  for (const { prepared } of brokersUpdatedBy(call, site, (broker) => masters.get(broker.group!) === broker))
+    prepared.reconfigure({ config: { ...prepared.config, [call.options.get('k')!]: call.options.get('v')! } });
+  return `mqadmin ${call.command.name} succeeded`;
 }
 
 /** Changes a setting of the running process only. */

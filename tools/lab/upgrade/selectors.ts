@@ -1,3 +1,5 @@
+import type { Role } from '../settings/role.ts';
+
 /**
  * What a stage iterates over. A NameServer with an embedded controller counts as a controller, not as a plain
  * NameServer.
@@ -38,3 +40,19 @@ export const stepSelectors = [
   'joining brokers',
 ] as const;
 export type StepSelector = (typeof stepSelectors)[number];
+
+/** Other words that a plan may use for a selector. */
+export const selectorSynonyms = {
+  slave: 'slaves',
+  masters: 'master',
+  brokers: 'replicas',
+  nameservers: 'NameServers',
+} as const satisfies Record<string, StepSelector>;
+
+export function rolesOn(selector: StepSelector | StageSelector): Role[] {
+  if (selector === 'everything') return ['namesrv', 'controller', 'broker'];
+  if (selector.endsWith('NameServer') || selector === 'NameServers') return ['namesrv'];
+  return [selector.includes('controller') ? 'controller' : 'broker'];
+}
+
+export const isForOneServer = (selector: StageSelector) => selector !== 'once' && !selector.endsWith('group');

@@ -11,14 +11,13 @@ import { logCopyCommands } from './log-copy.ts';
 import { type KeyChange, shownChanges } from './key-changes.ts';
 import { fillPlaceholders } from './placeholders.ts';
 import type { InstructionContext } from './instruction-context.ts';
-import { fillCommandLine, parseLegacyTemplate } from './legacy-sentences.ts';
+import { fillCommandLine } from './legacy-sentences.ts';
 import { shellQuoted, switchlabArguments } from '../../../base/text/own-command.ts';
 import { reversedChanges } from './reversed-changes.ts';
 import { confCopy, liveUpdate, permissionEdit, permissionUpdate } from './write-permission.ts';
-import type { InstructionTemplate, TemplatePart, OperationName } from './instruction-schema.ts';
+import type { TemplatePart, OperationName } from './instruction-schema.ts';
 
-export function instructionOf(written: InstructionTemplate, context: InstructionContext): Instruction {
-  const parts = typeof written === 'string' ? parseLegacyTemplate(written, context.verb) : written;
+export function instructionOf(parts: readonly TemplatePart[], context: InstructionContext): Instruction {
   const { host, withholdGuesses } = context.operations;
   const own = parts.flatMap((part) => partsOf(part, context));
   return { host, parts: withholdGuesses?.(own) ?? own };

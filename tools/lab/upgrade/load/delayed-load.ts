@@ -66,6 +66,10 @@ export class DelayedLoad implements AsyncDisposable {
     return this.#consumer.completed;
   }
 
+  holdConsumer(): void {
+    this.#consumer.isHeld = true;
+  }
+
   on(): void {
     if (this.#running !== null) return;
     this.#consumer.fails = true;
@@ -94,6 +98,7 @@ export class DelayedLoad implements AsyncDisposable {
     group: GroupEvidence,
   ): Promise<DelayedCheck> {
     const [{ received, retries }, { receipts }] = [this.#consumer, this];
+    this.#consumer.isHeld = false;
     const longestMs = Math.max(...levelsMs, 1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10));
     const consumed = () => Promise.resolve([...received.values()]);
     const arrival = (kind: DeliveryKind, sent: PresenceInput['sent'], look: typeof read) =>

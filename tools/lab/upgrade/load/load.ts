@@ -31,6 +31,8 @@ export interface Load {
    * delivered.
    */
   giveUp(group: string): void;
+  /** Stops one of the consumers, so that it falls behind. */
+  holdConsumer?(): void;
 }
 
 /** A group's longest time without an acknowledgement, in ms, and when it began. */

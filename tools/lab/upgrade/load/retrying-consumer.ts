@@ -1,6 +1,6 @@
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
-import { ignoreUnlessLabBug } from '../../../base/errors.ts';
+import { ignoreUnlessLabBug, NotYet } from '../../../base/errors.ts';
 import { keyOf } from '../../judge/history/contents.ts';
 import type { BackgroundLoop } from '../../traffic/loops.ts';
 import type { Site } from '../site.ts';
@@ -22,6 +22,8 @@ export class RetryingConsumer implements AsyncDisposable {
   readonly retries: { readonly key: string; readonly address: string; readonly acceptedMs: number }[] = [];
   /** Whether the consumer fails on any more messages. */
   fails = false;
+  /** Whether it leaves new messages unread. */
+  isHeld = false;
   readonly #operator: Operator;
   readonly #delayLevel: number;
   readonly #loop: BackgroundLoop;
@@ -47,6 +49,7 @@ export class RetryingConsumer implements AsyncDisposable {
   }
 
   async #consume(message: StoredMessage, { brokerName: group, address }: ServingBroker): Promise<void> {
+    if (this.isHeld) throw new NotYet('the consumer is held');
     const isRetry = message.topic !== delayedTopic;
     const key = isRetry ? retryKeyOf(message) : keyOf(message);
     if (this.received.has(key)) return;

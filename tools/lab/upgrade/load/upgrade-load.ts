@@ -126,6 +126,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     ]);
   }
 
+  holdConsumer(): void {
+    if (this.#delayed instanceof DelayedLoad) this.#delayed.holdConsumer();
+  }
+
   giveUp(group: string): void {
     if (!this.#givenUp.has(group)) this.#givenUp.set(group, Date.now());
   }

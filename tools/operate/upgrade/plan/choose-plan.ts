@@ -1,8 +1,24 @@
 import { nearest } from '../../../base/input/schema-errors.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
-import { planNames, readPlan, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { type PlanFit, planFitOf, closestPlanFit, pluralRoleNames, planScopeOf, type Upgrade } from './fit.ts';
+import type { GivenCluster } from '../../../lab/upgrade/format/implied-start.ts';
+import {
+  planNames,
+  readPlan,
+  type UpgradePlan,
+  demonstratesHarm,
+  readPlanFor,
+} from '../../../lab/upgrade/plan-file.ts';
+import { roleModeOf } from '../../../lab/upgrade/site.ts';
+import {
+  type PlanFit,
+  planFitOf,
+  closestPlanFit,
+  pluralRoleNames,
+  planScopeOf,
+  type Upgrade,
+  settingsOf,
+} from './fit.ts';
 import { goalText, otherPlansText } from './goal-text.ts';
 import { alternativesAdvice } from './alternatives.ts';
 
@@ -24,7 +40,7 @@ let harmless: readonly UpgradePlan[] | null = null;
 function harmlessPlans(): readonly UpgradePlan[] {
   harmless ??= planNames()
     .map(readPlan)
-    .filter((plan) => !doesHarm(plan))
+    .filter((plan) => !demonstratesHarm(plan))
     .sort((a, b) => a.rank - b.rank);
   return harmless;
 }
@@ -36,7 +52,7 @@ function harmlessPlans(): readonly UpgradePlan[] {
 export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: Upgrade): ChosenPlan {
   if (name !== undefined) {
     if (goal !== undefined) throw new SetupError('--plan and --goal cannot be used together.');
-    const { plan, reason } = planFitOf(readPlan(name), upgrade);
+    const { plan, reason } = planFitOf(readPlanFor(name, givenClusterOf(upgrade)), upgrade);
     if (reason !== null)
       throw new SetupError(
         [`The plan "${name}" does not fit: ${reason}`, ...alternativesAdvice(upgrade, planFor)].join('\n'),
@@ -159,6 +175,11 @@ function reasonsText(fits: readonly PlanFit[]): string {
     .join('\n');
 }
 
-function doesHarm({ stages }: UpgradePlan): boolean {
-  return stages.some(({ steps }) => steps.some(({ harm }) => harm !== undefined));
+function givenClusterOf({ servers }: Upgrade): GivenCluster {
+  const broker = servers.find(({ role, joins }) => role === 'broker' && !joins);
+  const controllers = servers.filter(({ controllerAddress }) => controllerAddress !== null);
+  return {
+    roles: roleModeOf(broker === undefined ? {} : settingsOf(broker.file)),
+    controllers: controllers.length === 0 ? 'none' : controllers.every(({ joins }) => joins) ? 'new' : 'given',
+  };
 }

@@ -1,6 +1,7 @@
 import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { StageSelector, StepSelector } from '../../../lab/upgrade/selectors.ts';
+import { templateOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import type { PlatformContext } from '../platforms/platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 
@@ -43,8 +44,10 @@ export function restartPatternOf(
   const has = (steps: readonly PlanStep[], ...verbs: PlanVerb[]) => steps.some((step) => verbs.includes(step.do.verb));
   const steps = [...oneByOne, ...together];
   const commands = steps
-    .flatMap(({ hand, rollback }) => [hand, rollback?.hand ?? []].flat())
-    .flatMap((part) => (typeof part === 'string' || 'use' in part ? [] : 'run' in part ? part.run : part.read));
+    .flatMap((step) => [templateOf(step, role), step.rollback?.hand ?? []].flat())
+    .flatMap((part) =>
+      typeof part === 'string' || 'use' in part || 'shell' in part ? [] : 'run' in part ? part.run : part.read,
+    );
   return {
     isUpgraded: has(steps, 'upgrade'),
     commandValues: new Set(commands.join(' ').match(/(?<=\{(?:master\.)?)\w+(?=\})/g)),

@@ -30,16 +30,8 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
   const withStep = (stage: PlanStage): PlanStage => {
     const at = placeIn(stage);
     if (at === -1) return stage;
-    const { on, requirement } = stage.steps[at]!;
-    const step: PlanStep = {
-      do: { verb: 'configure', of: { recommended, chosen } },
-      on,
-      requirement,
-      before: [],
-      after: [],
-      hand: [{ use: 'change' }],
-      rollback: { do: { verb: 'restore', of: keys }, after: [], hand: [{ use: 'undo' }] },
-    };
+    const { on, place } = stage.steps[at]!;
+    const step: PlanStep = { do: { verb: 'configure', of: { recommended, chosen } }, on, place };
     return { ...stage, steps: stage.steps.toSpliced(at, 0, step) };
   };
   return { ...plan, stages: plan.stages.map(withStep) };

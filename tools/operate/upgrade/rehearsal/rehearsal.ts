@@ -230,6 +230,7 @@ export class Rehearsal implements AsyncDisposable {
       deadlines,
       onEvent: (event) => onEvent(eventIn(withUserPaths, event)),
       showTheLoss,
+      provokes: true,
       mayGoOn: async (step) => {
         const goesOn = (await mayGoOn?.(step)) ?? true;
         signal.throwIfAborted();

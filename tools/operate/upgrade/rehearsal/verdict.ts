@@ -1,6 +1,7 @@
 import { t, translatedCount } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
+import { noticedMs } from '../../../lab/upgrade/load/write-gaps.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import { choiceNotes } from '../../../lab/traffic/workload/choose-parts.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
@@ -19,9 +20,6 @@ export interface RehearsalVerdict {
   /** 0 if every step succeeded, writes resumed and nothing was lost; otherwise 1, even if the loss was deliberate. 2 without evidence. */
   readonly exitCode: 0 | 1 | 2;
 }
-
-/** Shorter write outages are reported only if they were planned, because a normal response can take this long on a busy machine. */
-const noticedMs = 500;
 
 export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const { script, run, messageCheck, ownLogs, pending, failover, wayBack } = result;

@@ -9,7 +9,7 @@ import { mergedChanges } from '../../../lab/upgrade/instructions/key-changes.ts'
 import { isEditVerb } from '../../../lab/upgrade/instructions/prepared-files.ts';
 import { commandLine, mqadminPrefixLength } from './instruction-text.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
-import { runsOf } from './runs.ts';
+import { runsOf } from '../../../base/runs.ts';
 
 /** One step, or consecutive steps that only change the files of the same servers. Steps keep their numbers for `follow`. */
 export interface RunbookEntry extends RunbookStep {

@@ -20,6 +20,8 @@ const seconds: Readonly<Partial<Record<PlanVerb, readonly [least: number, most: 
   freeze: [35, 60],
   wait: [5, 30],
   check: [5, 15],
+  mqadmin: [5, 15],
+  run: [5, 15],
   keep: [30, 300],
   copy: [30, 300],
   clear: [15, 60],
@@ -53,7 +55,8 @@ export function manualOutageSeconds(
         parts.some((part) => isFileChange(part) && part.prepared === 'install'),
       );
       const [low, high] = isPrepared && hand.length > 0 ? installSeconds : (seconds[action.verb] ?? [0, 0]);
-      const still = action.verb === 'wait' && action.of === 'not written' ? stillSeconds : 0;
+      const still =
+        action.verb === 'wait' && action.of === 'not written' ? stillSeconds : action.verb === 'pause' ? action.of : 0;
       return [least + still + low * members.length, most + still + high * members.length];
     },
     [0, 0],

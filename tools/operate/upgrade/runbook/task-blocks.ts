@@ -16,7 +16,7 @@ import {
   mqadminPrefixLength,
   outputHints,
 } from './instruction-text.ts';
-import { runsOf } from './runs.ts';
+import { runsOf } from '../../../base/runs.ts';
 
 interface Sentence {
   readonly text: string;

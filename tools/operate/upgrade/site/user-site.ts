@@ -156,6 +156,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
         name,
         host: server.machine ?? host,
         address,
+        ...(server.controllerAddress !== null && { controllerAddress: server.controllerAddress }),
         conf: within === null ? (pathOnHost ?? conf) : `${within} in ${conf}`,
         ...storePaths(storeOf(server, platform, begins) ?? '', settingsOf(server.file)),
         home: '$ROCKETMQ_HOME',

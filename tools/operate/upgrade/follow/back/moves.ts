@@ -2,7 +2,7 @@ import { t } from '../../../../base/text/language.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import type { Instruction } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { inTaskOrder } from '../../../../lab/upgrade/rollback-task.ts';
-import { runsOf } from '../../runbook/runs.ts';
+import { runsOf } from '../../../../base/runs.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
 import { isEdit, type StoredStep } from '../expected-state.ts';
 import { mergedInstructions } from '../instruction.ts';

@@ -1,0 +1,88 @@
+// The `mqadmin` verb uses Switchlab's own mqadmin, inside this process. It sends the requests of Apache's, and unlike a
+// JVM it can be kept from connecting to any address outside the copy.
+
+import type { AdminCommand } from '../../../../reference-impl/admin/command.ts';
+import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
+import { type OptionValues, commonOptions, parseOptions } from '../../../../reference-impl/admin/options.ts';
+import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { createOperator } from '../../../../reference-impl/client/operator.ts';
+import { ConditionFailure, SetupError } from '../../../base/errors.ts';
+import { type PlaceholderValues, fillPlaceholders } from '../instructions/placeholders.ts';
+import type { Site, SiteMember } from '../site.ts';
+import { localAddresses, localSetting } from './local-values.ts';
+
+export interface AdminCall {
+  readonly command: AdminCommand;
+  readonly options: OptionValues;
+}
+
+export const needsShell = (words: readonly string[]) => words.some((word) => /^(\d?[<>]|[|&;#])|;$|[$`]/.test(word));
+
+/** Returns null for a subcommand or an option that only Apache's mqadmin has. Throws if the arguments are invalid. */
+export function adminCallOf([name = '', ...args]: readonly string[]): AdminCall | null {
+  if (needsShell(args))
+    throw new Error(
+      'it runs without a shell, so it has no variables, pipes or redirections. Use a placeholder such as {namesrvs}, or the verb "run".',
+    );
+  const command = adminCommands.find((one) => one.name.toLowerCase() === name.toLowerCase());
+  if (command === undefined) return null;
+  const options = parseOptions([...command.options(command.releases.at(-1)!), ...commonOptions], args);
+  if (command.anyOf?.every((short) => !options.has(short)))
+    throw new Error(`it needs -${command.anyOf.join(' or -')}.`);
+  return command.notBuilt?.some((short) => options.has(short)) ? null : { command, options };
+}
+
+export const isQuery = (subcommand: string) =>
+  /^(get|list|query)|(status|stats|list|route|progress|connection)$/i.test(subcommand);
+
+/** The call with the addresses of the copy. Throws `SetupError` if it names a server that the copy lacks. */
+export function localCallOf(args: readonly string[], site: Site, values: PlaceholderValues): AdminCall {
+  const { command, options } = adminCallOf(args)!;
+  const specs = [...command.options(command.releases.at(-1)!), ...commonOptions];
+  const local = ([short, written]: [string, string]): [string, string] => {
+    const [{ long }, value] = [specs.find((spec) => spec.short === short)!, fillPlaceholders(written, values)];
+    if (long === 'brokerName' && site.replicas(value).length === 0)
+      throw new SetupError(
+        `The cluster has no group "${value}". Use {group}, or one of ${site.groups(false).join(', ')}.`,
+      );
+    if (long === 'value') return [short, localSetting(options.get('k')?.trim() ?? '', written, site, values)];
+    return [
+      short,
+      /^(namesrv|broker|controller)Addr|^(from|to)Broker/.test(long) ? localAddresses(value, site) : value,
+    ];
+  };
+  return { command, options: new Map([...options].map(local)) };
+}
+
+/** The brokers whose setting a call changes. */
+export function brokersUpdatedBy(
+  { command, options }: AdminCall,
+  site: Site,
+  isMaster: (broker: SiteMember) => boolean,
+): SiteMember[] {
+  if (command.name !== 'updateBrokerConfig') return [];
+  return site.brokers.filter((one) =>
+    options.has('b') ? one.address === options.get('b') : options.has('a') || isMaster(one),
+  );
+}
+
+/** Throws if the command reports an error. Its output is dropped, because it can contain passwords. */
+export async function runAdminCall({ command, options }: AdminCall, site: Site): Promise<void> {
+  const release = command.releases.at(-1)!;
+  const client = site.client(release);
+  const namesrvAddrs = options.get('n')?.split(';') ?? client.namesrvAddrs;
+  // An address can also come from a response or a message id, so every connection is checked.
+  const addressBook = { dial: (address: string) => site.addressBook.dial(localAddresses(address, site)) };
+  await using operator = createOperator({ ...client, namesrvAddrs, addressBook });
+  const errors: unknown[] = [];
+  await command.run({
+    operator,
+    release,
+    namesrvAddrs,
+    options,
+    nowMs: Date.now(),
+    print: () => undefined,
+    warn: (thrown) => errors.push(thrown),
+  });
+  if (errors.length > 0) throw new ConditionFailure(`mqadmin ${command.name}: ${errorText(errors[0])}`);
+}

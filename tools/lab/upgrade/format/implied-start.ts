@@ -1,0 +1,55 @@
+// A plan without `start` is for whatever cluster it is given.
+
+import type { PlanStage } from '../plan-file.ts';
+import type { PlanStart } from './plan-schema.ts';
+
+/** What the user's files say about the cluster. */
+export interface GivenCluster {
+  readonly roles: PlanStart['roles'];
+  /** `new`: the user has named them as servers to add. */
+  readonly controllers: 'none' | 'given' | 'new';
+}
+
+/** @param cluster absent in a scenario, whose cluster is built to suit the steps */
+export function withImpliedStart(
+  stages: readonly PlanStage[],
+  cluster?: GivenCluster,
+): { start: PlanStart; stages: readonly PlanStage[] } {
+  const steps = stages.flatMap((stage) =>
+    stage.steps.map(({ on, do: action }) => ({ action, on: on === 'it' ? stage.for : on })),
+  );
+  const changes = (key: string) =>
+    steps.some(({ action: { verb, of } }) => (verb === 'set' && key in of) || (verb === 'unset' && of.includes(key)));
+  const first = steps.find(({ on, action }) => on.includes('controller') && /^(start|stop)$/.test(action.verb));
+  const [startsControllers, entersMode] = [first?.action.verb === 'start', changes('enableControllerMode')];
+  const ownRoles = first === undefined || startsControllers || entersMode ? 'fixed' : 'elected';
+  const roles = cluster?.roles ?? (changes('enableDLegerCommitLog') ? 'dledger' : ownRoles);
+  const joins = roles !== 'elected' && (startsControllers || cluster?.controllers === 'new');
+  const run = !joins && (roles === 'elected' || entersMode || first !== undefined || cluster?.controllers === 'given');
+  const brokersJoin = steps.some(({ on }) => /joining (broker|group)/.test(on));
+  const start: PlanStart = {
+    namesrv: 'from',
+    controller: joins ? 'joins' : !run ? 'none' : roles === 'elected' ? 'from' : 'to',
+    broker: 'from',
+    roles,
+    controllers: run ? 'anywhere' : 'none',
+    groupsJoin: brokersJoin && roles !== 'elected',
+    replicasJoin: brokersJoin && roles === 'elected',
+    defaultControllerFolder: false,
+    controllersJoin: run && steps.some(({ on }) => on.includes('joining controller')),
+    controllersMove: steps.some(({ on }) => on.startsWith('its ')),
+    namesrvsLeast: 1,
+    replicasLeast: 1,
+    accounts: false,
+  };
+  return { start, stages: joins ? stages.map(withJoiningControllers) : stages };
+}
+
+/** In a cluster without controllers, "controllers" can only mean the new ones. */
+function withJoiningControllers(stage: PlanStage): PlanStage {
+  return {
+    ...stage,
+    for: stage.for.startsWith('each controller') ? 'each joining controller' : stage.for,
+    steps: stage.steps.map((step) => (step.on === 'controllers' ? { ...step, on: 'joining controllers' } : step)),
+  };
+}

@@ -1,0 +1,147 @@
+// A plan file as it is written. The descriptions appear in editors, through the JSON schema.
+
+import { z } from 'zod';
+import { mustBeMessage, notValidMessage } from '../../../base/input/schema-errors.ts';
+import { requirement, versionRange } from '../../../base/input/settings-file.ts';
+import { type PlanVerb, planActionSchema, verbArguments } from '../action.ts';
+import { conditionSchema } from '../conditions/condition.ts';
+import { instructionTemplateSchema } from '../instructions/instruction-schema.ts';
+import { type StepSelector, selectorSynonyms, stageSelectors, stepSelectors } from '../selectors.ts';
+import { verbs } from '../verbs/verbs.ts';
+
+const text = z.string().trim().min(1);
+const conditions = z.array(conditionSchema).optional();
+const synonyms: Readonly<Record<string, StepSelector>> = selectorSynonyms;
+const selectorNames = [...stepSelectors, ...Object.keys(synonyms)];
+export const selectorOf = (name: string) => synonyms[name] ?? (name as StepSelector);
+const selector = z.enum(selectorNames);
+
+export const takesServers = (verb: PlanVerb) => verbArguments[verb] instanceof z.ZodNull;
+const planVerbs = Object.keys(verbArguments) as PlanVerb[];
+
+function valueOf(verb: PlanVerb): z.ZodType {
+  if (verb === 'upgrade') return z.enum([...selectorNames, 'to', 'from']);
+  return takesServers(verb) ? selector : verbArguments[verb];
+}
+
+const verbKeys = {
+  ...(Object.fromEntries(
+    planVerbs.map((verb) => [verb, valueOf(verb).optional().describe(verbs[verb].about)]),
+  ) as Record<PlanVerb, z.ZodOptional<z.ZodType>>),
+  do: planActionSchema
+    .optional()
+    .describe('The verb in the long form. With `hand`, the step gets nothing from its verb.'),
+  after: conditions.describe("The conditions to wait for afterwards, instead of the verb's own."),
+  hand: instructionTemplateSchema.optional().describe("The instruction for the operator, instead of the verb's own."),
+};
+
+const harm = z.strictObject({
+  unless: conditionSchema.describe('The run stops before the step unless this holds, or --show-the-loss is given.'),
+  what: text,
+  counted: z.enum(['acknowledged messages', 'nothing']).describe('How a report measures the damage.'),
+});
+export type PlanHarm = z.infer<typeof harm>;
+
+/** One of some words, as the alternative to a mapping. The first schema keeps a mapping's errors from naming the words. */
+const word = <W extends string>(words: readonly W[]) =>
+  z
+    .string()
+    .meta({ enum: [...words] })
+    .pipe(z.enum(words));
+
+const undo = z.strictObject(verbKeys);
+const stepKeys = z.strictObject({
+  ...verbKeys,
+  restart: selector.optional().describe('Short for `stop` and `start`.'),
+  on: selector.optional().describe('The servers of the step.'),
+  note: instructionTemplateSchema.optional().describe("Text that follows the verb's instruction in the runbook."),
+  before: conditions.describe("The preconditions, instead of the verb's own."),
+  rollback: z
+    .union([word(['none']), undo])
+    .optional()
+    .describe("What undoes the step, instead of the verb's own undo."),
+  noReturn: text.optional().describe('Why no rollback is possible from this step on.'),
+  harm: harm.optional().describe('The damage that this step is meant to demonstrate.'),
+  onlyTo: versionRange.optional().describe('The step applies only to upgrades to these releases.'),
+  onlyOn: z.enum(['4.x', '5.x']).optional().describe('The step applies only to servers of this series.'),
+  onlyWith: z.array(text).min(1).optional().describe('The step applies only to servers that enable one of these keys.'),
+  requirement: requirement.optional().describe('The statement that the step rests on.'),
+});
+const bareVerb = word([...planVerbs.filter(takesServers), 'upgrade', 'restart']);
+const notAStep = { error: mustBeMessage('a step, such as "stop: slaves"') };
+const steps = z.array(z.union([bareVerb, stepKeys], notAStep)).min(1);
+const stage = z.strictObject({
+  title: text.optional(),
+  for: z.enum(stageSelectors).describe('The steps run once for each of these, one after the other.'),
+  steps,
+});
+const entryKeys = stepKeys.extend({
+  ...stage.partial().shape,
+  include: text.optional().describe('Another plan, whose steps run here.'),
+});
+
+const presence = z.enum(['from', 'to']);
+const start = z.strictObject({
+  namesrv: presence,
+  controller: z
+    .enum(['from', 'to', 'joins', 'none'])
+    .describe('`joins` means that the upgrade adds the first controllers.'),
+  broker: presence,
+  roles: z.enum(['fixed', 'elected', 'dledger']),
+  controllers: z
+    .enum(['apart', 'in NameServers', 'anywhere', 'none'])
+    .describe('Where the controllers run. `apart` means standalone.'),
+  groupsJoin: z
+    .boolean()
+    .default(false)
+    .describe('A new group in controller mode is added next to each existing group.'),
+  replicasJoin: z.boolean().default(false).describe('New replicas join groups that are running.'),
+  defaultControllerFolder: z
+    .boolean()
+    .default(false)
+    .describe("The controllers have no controllerStorePath, so their data is in their release's default folder."),
+  controllersJoin: z.boolean().default(false).describe('More controllers join the running ones.'),
+  controllersMove: z
+    .boolean()
+    .default(false)
+    .describe('Each controller moves between a NameServer and a standalone process, and keeps its address and data.'),
+  namesrvsLeast: z.number().int().min(1).default(1),
+  replicasLeast: z.number().int().min(1).default(1),
+  accounts: z.boolean().default(false).describe('Brokers have `aclEnable`.'),
+});
+
+export const planFile = z
+  .strictObject({
+    title: text.optional(),
+    about: text.default(''),
+    steps: z
+      .array(z.union([bareVerb, entryKeys], notAStep))
+      .default([])
+      .describe('The procedure.'),
+    goal: z
+      .string()
+      .regex(/^[a-z\d-]+$/, { error: notValidMessage('goal name, such as controller-mode') })
+      .optional()
+      .describe('Plans with the same goal are alternatives.'),
+    rank: z
+      .number()
+      .int()
+      .min(1)
+      .default(100)
+      .describe('The fitting plan of a goal with the lowest rank is recommended.'),
+    takeIf: text.optional().describe('When to prefer this plan. Completes the sentence "Take this if …".'),
+    outage: text.optional().describe('Which groups refuse writes, and for how long.'),
+    requirements: z.array(requirement).default([]).describe('The statements that the plan rests on.'),
+    from: versionRange.default('>=4.0.0').describe('The releases that the plan upgrades from.'),
+    to: versionRange.default('>=4.0.0').describe('The releases that the plan upgrades to.'),
+    start: start.optional().describe('The cluster that the plan is for. Default: the one that your files describe.'),
+    mayKeepRelease: z.boolean().optional().describe('The plan also applies if the release stays the same.'),
+    plans: z.array(text).default([]).describe('The long form of `include`. These plans run first.'),
+    stages: z.array(stage).default([]).describe('The long form of `steps`.'),
+  })
+  .refine((plan) => plan.plans.length + plan.stages.length + plan.steps.length > 0, 'has no steps');
+
+export type WrittenPlan = z.infer<typeof planFile>;
+export type WrittenStep = z.infer<typeof stepKeys>;
+export type WrittenUndo = z.infer<typeof undo>;
+export type PlanStart = z.infer<typeof start>;

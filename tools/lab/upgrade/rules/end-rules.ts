@@ -1,0 +1,85 @@
+import { t } from '../../../base/text/language.ts';
+import type { PlanVerb } from '../action.ts';
+import { type PlannedState, permitsWrites } from '../planned-state.ts';
+import type { SiteMember } from '../site.ts';
+import type { OrderRule } from './order-rule.ts';
+import { undrained } from './store-rules.ts';
+
+/** A rule about the state after the last step. Its warning names the member's last step with one of these verbs. */
+interface EndRule extends OrderRule {
+  readonly verbs: readonly PlanVerb[];
+}
+
+export const endRules: readonly EndRule[] = [
+  {
+    id: 'left-stopped',
+    about: 'A server is never started again, and no other replaces it.',
+    verbs: ['stop'],
+    check(member, { state, number }) {
+      if (state.runs(member) || member.joins) return null;
+      const [{ group, name, controllerAddress }, { site }] = [member, state];
+      const isReplacement = (one: SiteMember) =>
+        state.runs(one) && state.isController(one) && one.controllerAddress === controllerAddress;
+      if (member.role === 'controller' && site.namesrvs.some(isReplacement)) return null;
+      if (group !== null && isReplaced(group, state)) return undrained(group, state);
+      return {
+        harm: t`${name} stops here, and no later step starts it.`,
+        remedy: t`Add "start" after this step.`,
+        proof: { condition: 'serves', members: [member], step: number },
+      };
+    },
+  },
+  {
+    id: 'left-closed',
+    about: 'A broker still refuses writes after the last step.',
+    verbs: ['forbid writes', 'suspend writes', 'freeze', 'mqadmin'],
+    check(member, { state, number }) {
+      const { group, name } = member;
+      if (group === null || !state.runs(member) || isReplaced(group, state)) return null;
+      const { master, isUnrouted } = state.group(group);
+      const wasReadOnly = !permitsWrites(state.initialOf(member).settings);
+      if (wasReadOnly || !(state.isReadOnly(member) || (master === member && (isUnrouted || state.isFrozen(member)))))
+        return null;
+      return {
+        harm: t`After the last step, ${name} still refuses writes as master.`,
+        remedy: t`Add "${state.isReadOnly(member) ? 'allow writes' : isUnrouted ? 'mqadmin: addWritePerm -b {group}' : 'unfreeze'}" for it, at a point where it runs.`,
+        proof: { condition: 'acknowledged', members: [member], step: number },
+      };
+    },
+  },
+  {
+    id: 'not-restarted',
+    about: 'A server gets another release or setting, and is not restarted afterwards.',
+    verbs: ['upgrade', 'set'],
+    check(member, { state }) {
+      const { process, settings, target } = state.of(member);
+      if (process === null) return null;
+      const initial = state.initialOf(member).settings;
+      const isPending = (key: string) =>
+        [process.settings, initial].every((other) => String(other[key]) !== String(settings[key]));
+      if (process.target === target && !Object.keys(settings).some(isPending)) return null;
+      return {
+        harm: t`${member.name} does not restart after this change, which takes effect untested at some later restart.`,
+        remedy: t`Put this step between a "stop" and a "start" of ${member.name}.`,
+      };
+    },
+  },
+  {
+    id: 'not-upgraded',
+    about: 'A server restarts on the old release, although its replicas are upgraded, or no server is.',
+    verbs: ['start'],
+    check(member, { state }) {
+      const { site } = state;
+      if (site.from.name === site.to.name || state.of(member).target !== site.from) return null;
+      const isNew = (one: SiteMember) => state.of(one).isSwitched;
+      if (!site.replicas(member.group ?? '').some(isNew) && site.members.some(isNew)) return null;
+      return {
+        harm: t`${member.name} starts on the old release again, and stays on it.`,
+        remedy: t`Add "upgrade" before this step.`,
+      };
+    },
+  },
+];
+
+const isReplaced = (group: string, state: PlannedState) =>
+  state.site.replicasAndSuccessors(group).some((one) => one.replaces === group && state.runs(one));

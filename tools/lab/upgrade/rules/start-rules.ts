@@ -1,0 +1,197 @@
+import { isOn } from '../../../base/input/settings-file.ts';
+import { t } from '../../../base/text/language.ts';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
+import { isInVersionRange } from '../plan-requirements.ts';
+import { type MemberState, type PlannedState, writesOldRecords } from '../planned-state.ts';
+import { type SiteMember, isConfiguredMaster, roleModeOf } from '../site.ts';
+import { roleOf, waitsForSlave } from '../synchronous-replication.ts';
+import { missingForSynchronous } from '../verbs/missing-settings.ts';
+import type { StepContext } from '../verbs/verb.ts';
+import type { OrderMistake, OrderRule } from './order-rule.ts';
+
+/** Whether a stopped broker becomes master by starting, whatever its log holds. */
+export function takesOver(member: SiteMember, state: PlannedState): boolean {
+  const group = member.group!;
+  if (state.modeOf(member) === 'elected') return !state.group(group).isRecorded;
+  return isConfiguredMaster(state.of(member).settings) && !state.hasMaster(group);
+}
+
+type BrokerCheck = (
+  broker: SiteMember & MemberState & { readonly group: string },
+  step: StepContext,
+  member: SiteMember,
+) => OrderMistake | false;
+
+/** A rule for the start of a stopped broker. */
+const rule = (id: string, about: string, check: BrokerCheck): OrderRule => ({
+  id,
+  about,
+  check(member, step) {
+    const { group } = member;
+    if (group === null || step.state.runs(member)) return null;
+    return check({ ...member, ...step.state.of(member), group }, step, member) || null;
+  },
+});
+
+const alignment = (state: PlannedState, group: string) =>
+  state.initialOf(state.group(group).master).target.release === 'old'
+    ? t`Before the first stop, add "forbid writes: master", "freeze: master" and "wait: aligned".`
+    : t`Before the first stop, add "forbid writes: master", "wait: not written" and "wait: aligned".`;
+
+export const startRules: readonly OrderRule[] = [
+  rule(
+    'mode-needs-release',
+    'A 4.x broker starts with enableControllerMode.',
+    ({ name, settings, target }) =>
+      target.release === 'old' &&
+      isOn(settings.enableControllerMode) && {
+        harm: t`${name} starts on 4.x, which ignores enableControllerMode, so no controller assigns its role.`,
+        remedy: t`Add "upgrade" before this step.`,
+      },
+  ),
+  rule(
+    'two-modes',
+    'A broker starts with both DLedger mode and controller mode.',
+    ({ name, settings }) =>
+      isOn(settings.enableControllerMode) &&
+      isOn(settings.enableDLegerCommitLog) && {
+        harm: t`${name} does not start with both enableDLegerCommitLog and enableControllerMode.`,
+        remedy: t`Unset enableDLegerCommitLog before this step.`,
+      },
+  ),
+  rule(
+    'dledger-store',
+    'A broker leaves DLedger mode with its DLedger log.',
+    ({ name, settings, store }, { number }, member) =>
+      store === 'dledger' &&
+      roleModeOf(settings) !== 'dledger' && {
+        harm: t`${name} cannot read its DLedger log in another mode, and loses its messages.`,
+        remedy: t`Add "convert: replicas" before this step, or drain the group and "clear" its stores.`,
+        proof: { condition: 'no DLedger data', members: [member], step: number },
+      },
+  ),
+  rule(
+    'mixed-modes',
+    'A broker starts while another replica runs in another mode.',
+    ({ name, group, settings }, { state }) => {
+      const other = state.running(group).find((one) => state.modeOf(one) !== roleModeOf(settings));
+      return (
+        other !== undefined && {
+          harm: t`${name} starts while ${other.name} runs in another mode. They do not replicate, and both can be master.`,
+          remedy: t`Stop all replicas, and change the mode of all, before the first one starts.`,
+        }
+      );
+    },
+  ),
+  rule(
+    'two-masters',
+    'Two brokers with fixed roles run as masters of one group.',
+    ({ name, group, settings }, { state, members }, member) => {
+      const isRival = (one: SiteMember) =>
+        one !== member &&
+        (state.runs(one) || members.includes(one)) &&
+        isConfiguredMaster((state.of(one).process ?? state.of(one)).settings);
+      const other = isConfiguredMaster(settings) ? state.site.replicas(group).find(isRival) : undefined;
+      return (
+        other !== undefined && {
+          harm: t`${name} and ${other.name} both run as the master of ${group}, so their logs diverge.`,
+          remedy: t`Set enableControllerMode before they start, or keep brokerRole and brokerId.`,
+        }
+      );
+    },
+  ),
+  rule(
+    'slave-without-id',
+    'A broker with a fixed role starts as SLAVE with the id 0.',
+    ({ name, settings }) =>
+      roleModeOf(settings) === 'fixed' &&
+      roleOf(settings) === 'SLAVE' &&
+      Number(settings.brokerId ?? 0) === 0 && {
+        harm: t`${name} does not start with brokerRole=SLAVE and brokerId=0.`,
+        remedy: t`Set enableControllerMode before they start, or keep brokerRole and brokerId.`,
+      },
+  ),
+  rule(
+    'no-controller',
+    'A broker starts in controller mode, and cannot reach a controller leader.',
+    ({ name, settings }, { state }) =>
+      roleModeOf(settings) === 'elected' &&
+      (!state.canElect || settings.controllerAddr === undefined) && {
+        harm: t`${name} finds no controller leader, so it gets no role.`,
+        remedy: state.canElect
+          ? t`Set controllerAddr to '{controllers}' before this step.`
+          : t`Start a majority of the controllers before this step.`,
+      },
+  ),
+  {
+    id: 'old-records',
+    about: 'A server of 5.1.1 or later starts with the epochs or the controller data of an earlier release.',
+    check(member, { state }) {
+      const { hasOldRecords, target } = state.of(member);
+      if (!hasOldRecords || writesOldRecords(target)) return null;
+      return {
+        harm: t`${member.name} cannot use the epochs or the controller data of a release before 5.1.1.`,
+        remedy: t`Before this step, "clear" the store of a controller, and "delete" the epoch files of a broker.`,
+      };
+    },
+  },
+  rule(
+    'slave-first',
+    "A replica becomes master although its log may be shorter than the old master's.",
+    ({ name, group }, { state, number }, member) => {
+      const { master, lastAppend } = state.group(group);
+      return (
+        takesOver(member, state) &&
+        !state.isAligned(member) &&
+        state.of(master).store !== 'empty' && {
+          harm: t`${name} can become master here, and no step has shown that its log equals that of ${master.name}. The messages that it lacks are lost.`,
+          remedy: t`Start ${master.name} first, in a step of its own. ${alignment(state, group)}`,
+          provocation: { kind: 'late message', group, step: lastAppend },
+          proof: { condition: 'aligned', members: [member], step: number },
+        }
+      );
+    },
+  ),
+  rule(
+    'no-topics',
+    'A broker becomes master without the topics of its group.',
+    ({ name, hasTopics }, { state, number }, member) =>
+      !hasTopics &&
+      takesOver(member, state) && {
+        harm: t`${name} becomes master without your topics and consumer groups.`,
+        remedy: t`Keep or copy config/topics.json and config/subscriptionGroup.json.`,
+        proof: { condition: 'topics known', members: [member], step: number },
+      },
+  ),
+  rule(
+    'slave-behind',
+    "A slave enters controller mode although its log may be shorter than its master's.",
+    ({ name, group, target, behindSince }, { state }) => {
+      if (behindSince === null) return false;
+      const { affected } = knownIssues().find(({ id }) => id === 'late-slave-never-joins-after-upgrade')!;
+      return (
+        isInVersionRange(target, affected) && {
+          harm: t`No step has shown that the log of ${name} equals its master's, which appends delayed messages and retries even without producers. On Apache RocketMQ, a slave that is behind here never gets in sync, so ${group} cannot fail over.`,
+          remedy: alignment(state, group),
+          provocation: { kind: 'late message', group, step: behindSince },
+        }
+      );
+    },
+  ),
+  rule(
+    'asynchronous',
+    'The master of a synchronous group starts without the settings that make it wait for a slave.',
+    ({ name, settings, target }, { state }, member) => {
+      const missing = Object.keys(missingForSynchronous(state, member));
+      const canLead = roleModeOf(settings) === 'elected' ? !isOn(settings.asyncLearner) : isConfiguredMaster(settings);
+      return (
+        canLead &&
+        missing.length > 0 &&
+        !waitsForSlave(settings, target) && {
+          harm: t`As master, ${name} no longer waits for a slave, so a failover loses acknowledged messages.`,
+          remedy: t`Add "keep synchronous" before this step, or set ${missing.join(', ')}.`,
+        }
+      );
+    },
+  ),
+];

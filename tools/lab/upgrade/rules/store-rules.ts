@@ -1,0 +1,79 @@
+import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
+import type { PlannedState } from '../planned-state.ts';
+import type { SiteMember } from '../site.ts';
+import type { StepContext } from '../verbs/verb.ts';
+import type { OrderMistake, OrderRule } from './order-rule.ts';
+
+/** Whether one of the paths or patterns selects a file of a store, or a folder above it. */
+export const covers = (patterns: readonly string[], file: string) =>
+  patterns.some((pattern) =>
+    [file, path.dirname(file)].some((own) => path.matchesGlob(own, pattern.replace(/\/$/, ''))),
+  );
+
+/** Whether a `clear` or `delete` step removes a file. */
+export function removes(step: StepContext, file: string): boolean {
+  const { of } = step as StepContext<'clear' | 'delete'>;
+  return Array.isArray(of) ? covers(of, file) : !covers(of.except, file);
+}
+
+export const removesLog = (step: StepContext, member: SiteMember) =>
+  removes(step, step.state.of(member).store === 'dledger' ? 'dledger-n0/data' : 'commitlog/0');
+
+/** A group whose last complete log the step removes. */
+export function discardedGroup(step: StepContext): string | undefined {
+  const { groups, members, state } = step;
+  return groups.find((group) => {
+    const complete = state.site
+      .replicas(group)
+      .filter((one) => state.isAligned(one) && state.of(one).store !== 'empty');
+    return complete.length > 0 && complete.every((one) => members.includes(one) && removesLog(step, one));
+  });
+}
+
+export const storeInUse: OrderRule = {
+  id: 'store-in-use',
+  about: 'The store of a running server is copied or changed.',
+  check: (member, { state }) => (state.runs(member) ? inUse(member) : null),
+};
+
+const inUse = ({ name }: SiteMember): OrderMistake => ({
+  harm: t`${name} is running and writes to its store, so the store or its copy is damaged.`,
+  remedy: t`Stop ${name} before this step.`,
+});
+
+export const copySource: OrderRule = {
+  id: 'copy-source',
+  about: 'A log is copied from a running master, or from a backup that no step has made.',
+  check(member, { of: { from, only }, state, masters }: StepContext<'copy'>) {
+    if (from === 'kept')
+      return state.of(member).hasBackup
+        ? null
+        : { harm: t`${member.name} has no backup to restore.`, remedy: t`Add "keep" before this step.` };
+    const master = masters.get(member.replaces ?? member.group ?? '');
+    return master !== undefined && state.runs(master) && !only?.every((file) => file.startsWith('config/'))
+      ? inUse(master)
+      : null;
+  },
+};
+
+export const unreadMessages: OrderRule = {
+  id: 'unread-messages',
+  about: "A group's last complete log is deleted or retired before consumers have all its messages.",
+  check(_, step) {
+    const group = discardedGroup(step);
+    return group === undefined ? null : undrained(group, step.state);
+  },
+};
+
+export function undrained(group: string, state: PlannedState): OrderMistake | null {
+  if (state.isDrained(group)) return null;
+  const { shown, lastBacklog, lastServed, master } = state.group(group);
+  const isPending = !shown.includes('nothing pending');
+  return {
+    harm: t`No step has shown that consumers have every message of ${group}, including delayed messages and retries. The rest is lost with its store.`,
+    remedy: t`Before the group stops, add "forbid writes: replicas", "wait: nothing pending" and "wait: drained", in this order.`,
+    ...(!isPending && { provocation: { kind: 'slow consumer', group, step: lastBacklog } }),
+    proof: { condition: isPending ? 'nothing pending' : 'drained', members: [master], step: lastServed },
+  };
+}

@@ -1,0 +1,295 @@
+import { SetupError } from '../../base/errors.ts';
+import { isOn } from '../../base/input/settings-file.ts';
+import { t, translated } from '../../base/text/language.ts';
+import type { Role } from '../settings/role.ts';
+import type { PlanAction, PlanVerb } from './action.ts';
+import { localCallOf } from './commands/admin-call.ts';
+import { localSettings } from './commands/local-values.ts';
+import { unrehearsedPrograms } from './commands/unrehearsed.ts';
+import type { Condition } from './conditions/condition.ts';
+import { type ConditionsAfterStep, withDeferredAcknowledgements } from './deferred-acknowledgements.ts';
+import { type StepContexts, withDeliveredSettings } from './instructions/delivered-settings.ts';
+import type { InstructionContext } from './instructions/instruction-context.ts';
+import { instructionOf } from './instructions/instruction-template.ts';
+import { type Instruction, distinct, textPart } from './instructions/instruction.ts';
+import { changedSettings, keyChanges } from './instructions/key-changes.ts';
+import { type PlaceholderValues, displayValuesOf, placeholderValuesOf } from './instructions/placeholders.ts';
+import { withPreparedFiles } from './instructions/prepared-files.ts';
+import { withSharedSettingsKept } from './instructions/shared-rollback.ts';
+import { withRollbackTasks } from './leaving-controller-mode.ts';
+import type { PlanStage, PlanStep } from './plan-file.ts';
+import type { PlannedState } from './planned-state.ts';
+import { rollbackPreconditions } from './rollback-conditions.ts';
+import { endRules } from './rules/end-rules.ts';
+import { type PlanWarning, firstWarning } from './rules/order-rule.ts';
+import { endlessWait } from './rules/wait-rule.ts';
+import type { Masters, ScriptStep } from './script.ts';
+import type { Place } from './selection.ts';
+import { type Site, type SiteMember, operationsOf } from './site.ts';
+import { roleOf } from './synchronous-replication.ts';
+import { accessVerbs } from './verbs/access-verbs.ts';
+import { missingForSynchronous, missingOf } from './verbs/missing-settings.ts';
+import type { StepContext, Template } from './verbs/verb.ts';
+import { templateOf, verbs } from './verbs/verbs.ts';
+import { writeVerbs } from './verbs/write-verbs.ts';
+
+interface Entry {
+  readonly step: ScriptStep & { readonly warnings: PlanWarning[] };
+  readonly place: () => string;
+  readonly context: StepContext;
+  readonly instructionContexts: StepContexts;
+  readonly forward: ConditionsAfterStep;
+  readonly back: ConditionsAfterStep;
+}
+
+/** Follows the planned state through the steps of a plan, and lets each verb complete and check its step. */
+export class ScriptBuilder {
+  readonly #state: PlannedState;
+  readonly #masters: Masters;
+  readonly #upgraded: ReadonlySet<SiteMember>;
+  readonly #entries: Entry[] = [];
+  readonly #byMember = new Map<SiteMember, Entry[]>();
+  /** The groups that have passed their point of no return. */
+  readonly #committed = new Set<string | null>();
+  /** The preconditions of an omitted step, which the next one takes over. */
+  #inherited: readonly Condition[] = [];
+
+  /** @param upgraded the members whose release the plan switches */
+  constructor(state: PlannedState, masters: Masters, upgraded: ReadonlySet<SiteMember>) {
+    [this.#state, this.#masters, this.#upgraded] = [state, masters, upgraded];
+  }
+
+  /** Throws `SetupError` with the step's line. */
+  add(stage: PlanStage, place: Place, step: PlanStep, selected: readonly SiteMember[], isOmitted: boolean): void {
+    const [state, masters] = [this.#state, this.#masters];
+    const eligible = selected.filter((member) => appliesTo(member, step, state));
+    try {
+      for (const { action, members } of resolved(step.do, eligible, state)) {
+        const [own, number] = [groupsOf(members), this.#entries.length + 1];
+        const groups = own.length > 0 ? own : place.groups;
+        const context = {
+          of: action.of,
+          number,
+          members,
+          groups,
+          state,
+          masters,
+          isRolling: place.member !== null,
+          isUndo: false,
+        };
+        for (const group of own) state.passTime(group, number);
+        const before = [
+          ...new Set([...this.#inherited, ...(step.before ?? verbs[action.verb].before?.(context) ?? [])]),
+        ];
+        this.#inherited = isOmitted ? before : [];
+        if (!isOmitted) this.#append(this.#entryOf(stage, place, { ...step, before }, action, context));
+      }
+    } catch (thrown) {
+      throw thrown instanceof SetupError
+        ? new SetupError(`${step.place()} ${thrown.message}`, { cause: thrown })
+        : thrown;
+    }
+  }
+
+  finish(): ScriptStep[] {
+    const entries = this.#entries;
+    for (const member of this.#byMember.keys())
+      for (const rule of endRules) {
+        const last = this.#lastOn(member, rule.verbs);
+        last?.step.warnings.push(
+          ...firstWarning([rule], { ...last.context, members: [member], number: entries.length + 1 }, last.place),
+        );
+      }
+    const contexts = entries.map(({ instructionContexts }) => instructionContexts);
+    const after = withDeferredAcknowledgements(entries.map(({ forward }) => forward));
+    const afterRollback = withDeferredAcknowledgements(entries.map(({ back }) => back).reverse()).reverse();
+    const script = entries.map(
+      ({ step }, i): ScriptStep =>
+        Object.assign(step, {
+          after: after[i]!,
+          rollback: step.rollback && { ...step.rollback, after: afterRollback[i]! },
+        }),
+    );
+    const delivered = withDeliveredSettings(withSharedSettingsKept(script, contexts), contexts);
+    return withRollbackTasks(withPreparedFiles(delivered), contexts, this.#masters);
+  }
+
+  #append(entry: Entry): void {
+    const { members, noReturn } = entry.step;
+    this.#entries.push(entry);
+    for (const member of members) this.#byMember.set(member, [...(this.#byMember.get(member) ?? []), entry]);
+    if (noReturn !== null) for (const group of groupsOf(members)) this.#committed.add(group);
+  }
+
+  #lastOn(member: SiteMember, wanted: readonly PlanVerb[]): Entry | undefined {
+    return this.#byMember.get(member)?.findLast(({ step }) => wanted.includes(step.action.verb));
+  }
+
+  #entryOf(stage: PlanStage, place: Place, written: PlanStep, action: PlanAction, context: StepContext): Entry {
+    const { number, members, groups, state } = context;
+    const [verb, own, { before = [], harm }] = [verbs[action.verb], groupsOf(members), written];
+    const group = place.groups.length === 1 ? place.groups[0]! : null;
+    const checkpoint = (after: readonly Condition[] = []) => ({
+      after,
+      group,
+      lacksReplicas: group !== null && state.lacksReplicas(group),
+    });
+
+    const required = action.verb === 'wait' || action.verb === 'check' ? [...before, action.of] : before;
+    const warnings = firstWarning([...(verb.rules ?? []), endlessWait(required)], context, written.place);
+    for (const condition of required) state.learn(condition, members, own);
+    const noReturn = written.noReturn ?? (written.rollback === undefined ? verb.noReturn?.(context) : undefined);
+    const undo = noReturn === undefined ? this.#undoOf(written, action, context) : null;
+    const back = checkpoint(undo?.after);
+    const open = own.filter((name) => state.sendsTo(name) === 'acknowledged');
+    const pausing = open.filter((name) => pausesWrites(action, name, context));
+
+    const instructionContexts = new Map(members.map((member) => [member, this.#apply(action, member, context)]));
+
+    const after = written.after ?? verb.after?.(context) ?? [];
+    if (warnings.length === 0) warnings.push(...firstWarning([endlessWait(after)], context, written.place));
+    for (const condition of after) state.learn(condition, members, own);
+    const sends = new Map(own.map((name) => [name, state.sendsTo(name)]));
+    const isOpen = (name: string) => sends.get(name) === 'acknowledged';
+    const instructions = (template: (role: Role) => Template) =>
+      withEditsOnce(distinct([...instructionContexts].map(([{ role }, one]) => instructionOf(template(role), one))));
+    const step = {
+      number,
+      stage: translated(stage.title),
+      action,
+      members,
+      groups,
+      before,
+      after,
+      hand: instructions((role) => templateOf(written, role)),
+      rollback: undo && {
+        action: undo.action,
+        before: rollbackPreconditions({ action, before, after }, this.#lastOn(members[0]!, ['stop'])?.step),
+        after: undo.after,
+        hand: instructions(undo.template),
+        tasks: [],
+      },
+      noReturn: noReturn === undefined ? null : translated(noReturn),
+      harm: harm === undefined ? null : { ...harm, what: translated(harm.what) },
+      closes: open.filter((name) => !isOpen(name)),
+      opens: own.filter((name) => !open.includes(name) && isOpen(name)),
+      pauses: pausing.filter(isOpen),
+      sends,
+      warnings,
+      unrehearsed: { place: written.place, programs: unrehearsedPrograms(written, members[0]!.role) },
+    };
+    return { step, place: written.place, context, instructionContexts, forward: checkpoint(after), back };
+  }
+
+  /** Call this before the step is applied: its rollback restores that state. */
+  #undoOf({ rollback }: PlanStep, forward: PlanAction, context: StepContext) {
+    const {
+      members: [first],
+      state: { site },
+      masters,
+    } = context;
+    if (rollback === null || (rollback === undefined && this.#committed.has(first!.group))) return null;
+    const own = rollback?.do === undefined ? verbs[forward.verb].undo?.(context) : { ...rollback.do, hand: undefined };
+    if (!own) return null;
+    const { hand, ...action } = own;
+    assertLocal(action, site, () => placeholderValuesOf(site, first!, masters));
+    return {
+      action,
+      after: rollback?.after ?? verbs[action.verb].after?.({ ...context, of: action.of, isUndo: true }) ?? [],
+      template: (role: Role) =>
+        (rollback?.hand === undefined && hand) || templateOf({ do: action, hand: rollback?.hand }, role),
+    };
+  }
+
+  #apply(action: PlanAction, member: SiteMember, context: StepContext): InstructionContext {
+    const { state, masters, groups, isRolling } = context;
+    assertLocal(action, state.site, () => placeholderValuesOf(state.site, member, masters));
+    const changes = keyChanges(action, state.of(member).settings);
+    if (changes.length > 0) state.change(member, { settings: changedSettings(state.of(member).settings, changes) });
+    verbs[action.verb].effect?.(member, context);
+    return {
+      verb: action.verb,
+      changes,
+      state: { isSwitched: state.of(member).isSwitched, isWholeGroup: !isRolling },
+      operations: operationsOf(member),
+      // Commands for a NameServer or controller use the first group.
+      values: { ...displayValuesOf(state.site, member, masters), group: member.group ?? groups[0] ?? '' },
+      isUpgraded: this.#upgraded.has(member),
+      givenPermission: member.settings?.brokerPermission?.toString().trim() ?? null,
+      givenRole: roleOf(member.settings ?? member.prepared.config),
+    };
+  }
+}
+
+export const groupsOf = (members: readonly SiteMember[]) => [...new Set(members.flatMap(({ group }) => group ?? []))];
+
+/** Refuses an address outside the copy before any server starts. */
+function assertLocal({ verb, of }: PlanAction, site: Site, values: () => PlaceholderValues): void {
+  if (verb === 'set') localSettings(of, site, values());
+  if (verb === 'mqadmin') localCallOf(of, site, values());
+}
+
+/** Whether a step takes away an elected master, or a slave that such a master waits for. */
+function pausesWrites({ verb }: PlanAction, group: string, { members, state }: StepContext): boolean {
+  const { master } = state.group(group);
+  if (state.modeOf(master) === 'fixed' || verb !== 'stop') return verb === 'elect' || verb === 'hit';
+  return members.includes(master) || isOn(state.of(master).process?.settings.allAckInSyncStateSet);
+}
+
+function appliesTo(member: SiteMember, { onlyOn, onlyWith }: PlanStep, state: PlannedState): boolean {
+  const settings = member.settings ?? member.prepared.config;
+  const isSet = (key: string) => !/^\s*(false)?\s*$/i.test(String(settings[key] ?? ''));
+  return (onlyOn === undefined || state.seriesOf(member) === onlyOn) && (onlyWith?.some(isSet) ?? true);
+}
+
+const forBrokers: ReadonlySet<string> = new Set([
+  ...Object.keys({ ...writeVerbs, ...accessVerbs }),
+  'elect',
+  'forget group',
+  'configure',
+  'seed',
+  'convert',
+  'unconvert',
+]);
+
+/**
+ * Expands an action into steps: none if it has no members, and for `keep synchronous` and `configure` one per distinct set
+ * of missing settings.
+ */
+function resolved(
+  action: PlanAction,
+  members: readonly SiteMember[],
+  state: PlannedState,
+): { readonly action: PlanAction; readonly members: readonly SiteMember[] }[] {
+  if (members.length === 0) return [];
+  if (forBrokers.has(action.verb) && members.some(({ group }) => group === null))
+    throw new SetupError(`"${action.verb}" applies only to brokers.`);
+  if (action.verb === 'pause') return [{ action, members: members.slice(0, 1) }];
+  if (action.verb !== 'keep synchronous' && action.verb !== 'configure') return [{ action, members }];
+  const missing = members
+    .map((member) => ({
+      member,
+      settings:
+        action.verb === 'configure' ? missingOf(action.of, state, member) : missingForSynchronous(state, member),
+    }))
+    .filter(({ settings }) => Object.keys(settings).length > 0);
+  return [...Map.groupBy(missing, ({ settings }) => JSON.stringify(settings)).values()].map((same) => ({
+    action: { verb: 'set', of: same[0]!.settings },
+    members: same.map(({ member }) => member),
+  }));
+}
+
+/** Shows a shared edit only once, since several servers of a step can be defined by the same lines of a file. */
+function withEditsOnce(instructions: readonly Instruction[]): Instruction[] {
+  const seen = new Set<string>();
+  return instructions.map(({ host, parts }) => ({
+    host,
+    parts: parts.map((part) => {
+      const key = JSON.stringify([host, { ...part, onHost: undefined }]);
+      if (part.kind === 'edit' && seen.has(key))
+        return textPart(t`The edit of ${part.file} above already includes this change.`);
+      seen.add(key);
+      return part;
+    }),
+  }));
+}
