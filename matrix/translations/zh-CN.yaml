@@ -23,8 +23,6 @@
   "其中包括 {commitLog} 中的文件，以及 {epochFile} 和它的 .bak 文件。请保留指向目录的符号链接。"
 "Users and rules are not replicated. Change none until the last step, and copy them before {name} can be elected:":
   "用户和权限规则不会自动同步。在最后一步完成前不要修改它们，并在 {name} 可能当选之前先复制过去："
-"Copy the users that those files lacked, such as those of your own metadata provider:":
-  "复制上述文件中没有的用户，例如自定义元数据提供者中的用户："
 "Both brokers must list the same users. The output contains their passwords:":
   "两个 Broker 列出的用户必须相同。输出中包含用户的密码："
 "Copy the rules:":
@@ -1649,16 +1647,12 @@
   "这样 Master 重启期间消费者仍可读取。可保留 slaveReadEnable=true，或在最后一步之后删除它。"
 "Every send then waits for the in-sync slaves; without that, any failover can lose messages. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.":
   "此后每次发送都要等待已同步的 Slave；否则任何一次主备切换都可能丢失消息。可保留此行为，或加上 --configure allAckInSyncStateSet=false 重新演练。"
-"Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.":
-  "此后每次发送都要等待刷盘，吞吐量会下降；DLedger 忽略该配置。可保留此行为，或设置 flushDiskType=ASYNC_FLUSH。"
 "No step restores it. Check {0}, or accept the change.":
   "没有步骤会恢复它。请检查 {0}，或接受这项变化。"
 "Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas={0}, or accept the change.":
   "未开启 allAckInSyncStateSet 时，无论 minInSyncReplicas 是多少，Master 都只等待 inSyncReplicas 个 Broker。请加上 --configure inSyncReplicas={0} 重新演练，或接受这项变化。"
 "A master that has lost its slaves keeps acknowledging messages.{0}":
   "失去所有 Slave 的 Master 仍会继续确认消息。{0}"
-" {0} has a known issue: {1}":
-  " {0} 有一个已知问题：{1}"
 "{0} Rehearse again with --configure minInSyncReplicas={1}, or accept the risk.":
   "{0}请加上 --configure minInSyncReplicas={1} 重新演练，或接受此风险。"
 "{0} minInSyncReplicas={1} on every replica limits that to the sends already waiting for a slave, but {2}. Set it with --configure minInSyncReplicas={3}, or accept the risk.":
@@ -2589,8 +2583,6 @@
   "确认各主机能通过这些端口互相访问：{0}"
 "Writes to a group stop {0} times, first at step {1}. Expect {2} for the longest stop.":
   "副本组的写入共中断 {0} 次，第一次在第 {1} 步。最长的一次预计 {2}。"
-"If {0} is the master of {1}, writes pause until another replica has taken over.":
-  "如果 {0} 是 {1} 的 Master，写入会暂停，直到另一个副本接替。"
 "Downtime begins: writes to {0} stop with this entry.":
   "停机开始：{0} 的写入从本项起中断。"
 "Downtime ends: {0} accepts writes again after this entry.":
@@ -2741,8 +2733,6 @@
   "把 {name} 切换到旧版本："
 "Use the credentials of an account that has admin: true in plain_acl.yml. Use the same account on every broker.":
   "请使用 plain_acl.yml 中带有 admin: true 的账号的凭据。每个 Broker 都用同一个账号。"
-"Without this change, a master on the new release can acknowledge messages that no slave has.":
-  "不做此修改，新版本的 Master 可能确认任何 Slave 上都没有的消息。"
 "Once it is in sync, its broker.log must have no new \"SyncTopicConfig Exception\".":
   "同步完成后，其 broker.log 中不应再出现新的 \"SyncTopicConfig Exception\"。"
 "Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with the mqadmin command updateAcl and the actions Sub,Get. Users and rules are not replicated, so repeat this on every broker. This must then list Get for each of these users:":
@@ -2785,16 +2775,10 @@
   "Broker 继续运行，但从现在起无法进行主备切换。"
 "Start the controller:":
   "启动 Controller："
-"Back up the controller's data to a new folder:":
-  "把 Controller 的数据备份到新目录："
 "Empty {store}. If controllerStorePath is not set, the data is in the user's home folder: in DledgerController up to 5.1.4, and in DLedgerController from 5.2.0 on.":
   "清空 {store}。如果没有设置 controllerStorePath，数据在用户的主目录中：5.1.4 及之前是 DledgerController，5.2.0 起是 DLedgerController。"
 "Empty {store}, and restore the backup:":
   "清空 {store}，并恢复备份："
-"Start the controller on the new release:":
-  "以新版本启动 Controller："
-"Once the controllers have a leader, check that they list no brokers yet:":
-  "Controller 选出 Leader 后，确认它们还没有列出任何 Broker："
 "Upgrade the broker group":
   "升级副本组"
 "Forbid writes to {name}:":
@@ -2803,30 +2787,18 @@
   "生产者会在 30 秒内刷新路由，并停止向 {group} 发送。"
 "Wait until commitLogMaxOffset has not changed for a minute. Sends that are already in flight are still acknowledged, and delayed messages are appended when they fall due, so the wait can last as long as your longest delay:":
   "等到 commitLogMaxOffset 一分钟不再变化。已在途的发送仍会被确认，延迟消息到期时也会追加，因此等待时间可能长达你最长的延迟："
-"Wait until commitLogMaxOffset of {name} equals that of the other replicas of {group}:":
-  "等到 {name} 的 commitLogMaxOffset 与 {group} 的其他副本相同："
 "Controllers on the new release do not recognize a broker that restarts on the old release.":
   "新版本的 Controller 不识别以旧版本重启的 Broker。"
-"Delete epochFileCheckpoint and epochFileCheckpoint.bak. If storePathEpochFile is not set, they are in ~/store up to 5.1.0, and in {store} from 5.1.1 on. Delete them in both places.":
-  "删除 epochFileCheckpoint 和 epochFileCheckpoint.bak。如果没有设置 storePathEpochFile，5.1.0 及之前它们在 ~/store，5.1.1 起在 {store}。两处都要删除。"
-"Start the old master first:":
-  "先启动原 Master："
 "Wrong order, to show the loss: upgrade from 5.0.0 or 5.1.0 and start a slave first":
   "错误顺序（用于演示丢失）：从 5.0.0 或 5.1.0 升级并先启动 Slave"
 "Controllers without data elect the first broker that starts. A slave that lags behind becomes master, and the messages that it does not have are lost. This plan only shows the loss.":
   "没有数据的 Controller 会选举最先启动的 Broker。落后的 Slave 成为 Master，它没有的消息就会丢失。本方案仅用于演示丢失。"
 "No action is needed. The master keeps accepting messages, so the slaves of {group} fall behind.":
   "无需操作。Master 继续接收消息，因此 {group} 的 Slave 会落后。"
-"Start {name} first:":
-  "先启动 {name}："
 "A slave with a shorter log becomes master, and the messages that only the old master has are lost.":
   "CommitLog 较短的 Slave 成为 Master，只有原 Master 才有的消息会丢失。"
-"Start the old master:":
-  "启动原 Master："
 "Upgrade a cluster in controller mode from 5.0.0 or 5.1.0, with slaves that lag behind":
   "从 5.0.0 或 5.1.0 升级 Controller 模式的集群（Slave 有落后）"
-"Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the brokers keep running. Then each group stops and starts again with the new release, the old master first. On Apache releases up to 5.5.0, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start, or use the plan with slaves fully caught up.":
-  "5.1.1 及之后的 Controller 无法读取更早版本的数据。新的 Controller 以空数据启动，Broker 保持运行。随后各副本组停止，再以新版本启动，原 Master 最先启动。在 5.5.0 及之前的 Apache 版本上，CommitLog 比 Master 短的 Slave 不会加入 SyncStateSet，因此请在启动 Slave 之前清空其存储目录，或使用 Slave 已完全追上的方案。"
 "Move controllers into the NameServers":
   "把 Controller 迁入 NameServer"
 "One at a time, each controller moves into the NameServer on its host. It keeps its address, its membership in the Raft group and its data.":
@@ -2849,14 +2821,10 @@
   "把三个成员都写入成员列表，重启原有的 Controller"
 "The brokers keep running without it, but failover is not possible.":
   "没有它 Broker 仍继续运行，但无法进行主备切换。"
-"Start the controller that has the data before any other:":
-  "最先启动有数据的 Controller："
 "It cannot become the leader until a second controller is running.":
   "在第二个 Controller 运行之前，它无法成为 Leader。"
 "Start each new controller":
   "逐个启动新的 Controller"
-"Start a new controller:":
-  "启动新的 Controller："
 "Check that it reports the leader, and the same master as before:":
   "确认它报告了 Leader，且 Master 与之前相同："
 "List all three controllers in each slave's controllerAddr":
@@ -2885,28 +2853,10 @@
   "Controller 模式的新副本组接管流量。旧副本组在消息全部被消费后停止，连同数据一起下线。"
 "Start a new group alongside the old one":
   "在旧副本组旁启动新副本组"
-"Copy config/topics.json and config/subscriptionGroup.json from {master.name} ({master.store}) to {store}/config.":
-  "把 config/topics.json 和 config/subscriptionGroup.json 从 {master.name}（{master.store}）复制到 {store}/config。"
-"Empty {store}.":
-  "清空 {store}。"
-"This makes replication in the new group synchronous, as it is in the DLedger group.":
-  "这使新副本组与 DLedger 副本组一样采用同步复制。"
-"Start {name} under its new broker name, before the other brokers of its group:":
-  "以新的 Broker 名称启动 {name}，先于同组的其他 Broker："
-"It becomes the master, so it must not have asyncLearner=true.":
-  "它将成为 Master，因此不能设置 asyncLearner=true。"
 "The new group accepts messages from now on. To remove it, first drain it in the way this plan drains the old group.":
   "新副本组从现在起接收消息。如需移除它，须先像本方案处理旧副本组那样把它排空。"
-"Start {name} under its new broker name:":
-  "以新的 Broker 名称启动 {name}："
 "Drain and stop the old group":
   "排空并停止旧副本组"
-"Forbid writes to {name}, since any replica can become the leader:":
-  "禁止写入 {name}，因为任何副本都可能成为 Leader："
-"Allow writes to {name}:":
-  "允许写入 {name}："
-"Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still acknowledged:":
-  "等到 commitLogMaxOffset 一分钟不再变化，因为已在途的发送仍会被确认："
 "Wait until the master of {group} has delivered its delayed messages and retries, and has no open transaction. No backlog includes them, and they can take 2 hours with the default messageDelayLevel.":
   "等到 {group} 的 Master 投递完延迟消息和重试消息，且没有未决事务。堆积量不包含它们；按默认的 messageDelayLevel 可能需要 2 小时。"
 "Wait until no consumer group has a backlog on {name}, or until its oldest message is older than any consumer needs:":
@@ -2925,10 +2875,6 @@
   "然后删除 {store} 中除 config/topics.json 和 config/subscriptionGroup.json 之外的所有内容。"
 "The group's messages are deleted. They have been delivered and consumed, and remain only in the backup.":
   "该副本组的消息被删除。它们已被投递和消费，此后只存在于备份中。"
-"DLedger mode and controller mode cannot both be enabled.":
-  "DLedger 模式和 Controller 模式不能同时开启。"
-"This keeps replication synchronous, as it was with DLedger.":
-  "这使复制与使用 DLedger 时一样保持同步。"
 "Unsupported, to show why it fails: open a DLedger store with a plain broker":
   "不受支持（用于演示失败原因）：用普通 Broker 打开 DLedger 存储目录"
 "Only a DLedger broker can read a DLedger log. A plain broker finds no messages in such a store, and may delete its consume queues. This plan only shows what happens.":
@@ -2943,8 +2889,6 @@
   "逐个升级服务：NameServer、Follower、Leader。升级前后副本组都自行选举 Leader，数据不变。"
 "Upgrade each NameServer":
   "逐个升级 NameServer"
-"Start the NameServer on the new release:":
-  "以新版本启动 NameServer："
 "Upgrade each follower":
   "逐个升级 Follower"
 "The other brokers of {group} keep running. If this one was the leader, they elect a new leader.":
@@ -2957,8 +2901,6 @@
   "把 DLedger 副本组连同消息迁移到 Controller 模式"
 "Each group stops, its stores are converted, and the same brokers start in controller mode. Every message keeps its queue and offset. The old stores are kept next to the new ones. The other groups take the traffic meanwhile.":
   "各副本组停止后转换存储目录，原来的 Broker 再以 Controller 模式启动。每条消息的队列和位点不变。旧的存储目录保留在新目录旁。其间流量由其他副本组承担。"
-"From now on, do not create or change any topic or consumer group. Wait until config/topics.json and subscriptionGroup.json in {store} list all of them. Replicas copy them from their master every 10 s.":
-  "从现在起，不要创建或修改任何 Topic 或消费者组。等到 {store} 中的 config/topics.json 和 subscriptionGroup.json 把它们全部列出。副本每 10 秒从 Master 复制一次。"
 "Save the consumer offsets of {name}. You will compare them before you allow writes again:":
   "保存 {name} 的消费位点。重新允许写入之前要与之比较："
 "Keep brokerPermission=4 until the last step. Rollback is possible as long as no new messages are written.":
@@ -2967,8 +2909,6 @@
   "生成一行 CommitLog 摘要："
 "Collect the summary lines of all replicas of {group} in one file, group.txt, and copy it to each of their hosts.":
   "把 {group} 所有副本的摘要行汇总到文件 group.txt，并复制到它们的每台主机。"
-"Convert the store:":
-  "转换存储目录："
 "Only if that command exited with code 0, replace the old store with the new one:":
   "仅当该命令的退出码为 0 时，才用新的存储目录替换旧的："
 "If the conversion prints another location for the commit log, back up what is there, and move the new log to it. A broker that starts without its commit log deletes all consume queues.":
@@ -3005,14 +2945,10 @@
   "逐个升级服务：NameServer、Slave、Master。从 5.3.3 起，Broker 忽略 plain_acl.yml，aclEnable 不再生效。因此每个 Broker 在升级时开启 authenticationEnabled 和 authorizationEnabled，并根据其账号创建用户。客户端的凭据不变。IP 白名单不再生效。消息轨迹和位点查询需要 plain_acl.yml 中没有的权限。"
 "From 5.0.0 on, consumers need slaveReadEnable=true to read from a slave while its master is down.":
   "从 5.0.0 起，需要 slaveReadEnable=true，消费者才能在 Master 停止期间从 Slave 读取。"
-"This keeps replication synchronous: from 5.0.0 on, a SYNC_MASTER does not wait for a slave unless inSyncReplicas=2 is set. Every broker of the group gets the same two lines. The old release ignores them.":
-  "这使复制保持同步：从 5.0.0 起，除非设置 inSyncReplicas=2，SYNC_MASTER 不会等待 Slave。副本组的每个 Broker 都加上同样的两行。旧版本会忽略它们。"
 "Wait until the broker.log of {name} has had no new \"SyncTopicConfig Exception\" for two minutes. This shows that its master accepts its requests, which a slave sends once a minute. Then compare the consumer offsets of {master.name} with those of {name}:":
   "等到 {name} 的 broker.log 连续两分钟没有新的 \"SyncTopicConfig Exception\"。这说明 Master 接受了 Slave 每分钟发送一次的请求。然后比较 {master.name} 与 {name} 的消费位点："
 "Do not use kill -9. A killed master can restart with a shorter commit log than its slave's, and a slave that is ahead of its master stops replicating. While the master is down, ordered consumers (MessageListenerOrderly) get nothing from {group}, because only the master grants their queue locks.":
   "不要使用 kill -9。被强制杀掉的 Master 重启后，其 CommitLog 可能比 Slave 的短，而进度超过 Master 的 Slave 会停止复制。Master 停止期间，顺序消费者（MessageListenerOrderly）收不到 {group} 的消息，因为只有 Master 才能授予队列锁。"
-"Start {name} immediately:":
-  "立即启动 {name}："
 "Upgrade a master/slave cluster and keep its roles":
   "升级主备集群，角色保持不变"
 "The servers are upgraded one at a time: NameServers, slaves, masters. The cluster has no controllers before or after the upgrade.":
@@ -3025,22 +2961,14 @@
   "确认 {name} 的运行日志所在磁盘有足够空间，并等到禁止写入已满 30 秒。角色改为 SLAVE 后，它会把到期的延迟消息和重试消息留待以后处理，同时继续复制 CommitLog。"
 "The output must contain \"update broker config success\". Go on without delay: while a transaction is open, the frozen master can take most of a core and log megabytes of errors per second. The transaction is kept.":
   "输出中必须包含 \"update broker config success\"。请尽快继续：如果有未决事务，被冻结的 Master 可能占用将近一个 CPU 核，每秒产生数 MB 的错误日志。该事务不会丢失。"
-"Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:":
-  "等到 {name} 的 commitLogMaxOffset 达到 {group} 的 Master 片刻之前显示的值："
 "Skip neither change: the old release cannot start with a file that the new one has rewritten, and the master must refuse writes until its slaves are back. Start {name}:":
   "这两项修改都不能跳过：旧版本无法用被新版本重写过的文件启动，而且在 Slave 恢复之前 Master 必须拒绝写入。启动 {name}："
-"From now on the controllers assign roles and broker ids.":
-  "从现在起，角色和 Broker id 由 Controller 分配。"
-"This keeps replication synchronous: SYNC_MASTER has no effect in controller mode.":
-  "这使复制保持同步：SYNC_MASTER 在 Controller 模式下不起作用。"
 "Add standalone controllers, keep the old NameServers":
   "增加独立的 Controller，保留旧的 NameServer"
 "The NameServers are not changed. New controllers start, and then each broker group is upgraded and moved to controller mode with its existing data.":
   "NameServer 不变。先启动新的 Controller，然后升级各副本组，并带着现有数据迁移到 Controller 模式。"
 "Start the controllers":
   "启动 Controller"
-"Start a controller on the new release:":
-  "以新版本启动 Controller："
 "Wait until the controllers have a leader:":
   "等到 Controller 选出 Leader："
 "Move master/slave groups to controller mode, by copying each master's store to its slaves":
@@ -3051,8 +2979,6 @@
   "如果 storePathCommitLog 在存储目录之外，也要备份 CommitLog。"
 "Empty {store}, and any storePathCommitLog folders outside it.":
   "清空 {store}，以及在它之外的 storePathCommitLog 目录。"
-"Restore the backup of the store:":
-  "恢复存储目录的备份："
 "If you backed up the commit log separately, restore it too.":
   "如果单独备份过 CommitLog，也要恢复。"
 "Copy the stopped master's store to {store}:":
@@ -3061,8 +2987,6 @@
   "如果 storePathCommitLog 在存储目录之外，用同样的方法复制 CommitLog。"
 "Move master/slave groups to controller mode with slaves that lag behind, the master first":
   "把主备副本组迁移到 Controller 模式（Slave 有落后，Master 先启动）"
-"Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing is lost. On Apache releases up to 5.5.0, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start.":
-  "写入持续到 Master 停止，因此它有 Slave 没有的消息。Master 最先启动，所以不会丢失消息。在 5.5.0 及之前的 Apache 版本上，CommitLog 比 Master 短的 Slave 不会加入 SyncStateSet，因此请在启动 Slave 之前清空其存储目录。"
 "Wrong order, to show the loss: a slave that lags behind starts before the old master":
   "错误顺序（用于演示丢失）：落后的 Slave 先于原 Master 启动"
 "Controllers elect the first broker of a group that starts. A slave that lags behind becomes master, and the messages that only the old master has are lost. This plan only shows the loss.":
@@ -3075,8 +2999,6 @@
   "逐个升级 Controller，Leader 最后"
 "Replace ~ with the home folder of the user who runs the controller. Without this key, releases from 5.2.0 on look for the controller's data in a different folder.":
   "请把 ~ 替换为运行 Controller 的用户的主目录。没有此配置项，5.2.0 起的版本会到另一个目录查找 Controller 的数据。"
-"Start {name} on the new release:":
-  "以新版本启动 {name}："
 "Upgrade the NameServers, one by one":
   "逐个升级 NameServer"
 "After its restart, a NameServer gets its routes from the brokers again. Meanwhile clients and brokers use the others.":
@@ -3225,3 +3147,247 @@
   "等到 Master 是另一个 Broker，且 mqadmin getSyncStateSet 不再把 {address} 列为 InSyncReplica。"
 "Give its bin and conf folders the changes that your other brokers have, such as the choice of Java, the heap size and the accounts.":
   "把其他 Broker 的 bin 和 conf 目录中的修改（如所用的 Java、堆大小和账号）同样应用到这里。"
+"These commands of the plan are not rehearsed, so check yourself that they do what their steps assume: {0}.":
+  "方案中的这些命令没有演练，请自行确认它们的效果与所在步骤的假设一致：{0}。"
+"Writes to {0} can pause for up to 30 s.":
+  "{0} 的写入可能暂停最多 30 秒。"
+"These lines name {0}, and no command of the runbook changes them: {1}. Change each together with its server, or make sure that it still works afterwards.":
+  "这些行提到了 {0}，而操作手册中没有命令修改它们：{1}。请随对应的服务一起修改，或确认升级后它们仍然有效。"
+"If {0} is the master of {1}, writes pause until another replica has taken over. A master that waits for it as a slave pauses too.":
+  "如果 {0} 是 {1} 的 Master，写入会暂停，直到另一个副本接管。如果它是 Slave，等待它的 Master 也会暂停。"
+"{0}: sends return SLAVE_NOT_AVAILABLE from step {1} to step {2}. Expect {3}.":
+  "{0}：从步骤 {1} 到步骤 {2}，发送会返回 SLAVE_NOT_AVAILABLE。预计 {3}。"
+"Steps":
+  "步骤"
+"Servers":
+  "服务"
+"Change":
+  "变更"
+"Sends":
+  "发送"
+"{0}, master":
+  "{0}，Master"
+"{0}, slave":
+  "{0}，Slave"
+"added":
+  "新增"
+"new store":
+  "新存储"
+"restarted":
+  "重启"
+"stopped":
+  "已停止"
+"not reached":
+  "未执行到"
+"{0} for {1}":
+  "{0} {1}"
+"pause":
+  "暂停"
+"may pause":
+  "可能暂停"
+"continue":
+  "不中断"
+"only before step {0}":
+  "仅限步骤 {0} 之前"
+"none in this plan":
+  "本方案没有回滚"
+"{0}, original files":
+  "{0}，原有文件"
+"failed":
+  "失败"
+"not rehearsed":
+  "未演练"
+"up to {0}":
+  "最多 {0}"
+"{0}, NOT ANNOUNCED":
+  "{0}，未预告"
+"Pause for":
+  "暂停等待"
+"Run mqadmin for":
+  "执行 mqadmin："
+"Run a command for":
+  "执行命令："
+"Do not go ahead: the order of the steps can do harm.":
+  "不要执行：步骤的顺序可能造成损害。"
+"Find out why writes to {0} stopped for {1} during {2}, which the runbook does not announce.":
+  "查明 {0} 的写入为何在{2}期间中断了 {1}，操作手册没有预告这次中断。"
+"This dry run starts nothing.":
+  "本次试运行不启动任何服务。"
+"The rehearsal runs on a local copy.":
+  "演练在本机的副本上进行。"
+"Your hosts are not contacted.":
+  "不会连接你的主机。"
+"Known before any server starts, and in the way of \"go ahead\":":
+  "在任何服务启动之前已知、且妨碍“可以执行”的事项："
+"Checked: {0}.":
+  "已核对：{0}。"
+"the local copy of {0}":
+  "{0} 的本机副本"
+"Every send then waits for the disk, which lowers throughput. Keep that, or rehearse again with --configure flushDiskType=ASYNC_FLUSH.":
+  "此后每次发送都要等待刷盘，吞吐量会下降。可以保留，或加上 --configure flushDiskType=ASYNC_FLUSH 重新演练。"
+" {0} has a known issue: {1} If the trial with a disconnected master shows it, the rehearsal fails, whatever you accept.":
+  "{0} 有一个已知问题：{1}如果断开 Master 的试验触发了它，无论接受了什么，演练都会失败。"
+"Wait until {0}.":
+  "等待，直到{0}。"
+"Wait {0} seconds.":
+  "等待 {0} 秒。"
+"The group's messages are deleted.":
+  "该组的消息会被删除。"
+"Keep {0}.":
+  "保留 {0}。"
+"Delete {0} in {store}.":
+  "删除 {store} 中的 {0}。"
+"Copy {0} from {1} to {store}.":
+  "把 {0} 从 {1} 复制到 {store}。"
+"{0} stops here, and no later step starts it.":
+  "{0} 在此停止，之后没有步骤启动它。"
+"Add \"start\" after this step.":
+  "请在本步骤之后添加 \"start\"。"
+"After the last step, {0} still refuses writes as master.":
+  "最后一步之后，{0} 作为 Master 仍然拒绝写入。"
+"Add \"{0}\" for it, at a point where it runs.":
+  "请在它运行期间为它添加 \"{0}\"。"
+"{0} does not restart after this change, which takes effect untested at some later restart.":
+  "{0} 在这次变更之后没有重启，变更会在以后某次重启时未经测试地生效。"
+"Put this step between a \"stop\" and a \"start\" of {0}.":
+  "请把本步骤放在 {0} 的 \"stop\" 和 \"start\" 之间。"
+"{0} starts on the old release again, and stays on it.":
+  "{0} 再次以旧版本启动，并一直停留在旧版本。"
+"Add \"upgrade\" before this step.":
+  "请在本步骤之前添加 \"upgrade\"。"
+"No NameServer runs after this step, so a client that starts or needs a new route fails.":
+  "本步骤之后没有 NameServer 在运行，新启动或需要新路由的客户端会失败。"
+"Start each NameServer before the next one stops, in a block \"for: each NameServer\".":
+  "请使用 \"for: each NameServer\" 块，启动一个 NameServer 之后再停止下一个。"
+"No slave can take over from {0}, so {1} has no master until it is back.":
+  "没有 Slave 能接替 {0}，在它恢复之前 {1} 没有 Master。"
+"Add \"wait: in the SyncStateSet\" before this step.":
+  "请在本步骤之前添加 \"wait: in the SyncStateSet\"。"
+"Start the controllers with their data first, or stop the slaves first.":
+  "请先带着原有数据启动 Controller，或先停止 Slave。"
+"{0} is stopped at this point, so the command fails.":
+  "{0} 此时已停止，命令会失败。"
+"Move this step before its stop, or after its start.":
+  "请把本步骤移到它停止之前或启动之后。"
+"{0} runs 5.x, which drops the timer messages that fall due while it is frozen.":
+  "{0} 运行的是 5.x，冻结期间到期的定时消息会被丢弃。"
+"Use \"wait: not written\" instead.":
+  "请改用 \"wait: not written\"。"
+"To show the harm, a consumer of {0} falls behind.":
+  "为了展示损害，让 {0} 的一个消费者落后。"
+"To show the harm, the slaves of {0} miss a last message, such as a delayed one that falls due.":
+  "为了展示损害，让 {0} 的 Slave 缺少最后一条消息，例如一条到期的延迟消息。"
+"Before the first stop, add \"forbid writes: master\", \"freeze: master\" and \"wait: aligned\".":
+  "请在第一次停止之前添加 \"forbid writes: master\"、\"freeze: master\" 和 \"wait: aligned\"。"
+"Before the first stop, add \"forbid writes: master\", \"wait: not written\" and \"wait: aligned\".":
+  "请在第一次停止之前添加 \"forbid writes: master\"、\"wait: not written\" 和 \"wait: aligned\"。"
+"{0} starts on 4.x, which ignores enableControllerMode, so no controller assigns its role.":
+  "{0} 以 4.x 启动，该版本会忽略 enableControllerMode，因此没有 Controller 为它分配角色。"
+"{0} does not start with both enableDLegerCommitLog and enableControllerMode.":
+  "同时设置 enableDLegerCommitLog 和 enableControllerMode 时，{0} 无法启动。"
+"Unset enableDLegerCommitLog before this step.":
+  "请在本步骤之前删除 enableDLegerCommitLog。"
+"{0} cannot read its DLedger log in another mode, and loses its messages.":
+  "{0} 在其他模式下无法读取 DLedger 日志，会丢失其中的消息。"
+"Add \"convert: replicas\" before this step, or drain the group and \"clear\" its stores.":
+  "请在本步骤之前添加 \"convert: replicas\"，或等该组消费完毕后用 \"clear\" 清空存储。"
+"{0} starts while {1} runs in another mode. They do not replicate, and both can be master.":
+  "{0} 启动时，{1} 正以另一种模式运行。二者不会复制，而且可能都成为 Master。"
+"Stop all replicas, and change the mode of all, before the first one starts.":
+  "请先停止所有副本并修改它们的模式，再启动第一个。"
+"{0} and {1} both run as the master of {2}, so their logs diverge.":
+  "{0} 和 {1} 都作为 {2} 的 Master 运行，它们的日志会分叉。"
+"Set enableControllerMode before they start, or keep brokerRole and brokerId.":
+  "请在启动之前设置 enableControllerMode，或保留 brokerRole 和 brokerId。"
+"{0} does not start with brokerRole=SLAVE and brokerId=0.":
+  "同时设置 brokerRole=SLAVE 和 brokerId=0 时，{0} 无法启动。"
+"{0} finds no controller leader, so it gets no role.":
+  "{0} 找不到 Controller Leader，因此得不到角色。"
+"Set controllerAddr to '{controllers}' before this step.":
+  "请在本步骤之前把 controllerAddr 设为 '{controllers}'。"
+"Start a majority of the controllers before this step.":
+  "请在本步骤之前启动多数 Controller。"
+"{0} cannot use the epochs or the controller data of a release before 5.1.1.":
+  "{0} 无法使用 5.1.1 之前版本的 epoch 或 Controller 数据。"
+"Before this step, \"clear\" the store of a controller, and \"delete\" the epoch files of a broker.":
+  "请在本步骤之前用 \"clear\" 清空 Controller 的存储，用 \"delete\" 删除 Broker 的 epoch 文件。"
+"{0} can become master here, and no step has shown that its log equals that of {1}. The messages that it lacks are lost.":
+  "{0} 可能在此成为 Master，而没有步骤证明它的日志与 {1} 的一致。它缺少的消息会丢失。"
+"Start {0} first, in a step of its own. {1}":
+  "请用单独的步骤先启动 {0}。{1}"
+"{0} becomes master without your topics and consumer groups.":
+  "{0} 成为 Master 时没有你的 Topic 和消费组。"
+"Keep or copy config/topics.json and config/subscriptionGroup.json.":
+  "请保留或复制 config/topics.json 和 config/subscriptionGroup.json。"
+"No step has shown that the log of {0} equals its master's, which appends delayed messages and retries even without producers. On Apache RocketMQ, a slave that is behind here never gets in sync, so {1} cannot fail over.":
+  "没有步骤证明 {0} 的日志与 Master 的一致；即使没有生产者，Master 也会追加延迟消息和重试消息。在 Apache RocketMQ 上，此时落后的 Slave 永远无法同步，{1} 因此无法主备切换。"
+"As master, {0} no longer waits for a slave, so a failover loses acknowledged messages.":
+  "{0} 作为 Master 不再等待 Slave，主备切换会丢失已确认的消息。"
+"Add \"keep synchronous\" before this step, or set {0}.":
+  "请在本步骤之前添加 \"keep synchronous\"，或设置 {0}。"
+"{0} is running and writes to its store, so the store or its copy is damaged.":
+  "{0} 正在运行并写入存储，存储或其副本会损坏。"
+"Stop {0} before this step.":
+  "请在本步骤之前停止 {0}。"
+"{0} has no backup to restore.":
+  "{0} 没有可恢复的备份。"
+"Add \"keep\" before this step.":
+  "请在本步骤之前添加 \"keep\"。"
+"No step has shown that consumers have every message of {0}, including delayed messages and retries. The rest is lost with its store.":
+  "没有步骤证明消费者已收到 {0} 的全部消息，包括延迟消息和重试消息。其余消息会随存储一起丢失。"
+"Before the group stops, add \"forbid writes: replicas\", \"wait: nothing pending\" and \"wait: drained\", in this order.":
+  "请在该组停止之前依次添加 \"forbid writes: replicas\"、\"wait: nothing pending\" 和 \"wait: drained\"。"
+"The procedure is stuck here: it needs \"{0}\", but {1}.":
+  "流程会卡在这里：它需要 \"{0}\"，但{1}。"
+"Move this step, or add the step that is missing before it.":
+  "请移动本步骤，或在它之前补上缺少的步骤。"
+"{0} is running":
+  "{0} 正在运行"
+"too few controllers run":
+  "运行中的 Controller 太少"
+"{0} still accepts writes":
+  "{0} 仍在接受写入"
+"{0} accepts no writes":
+  "{0} 不接受写入"
+"{0} is not in controller mode":
+  "{0} 不处于 Controller 模式"
+"a frozen master delivers nothing":
+  "冻结的 Master 不会投递任何消息"
+"{0} may be behind, and no longer replicates":
+  "{0} 可能落后，且已不再复制"
+"This keeps replication synchronous.":
+  "这样可以保持同步复制。"
+"Wait until commitLogMaxOffset is the same on all replicas of {group}:":
+  "等待 {group} 所有副本的 commitLogMaxOffset 相同："
+"Copy the users that the broker lacks, such as those of your own metadata provider:":
+  "复制该 Broker 缺少的用户，例如你自己的元数据提供者中的用户："
+"Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the brokers keep running. Then each group stops and starts again with the new release, the old master first. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start, or use the plan with slaves fully caught up.":
+  "5.1.1 及以后版本的 Controller 无法读取旧版 Controller 的数据。新 Controller 不带数据启动，Broker 继续运行。随后每个组停止并以新版本启动，原 Master 先启动。在 5.5.1 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在 Slave 启动前清空其存储，或使用 Slave 完全追平的方案。"
+"If storePathEpochFile is not set, they are in ~/store up to 5.1.0. Delete them there too.":
+  "如果没有设置 storePathEpochFile，在 5.1.0 及之前它们位于 ~/store。请把那里的也删除。"
+"From now on, do not create or change any topic or consumer group.":
+  "从现在起，不要创建或修改任何 Topic 和消费组。"
+"Convert the store. group.txt must have the output of convert --line for every replica:":
+  "转换存储。group.txt 中必须有每个副本的 convert --line 输出："
+"Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing is lost. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start.":
+  "写入持续到 Master 停止，因此它有 Slave 没有的消息。Master 先启动，所以不会丢失消息。在 5.5.1 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在 Slave 启动前清空其存储。"
+"Find the brokerId of {address}, and use it after -b:":
+  "查出 {address} 的 brokerId，填在 -b 之后："
+"Not rehearsed:":
+  "未演练："
+"Rename {epochFile}, its .bak file, and brokerIdentity in {store}.":
+  "重命名 {epochFile}、它的 .bak 文件，以及 {store} 中的 brokerIdentity。"
+"Nothing to do: this step is only for the rehearsal.":
+  "无需操作：本步骤只用于演练。"
+"Stop your producers.":
+  "停止你的生产者。"
+"setting":
+  "项配置"
+"server":
+  "个服务"
+"Start your producers.":
+  "启动你的生产者。"
+"Wait until each slave of {group} reaches the commitLogMaxOffset that its master showed a moment earlier:":
+  "等待 {group} 的每个 Slave 达到 Master 稍早显示的 commitLogMaxOffset："
+"added by rehearse":
+  "由 rehearse 添加"

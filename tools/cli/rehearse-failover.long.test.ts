@@ -27,7 +27,7 @@ async function rehearsed(t: TestContext, plan: string) {
   assert.equal(wayBack?.failure, null, all);
   assert.ok(failover!.elections![0]!.stoppedMs! > 0, all);
   assert.ok(wayBack.stoppedMs! > 0, all);
-  assert.match(all, /\[undo .*, elect /);
+  assert.match(all, /\[undo .*\] elect /);
   return { exitCode, all, group: failover!.groups[0]!, disconnected: failover!.disconnected![0]! };
 }
 
@@ -41,10 +41,9 @@ test('the trial failover loses nothing after a plan that keeps the group synchro
 
 test('the trial failover detects message loss if the plan omits the "keep synchronous" step', async (t) => {
   await using folder = await temporaryFolder();
-  const plan = parse(readFileSync(path.join(projectRoot, `matrix/plans/${intoControllerMode}.yaml`), 'utf8')) as {
-    stages: { steps: { do: unknown }[] }[];
-  };
-  for (const stage of plan.stages) stage.steps = stage.steps.filter((step) => step.do !== 'keep synchronous');
+  const text = readFileSync(path.join(projectRoot, 'matrix/plans/master-slave-aligned.yaml'), 'utf8');
+  const { steps } = parse(text.replace('- keep synchronous: replicas', '')) as { steps: unknown[] };
+  const plan = { steps: [{ start: 'controllers' }, ...steps] };
   const file = path.join(folder.path, 'weaker.yaml');
   writeFileSync(file, stringify(plan));
   const { exitCode, all, group, disconnected } = await rehearsed(t, file);

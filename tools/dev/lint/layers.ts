@@ -103,6 +103,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
   'tools/dev/ci': [...base, ...lab('machine'), ...suite('report')],
   'tools/dev/golden-logs': [...base, ...lab('judge run targets'), ...suite('report conformance')],
+  'tools/dev/verbs': [...base, ...server('admin'), ...lab('upgrade')],
   'tools/dev/keys': [...base, ...server('config'), ...lab('machine targets'), ...operate('doctor')],
   'tools/dev/lint': [],
   'tools/dev/package': [...base, ...lab('machine targets')],

@@ -48,15 +48,11 @@ async function rehearse(name: string, groups: number, ...without: string[]): Pro
 }
 
 function writePlanWithout(name: string, words: readonly string[], folder: string): string {
-  type Step = { do: string | { wait?: string }; before?: string[] };
+  type Step = string | Record<string, unknown>;
   const text = readFileSync(path.join(projectRoot, `matrix/plans/${name}.yaml`), 'utf8');
-  const plan = parse(text) as { stages: { steps: Step[] }[] };
-  for (const stage of plan.stages) {
-    stage.steps = stage.steps.filter(
-      (step) => !words.includes(typeof step.do === 'string' ? step.do : String(step.do.wait)),
-    );
-    for (const step of stage.steps) step.before &&= step.before.filter((condition) => !words.includes(condition));
-  }
+  const plan = parse(text) as { steps: { steps: Step[] }[] };
+  const isKept = (step: Step) => typeof step === 'string' || !words.some((word) => word in step || step.wait === word);
+  for (const stage of plan.steps) stage.steps = stage.steps.filter(isKept);
   const file = path.join(folder, `${name}.yaml`);
   writeFileSync(file, stringify(plan));
   return file;

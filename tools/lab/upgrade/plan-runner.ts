@@ -32,6 +32,9 @@ export type PlanEvent = { readonly atMs: number; readonly number: number; readon
   | {
       readonly kind: 'step started' | 'rollback started';
       readonly title: string;
+      readonly action: PlanAction;
+      readonly members: readonly SiteMember[];
+      readonly isInserted?: boolean;
       readonly hand: readonly Instruction[];
     }
   /** An action was applied to one member, or a condition was met. */
@@ -222,7 +225,15 @@ export class PlanRunner {
       this.#results.push(result);
       return result;
     };
-    this.#emit({ kind: 'step started', number, title: `${stage}: ${actionText(action)}`, hand });
+    this.#emit({
+      kind: 'step started',
+      number,
+      title: `${stage}: ${actionText(action)}`,
+      hand,
+      action,
+      members: step.members,
+      isInserted: step.isInserted,
+    });
     await this.#provoke(step);
     const refusal = await this.#refusal(step);
     if (refusal !== null) {
@@ -267,6 +278,8 @@ export class PlanRunner {
       number,
       title: `${stage}: ${actionText(rollback.action)}`,
       hand: rollback.hand,
+      action: rollback.action,
+      members: step.members,
     });
     try {
       const deadline = { deadlineMs: this.#options.deadlines.online };

@@ -49,6 +49,7 @@ export class ScriptBuilder {
   readonly #upgraded: ReadonlySet<SiteMember>;
   readonly #entries: Entry[] = [];
   readonly #byMember = new Map<SiteMember, Entry[]>();
+  readonly #passes = new Map<Place, number>();
   /** The groups that have passed their point of no return. */
   readonly #committed = new Set<string | null>();
   /** The preconditions of an omitted step, which the next one takes over. */
@@ -153,8 +154,10 @@ export class ScriptBuilder {
     const isOpen = (name: string) => sends.get(name) === 'acknowledged';
     const instructions = (template: (role: Role) => Template) =>
       withEditsOnce(distinct([...instructionContexts].map(([{ role }, one]) => instructionOf(template(role), one))));
+    if (!this.#passes.has(place)) this.#passes.set(place, number);
     const step = {
       number,
+      pass: this.#passes.get(place),
       stage: translated(stage.title),
       action,
       members,
@@ -176,6 +179,7 @@ export class ScriptBuilder {
       pauses: pausing.filter(isOpen),
       sends,
       warnings,
+      isInserted: written.do.verb === 'configure',
       unrehearsed: { place: written.place, programs: unrehearsedPrograms(written, members[0]!.role) },
     };
     return { step, place: written.place, context, instructionContexts, forward: checkpoint(after), back };

@@ -1,12 +1,15 @@
 // Derives each scenario's topology, traits and hash before it runs.
 import { globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { z } from 'zod';
 import { SetupError } from '../../base/errors.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
+import { readYaml } from '../../base/input/yaml-file.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
 import type { Profile } from '../../lab/settings/profile.ts';
 import type { StepTraits } from '../../lab/settings/step-traits.ts';
 import { readTopology, type Topology } from '../../lab/settings/topology.ts';
-import { readPlan } from '../../lab/upgrade/plan-file.ts';
+import { readPlan, type PlanStep } from '../../lab/upgrade/plan-file.ts';
 import { hashOf } from '../matrix/content-hash.ts';
 import { isPrecondition } from '../report/decide.ts';
 import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
@@ -28,7 +31,7 @@ export function described(
   traits: readonly (readonly StepTraits[])[],
   profile: Profile,
 ): DescribedScenario[] {
-  const [topologyOf, planOf, filesOf] = [once(readTopology), once(readPlan), once(hashOfFiles)];
+  const [topologyOf, planOf, filesOf] = [once(readTopology), once(hashedPlan), once(hashOfFiles)];
   return scenarios.map((scenario, i) => {
     const own = traits[i]!;
     const parts = own.find((one) => one.topology !== undefined)?.topology;
@@ -41,9 +44,44 @@ export function described(
     const hash = hashOf([
       JSON.stringify([steps, tags, hashedTopology(scenario, topology), named.filter(Boolean), profile]),
     ]).slice(0, 12);
-    return { ...scenario, traits: own, topology, hash };
+    return { ...scenario, traits: own, topology, hash: formerHashes()[hash] ?? hash };
   });
 }
+
+/** What the lab does with a plan. Its prose cannot change a result. */
+function hashedPlan(name: string): object {
+  const { from, to, start, mayKeepRelease, stages } = readPlan(name);
+  const hashedStep = ({
+    do: action,
+    on,
+    before,
+    after,
+    rollback,
+    noReturn,
+    harm,
+    onlyTo,
+    onlyOn,
+    onlyWith,
+  }: PlanStep) => [
+    action,
+    on,
+    before,
+    after,
+    rollback === null,
+    rollback?.do,
+    rollback?.after,
+    noReturn !== undefined,
+    harm?.unless,
+    onlyTo,
+    onlyOn,
+    onlyWith,
+  ];
+  return [from, to, start, mayKeepRelease, stages.map((stage) => [stage.for, stage.steps.map(hashedStep)])];
+}
+
+let former: Readonly<Record<string, string>> | undefined;
+const formerHashes = () =>
+  (former ??= readYaml(path.join(projectRoot, 'matrix/former-hashes.yaml'), z.record(z.string(), z.string())));
 
 /** Published results of this group had a NameServer of the old release. No scenario with it is about its NameServer, so they stay current. */
 function hashedTopology({ steps }: DefinedScenario, topology: Topology | undefined): Topology | undefined {

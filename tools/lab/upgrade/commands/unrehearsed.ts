@@ -9,7 +9,8 @@ import { templateOf } from '../verbs/verbs.ts';
  * only the verb. Arguments are left out, because they may be secret.
  */
 export function unrehearsedPrograms(step: PlanStep, role: Role): string[] {
-  const { rollback } = step;
+  const { rollback, isShipped } = step;
+  if (isShipped) return [];
   const halves = rollback?.do === undefined ? [step] : [step, { do: rollback.do, hand: rollback.hand }];
   return halves.flatMap((half) => {
     const ofVerb = new Set(half.do.verb === 'run' ? [] : commandsIn(templateOf({ do: half.do }, role)).map(String));

@@ -20,6 +20,11 @@ export const takesServers = (verb: PlanVerb) => verbArguments[verb] instanceof z
 const planVerbs = Object.keys(verbArguments) as PlanVerb[];
 
 function valueOf(verb: PlanVerb): z.ZodType {
+  if (verb === 'wait')
+    return z.enum(conditionSchema.options, {
+      error: ({ input }) =>
+        /^\d/.test(String(input)) ? 'must be a condition. To let time pass, write "pause: 30s"' : undefined,
+    });
   if (verb === 'upgrade') return z.enum([...selectorNames, 'to', 'from']);
   return takesServers(verb) ? selector : verbArguments[verb];
 }
@@ -110,7 +115,7 @@ const start = z.strictObject({
   accounts: z.boolean().default(false).describe('Brokers have `aclEnable`.'),
 });
 
-export const planFile = z
+export const upgradePlan = z
   .strictObject({
     title: text.optional(),
     about: text.default(''),
@@ -141,7 +146,7 @@ export const planFile = z
   })
   .refine((plan) => plan.plans.length + plan.stages.length + plan.steps.length > 0, 'has no steps');
 
-export type WrittenPlan = z.infer<typeof planFile>;
+export type WrittenPlan = z.infer<typeof upgradePlan>;
 export type WrittenStep = z.infer<typeof stepKeys>;
 export type WrittenUndo = z.infer<typeof undo>;
 export type PlanStart = z.infer<typeof start>;

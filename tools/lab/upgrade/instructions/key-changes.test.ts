@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PlanAction } from '../action.ts';
+import { templateOf } from '../verbs/verbs.ts';
 import { changedSettings, type KeyChange, keyChanges, shownChanges } from './key-changes.ts';
-import { planNames, type PlanStep, readPlan } from '../plan-file.ts';
+import { planNames, readPlan } from '../plan-file.ts';
 import { reversedChanges } from './reversed-changes.ts';
 
 const keysText = (changes: readonly KeyChange[]) =>
@@ -62,19 +63,13 @@ test('in every plan, a change and its rollback use matching operations', () => {
     ['change', 'undo'],
     ['new release', 'old release'],
   ] as const;
-  const uses = (hand: PlanStep['hand'], name: string) => JSON.stringify(hand).includes(`{"use":"${name}"}`);
-  for (const name of planNames())
-    for (const { title, steps } of readPlan(name).stages)
-      for (const { do: action, hand, rollback } of steps) {
-        const place = `${name}, ${title}: ${JSON.stringify(hand)}`;
-        assert.ok(Array.isArray(hand) && Array.isArray(rollback?.hand ?? []), place);
-        if (action.verb === 'forbid writes')
-          assert.ok(
-            uses(hand, 'back up conf') && (uses(hand, 'restore conf') || uses(rollback?.hand ?? [], 'restore conf')),
-            place,
-          );
-        if (['set', 'unset', 'keep synchronous'].includes(action.verb)) assert.ok(uses(hand, 'change'), place);
-        for (const [forward, back] of pairs)
-          if (rollback !== undefined) assert.equal(uses(hand, forward), uses(rollback.hand, back), place);
-      }
+  const uses = (hand: unknown, name: string) => JSON.stringify(hand).includes(`{"use":"${name}"}`);
+  for (const step of planNames().flatMap((name) => readPlan(name).stages.flatMap(({ steps }) => steps))) {
+    const [{ do: action, rollback }, hand] = [step, templateOf(step, 'broker')];
+    const place = JSON.stringify(hand);
+    if (action.verb === 'forbid writes') assert.ok(uses(hand, 'back up conf') && uses(hand, 'restore conf'), place);
+    if (['set', 'unset', 'keep synchronous'].includes(action.verb)) assert.ok(uses(hand, 'change'), place);
+    for (const [forward, back] of pairs)
+      if (rollback?.hand !== undefined) assert.equal(uses(hand, forward), uses(rollback.hand, back), place);
+  }
 });

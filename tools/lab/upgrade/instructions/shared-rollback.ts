@@ -13,6 +13,7 @@ const safeOnOldRelease = new Set([
   'minInSyncReplicas',
   'allAckInSyncStateSet',
   'slaveReadEnable',
+  'timerEnableRetryUntilSuccess',
 ]);
 
 interface Step {

@@ -20,6 +20,6 @@ export interface ReleaseHits {
   /** What the user runs now. */
   readonly current: Pick<ReleaseHits, 'version' | 'hits'>;
   readonly migrations: readonly Migration[];
-  /** True if a broker in controller mode lacks `SYNC_FLUSH`. It is advised, but costs throughput, so no plan sets it unasked. */
+  /** True if a broker in controller mode lacks `SYNC_FLUSH`. It is advised, although no known issue names it. */
   readonly lacksSyncFlush?: boolean;
 }

@@ -6,11 +6,15 @@ export interface OpenPoint {
   /** Users' files have it after `upgrade/`, so it must not change. */
   readonly name: string;
   readonly text: string;
+  /** The name of an entry that settles this point together with others. It is the one that is offered. */
+  readonly partOf?: string;
 }
 
 export interface Settlement {
   /** The names of the points that no entry settles. */
   readonly open: readonly string[];
+  /** The fewest entries that would settle them. */
+  readonly missing: readonly string[];
   readonly accepted: readonly (OpenPoint & Pick<Acceptance, 'reason'>)[];
   /** The entries for upgrades that match no point. */
   readonly unused: readonly Acceptance[];
@@ -23,19 +27,24 @@ export interface Settlement {
 export const trialLoss = 'trial-loss';
 
 export function settle(points: readonly OpenPoint[], acceptances: readonly Acceptance[]): Settlement {
-  const entryOf = (name: string) => acceptances.find(({ finding }) => finding === upgradePrefix + name);
-  const names = [...new Set(points.map(({ name }) => name))];
-  const known = new Set([...names, trialLoss].map((name) => upgradePrefix + name));
+  const named = (name?: string) =>
+    acceptances.find(({ finding }) => name !== undefined && finding === upgradePrefix + name);
+  const entryOf = ({ name, partOf }: OpenPoint) => named(name) ?? named(partOf);
+  const known = new Set(
+    [...points.flatMap(({ name, partOf = name }) => [name, partOf]), trialLoss].map((name) => upgradePrefix + name),
+  );
+  const open = points.filter((point) => entryOf(point) === undefined);
   const ofTrial = { name: trialLoss, text: t`A failover can lose acknowledged messages, as the old settings allowed.` };
   return {
-    open: names.filter((name) => entryOf(name) === undefined),
-    accepted: [...points, ofTrial].flatMap(({ name, text }) => {
-      const entry = entryOf(name);
-      return entry === undefined ? [] : { name, text, reason: entry.reason };
+    open: [...new Set(open.map(({ name }) => name))],
+    missing: [...new Set(open.map(({ name, partOf }) => partOf ?? name))],
+    accepted: [...points, ofTrial].flatMap((point) => {
+      const entry = entryOf(point);
+      return entry === undefined ? [] : { name: point.name, text: point.text, reason: entry.reason };
     }),
     unused: acceptances.filter(({ finding }) => finding.startsWith(upgradePrefix) && !known.has(finding)),
     ofDoctor: acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)),
-    acceptsTrialLoss: entryOf(trialLoss) !== undefined,
+    acceptsTrialLoss: named(trialLoss) !== undefined,
   };
 }
 
@@ -56,8 +65,8 @@ export function settlementNotes(settlement: Settlement): string[] {
 }
 
 /** The entries that would settle what is open. Their reasons are empty, so they are refused until someone writes them. */
-export function settlementOffer({ open, acceptsTrialLoss }: Settlement, hasTrialLoss: boolean): string[] {
-  const names = [...open, ...(hasTrialLoss && !acceptsTrialLoss ? [trialLoss] : [])];
+export function settlementOffer({ missing, acceptsTrialLoss }: Settlement, hasTrialLoss: boolean): string[] {
+  const names = [...missing, ...(hasTrialLoss && !acceptsTrialLoss ? [trialLoss] : [])];
   if (names.length === 0) return [];
   return [
     t`To accept a decision or a risk, copy its entry into a YAML file, write the reason, and pass the file with --accept:`,

@@ -50,13 +50,13 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
   if (guarantee === 'replication' && file.flag('allAckInSyncStateSet'))
     return t`Every send then waits for the in-sync slaves; without that, any failover can lose messages. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.`;
   if (guarantee === 'flush' && after === 'SYNC_FLUSH')
-    return t`Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.`;
+    return t`Every send then waits for the disk, which lowers throughput. Keep that, or rehearse again with --configure flushDiskType=ASYNC_FLUSH.`;
   if (guarantee !== 'copies' || !file.flag('enableControllerMode'))
     return t`No step restores it. Check ${guaranteeDescriptions[guarantee].settings}, or accept the change.`;
   if (!file.flag('allAckInSyncStateSet'))
     return t`Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
-  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${translated(issue.title)}`}`;
+  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${translated(issue.title)} If the trial with a disconnected master shows it, the rehearsal fails, whatever you accept.`}`;
   const choice =
     replicas > Number(before)
       ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`

@@ -27,7 +27,7 @@ test('a recommended minimum is set unless a file has its own, or the group has n
 test("a user's plan without a step that keeps groups synchronous gets the recommended settings too", async () => {
   await using folder = await temporaryFolder();
   const text = readFileSync(path.join(projectRoot, 'matrix/plans/elected-roles.yaml'), 'utf8');
-  writeFiles(folder.path, { 'own.yaml': text.replace('do: keep synchronous', 'do: { check: stopped }') });
+  writeFiles(folder.path, { 'own.yaml': text.replaceAll('keep synchronous', '{ check: stopped }') });
   assert.equal(await minimumAfter(group(3), { ...upgrade, plan: path.join(folder.path, 'own.yaml') }), '2');
 });
 
@@ -108,7 +108,7 @@ test("a user's plan may not change the layout of a store, or drop pending messag
   await using folder = await temporaryFolder();
   const printedWith = async (step: string) => {
     const text = readFileSync(path.join(projectRoot, 'matrix/plans/elected-roles.yaml'), 'utf8');
-    writeFiles(folder.path, { 'own.yaml': text.replace('do: keep synchronous', `do: ${step}`) });
+    writeFiles(folder.path, { 'own.yaml': text.replaceAll('keep synchronous', step) });
     return (await dryRunOf(group(3), { ...upgrade, plan: path.join(folder.path, 'own.yaml') })).printed;
   };
   assert.match(await printedWith('{ set: { maxIndexNum: 5 } }'), /Do not begin yet: .*maxIndexNum=5/);

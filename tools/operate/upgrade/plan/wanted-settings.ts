@@ -1,10 +1,11 @@
 import { convertValue } from '../../../../reference-impl/config/convert.ts';
 import type { KeySpec } from '../../../../reference-impl/config/key-table.ts';
 import { SetupError } from '../../../base/errors.ts';
-import type { Settings } from '../../../base/input/settings-file.ts';
+import { type Settings, isOn } from '../../../base/input/settings-file.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
 import type { PlanStage, PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { replicaKeys, scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
+import { upgradedRoles } from '../../../lab/upgrade/plan-requirements.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { laterReleases } from '../../doctor/releases/better-release.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
@@ -20,48 +21,68 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
   for (const [key, value] of Object.entries(chosen)) assertValid(key, String(value), upgrade);
   assertSafeForStores(chosen, upgrade);
   assertRehearsable(chosen, upgrade);
-  if (Object.keys(chosen).length > 0 && plan.stages.every((stage) => placeIn(stage) === -1))
+  if (Object.keys(chosen).length > 0 && plan.stages.every((stage) => placesIn(stage).length === 0))
     throw new SetupError(
       `--configure: the plan ${plan.name} does not restart the brokers. Use --goal restart afterwards.`,
     );
-  const recommended = recommendedSettings(plan, upgrade);
-  const keys = Object.keys({ ...recommended, ...chosen });
-  if (keys.length === 0) return plan;
-  const withStep = (stage: PlanStage): PlanStage => {
-    const at = placeIn(stage);
-    if (at === -1) return stage;
-    const { on, place } = stage.steps[at]!;
-    const step: PlanStep = { do: { verb: 'configure', of: { recommended, chosen } }, on, place };
-    return { ...stage, steps: stage.steps.toSpliced(at, 0, step) };
+  const { replication, others } = advisedSettings(plan, upgrade);
+  const withSteps = (stage: PlanStage): PlanStage => {
+    const places = placesIn(stage);
+    const steps = stage.steps.flatMap((step): PlanStep[] => {
+      // How a procedure for a whole group replicates is its author's decision, which the rules about order check.
+      const recommended = step.do.verb === 'keep synchronous' || step.on === 'it' ? replication : {};
+      const of = { recommended, chosen: { ...others, ...chosen } };
+      if (!places.includes(step) || Object.keys({ ...recommended, ...of.chosen }).length === 0) return [step];
+      return [{ do: { verb: 'configure', of }, on: step.on, place: step.place }, step];
+    });
+    return { ...stage, steps };
   };
-  return { ...plan, stages: plan.stages.map(withStep) };
+  return { ...plan, stages: plan.stages.map(withSteps) };
 }
 
-/** The index at which a stage can configure its brokers, or -1. It precedes `keep synchronous`, which keeps existing values. */
-function placeIn({ for: selector, steps }: PlanStage): number {
-  const synchronous = steps.findIndex((step) => step.do.verb === 'keep synchronous');
-  if (synchronous !== -1 || (selector !== 'each slave' && selector !== 'each master')) return synchronous;
-  return steps.findIndex((step) => step.do.verb === 'start' && step.on === 'it');
+/** The steps before which a stage can configure its brokers. `keep synchronous` is preferred, because it keeps existing values. */
+function placesIn({ for: selector, steps }: PlanStage): PlanStep[] {
+  const synchronous = steps.filter((step) => step.do.verb === 'keep synchronous');
+  if (synchronous.length > 0) return synchronous;
+  const isOnBrokers = ({ on }: PlanStep) =>
+    /^(each slave|each master|master|slaves|replicas)$/.test(on === 'it' ? selector : on);
+  return steps.filter((step) => step.do.verb === 'start' && isOnBrokers(step));
 }
 
 /**
- * The replication settings of the advice on the new release. Its other settings turn features off, such as
- * authorization, which only the user can decide.
+ * The advice on the new release and mode, except for keys that the plan sets itself. Advice that turns a feature off,
+ * such as authorization, is left to the user.
  */
-function recommendedSettings({ start }: UpgradePlan, { servers, from, to }: Upgrade): Settings {
-  const keepsReleaseAndMode = from.rocketmq === to.rocketmq && start.roles === 'elected';
-  if (to.rocketmq === null || keepsReleaseAndMode || start.controller === 'none') return {};
+function advisedSettings(
+  plan: UpgradePlan,
+  { servers, from, to }: Upgrade,
+): Record<'replication' | 'others', Settings> {
+  const { start, stages } = plan;
+  const own: Settings = Object.assign(
+    {},
+    ...stages.flatMap(({ steps }) => steps.map(({ do: { verb, of } }) => (verb === 'set' ? of : {}))),
+  );
+  const entersMode = start.roles !== 'elected' && (start.groupsJoin || isOn(own.enableControllerMode));
+  const isUpgrade = from.rocketmq !== to.rocketmq && upgradedRoles(plan).has('broker');
+  if (to.rocketmq === null || !(entersMode || isUpgrade)) return { replication: {}, others: {} };
   const given = new Deployment(
     servers.flatMap(({ hasFile, file }) => (hasFile ? file : [])),
     [],
   );
-  const after = start.roles === 'elected' ? given : asControllerModeDeployment(given);
-  const advice = laterReleases(after, to.rocketmq).find(({ version }) => version === to.rocketmq);
-  return Object.fromEntries(
-    Object.entries(advice?.settings ?? {}).filter(
-      ([key]) => key === 'allAckInSyncStateSet' || key === 'minInSyncReplicas',
-    ),
+  const advice = laterReleases(entersMode ? asControllerModeDeployment(given) : given, to.rocketmq).find(
+    ({ version }) => version === to.rocketmq,
   );
+  const { keys } = confFileOf('broker', to, {});
+  const advised = Object.entries({
+    ...advice?.settings,
+    ...(advice?.lacksSyncFlush && { flushDiskType: 'SYNC_FLUSH' }),
+    // A 4.x slave serves consumers whatever this key says.
+    ...(entersMode && start.roles === 'fixed' && from.release === 'old' && { slaveReadEnable: true }),
+  }).filter(([key, value]) => value !== false && keys.has(key) && !Object.hasOwn(own, key));
+  const { replication = [], others = [] } = Object.groupBy(advised, ([key]) =>
+    key === 'allAckInSyncStateSet' || key === 'minInSyncReplicas' ? 'replication' : 'others',
+  );
+  return { replication: Object.fromEntries(replication), others: Object.fromEntries(others) };
 }
 
 function assertValid(key: string, value: string, { to }: Upgrade): void {

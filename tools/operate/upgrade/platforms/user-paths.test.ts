@@ -12,10 +12,10 @@ test("addresses and paths of the rehearsal are replaced with the user's own", as
   const lab = (address: string) => addresses.get(normalizedAddress(address))!;
   const ha = lab('mq-a-0.example.com:10911').replace(/\d+$/, (port) => String(Number(port) + 1));
   const said: [seen: string, words: string][] = [
-    [`master ${lab('mq-a-0.example.com:10911')}, others`, 'master mq-a-0.example.com:10911, others'],
-    [`leaders: ${lab('mq-ctl-2.example.com:9878')}`, 'leaders: mq-ctl-2.example.com:9878'],
-    [`asked ${lab('mq-ns-1.example.com:9876')}`, 'asked mq-ns-1.example.com:9876'],
-    [`slave of ${ha}`, 'slave of mq-a-0.example.com:10912'],
+    [`master ${lab('mq-a-0.example.com:10911')}, others`, 'master the local copy of mq-a-0.example.com:10911, others'],
+    [`leaders: ${lab('mq-ctl-2.example.com:9878')}`, 'leaders: the local copy of mq-ctl-2.example.com:9878'],
+    [`asked ${lab('mq-ns-1.example.com:9876')}`, 'asked the local copy of mq-ns-1.example.com:9876'],
+    [`slave of ${ha}`, 'slave of the local copy of mq-a-0.example.com:10912'],
     ['127.0.0.1:1 is nobody', 'a port of the rehearsal is nobody'],
     ['lock of /run/site-7/broker-a-0/files/data/rocketmq/store', 'lock of /data/rocketmq/store'],
     ['/run/site-7/broker-a-0/logs', '$ROCKETMQ_HOME/logs'],

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { normalizedAddress } from '../../../model/deployment/host.ts';
 import { type LabAddresses, nextPort, peerAddress } from '../site/lab-addresses.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -12,7 +13,7 @@ export interface UserPathsOptions {
   readonly evidenceFolder: string;
 }
 
-/** Returns a function that replaces the rehearsal's local addresses and paths in a text with the user's own. */
+/** Returns a function that replaces the rehearsal's local addresses and paths in a text with the user's own. An address is marked as a copy, so that no error seems to come from production. */
 export function userPathTranslator({
   servers,
   addresses,
@@ -33,7 +34,9 @@ export function userPathTranslator({
   return (text) =>
     homes
       .reduce((said, [lab, own]) => said.replaceAll(lab, own), text)
-      .replaceAll(/127\.0\.0\.1:\d+/g, (address) => users.get(address) ?? 'a port of the rehearsal');
+      .replaceAll(/127\.0\.0\.1:\d+/g, (address) =>
+        users.has(address) ? t`the local copy of ${users.get(address)}` : 'a port of the rehearsal',
+      );
 }
 
 function addressesOf({ role, address, controllerAddress, file }: DeployedServer): string[] {

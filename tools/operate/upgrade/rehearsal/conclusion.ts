@@ -18,15 +18,31 @@ export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'stalled' |
 type Facts = Pick<
   Assessment,
   'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'isAdvisedAgainst' | 'ownServer' | 'settlement'
->;
+> &
+  Partial<Pick<Assessment, 'mistakes'>> & {
+    /** The measured outages that the runbook does not announce. */
+    readonly surprises?: readonly string[];
+  };
 
 export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusion {
-  const { dangers, risks, fixFirst, decisions, isAdvisedAgainst, ownServer, settlement } = facts;
+  const {
+    dangers,
+    risks,
+    fixFirst,
+    decisions,
+    isAdvisedAgainst,
+    ownServer,
+    settlement,
+    mistakes = [],
+    surprises = [],
+  } = facts;
   const doNot = (text: string): Conclusion => ({ kind: 'do not', text, changes: [] });
   if (outcome === 'failed') return doNot(t`Do not go ahead: the rehearsal failed.`);
+  if (mistakes.length > 0) return doNot(t`Do not go ahead: the order of the steps can do harm.`);
   if (isAdvisedAgainst) return doNot(t`Do not go ahead with this release: see the release advice.`);
   const isUnproven = outcome === 'not run' || ownServer !== null;
   const changes = [
+    ...surprises,
     dangers.length > 0 && t`Resolve each warning about your files or the plan.`,
     fixFirst.length > 0 && t`Fix the errors that your files already have.`,
     decisions.length > 0 && t`Settle the open decisions.`,

@@ -2,7 +2,9 @@ import path from 'node:path';
 import { writeFileSync } from 'node:fs';
 import { inLanguage, t } from '../../../base/text/language.ts';
 import { actionText, type PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
+import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import type { RehearsalPosition } from './interrupted.ts';
+import { measuredOutages } from './measured-outages.ts';
 import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { estimateText } from '../../../base/text/estimates.ts';
@@ -10,7 +12,7 @@ import { readWorkDurations } from '../../../lab/targets/work-durations.ts';
 import { phasesOf, RehearsalProgress } from './progress.ts';
 import { assessUpgrade } from './assessment.ts';
 import { settlementOffer } from '../guarantees/acceptance.ts';
-import { conclusionOf } from './conclusion.ts';
+import { closingLines, mistakeLines, obstacleLines, stepLine } from './summary.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { createScratch } from '../../../lab/machine/ownership.ts';
@@ -22,13 +24,13 @@ import { runbookOf } from '../runbook/runbook.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { startWatcher } from '../../../lab/machine/watcher.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
-import { rehearsalOutcomeOf, rehearsalVerdictOf } from './verdict.ts';
 import { dryRunScope, rehearsalScopeOf } from './scope.ts';
 import { within } from '../../../base/waiting/within.ts';
 import { writeRunbooks } from '../runbook/write-runbooks.ts';
 import { writeSteps } from '../runbook/steps-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
+import { rehearsalOutcomeOf, rehearsalVerdictOf, type RehearsalVerdict } from './verdict.ts';
 
 export interface RehearsalDialogue {
   readonly say: (text: string) => void;
@@ -74,8 +76,15 @@ async function runRehearsal(
   await reapOrphans();
   createScratch(folder);
   await using _watcher = startWatcher([folder]);
-  say(`Plan ${plan.name}, from ${from.name} to ${to.name}: ${plan.title}\n${introduction.join('\n')}\n`);
-  if (options.dryRun) say(dryRunScope());
+  const { verbose = false } = options;
+  const detail = (...lines: readonly string[]) => {
+    if (verbose && lines.length > 0) say(`${lines.join('\n')}\n`);
+  };
+  say(`Plan ${plan.name}, from ${from.name} to ${to.name}: ${plan.title}`);
+  say(
+    `${options.dryRun ? t`This dry run starts nothing.` : t`The rehearsal runs on a local copy.`} ${t`Your hosts are not contacted.`}\n`,
+  );
+  detail(...introduction);
   // The command line of a process is known only once its release is downloaded.
   if (!options.dryRun) await untilInterrupted(prepareTargets([from, to]));
   const total = (): number => rehearsal.script().length;
@@ -83,7 +92,7 @@ async function runRehearsal(
     ...settings,
     // Ctrl-C stops the servers too, and the abandoned step must not report that as a failure.
     onEvent(event) {
-      if (!interrupted.aborted) reportEvent(event, total(), dialogue, progress);
+      if (!interrupted.aborted) reportEvent(event, total(), verbose, dialogue, progress);
     },
     onProgress(text, phase) {
       if (interrupted.aborted) return;
@@ -102,21 +111,18 @@ async function runRehearsal(
   const phases = phasesOf(rehearsal.script(), { ...settings, hasControllers }, readWorkDurations([from, to]));
   using progress: RehearsalProgress = new RehearsalProgress(phases, say);
   const assessment = assessUpgrade(rehearsal, resolved, request.argv);
-  const { dangers, risks, decisions, advice, ownServer, fixFirst } = assessment;
-  const warnings = [...dangers, ...risks];
-  const open = [...warnings, ...decisions].map(displayText);
-  const onRelease = [
-    ...(advice === null ? [] : [advice]),
-    ...(ownServer === null ? [] : [ownServer.said, `  ${ownServer.command}`]),
-  ];
-  say([...open, ...onRelease, ...fixFirst.map((note) => displayText(t`Fix first: ${note}`))].join('\n'));
+  const { mistakes, dangers, risks, decisions, advice, fixFirst } = assessment;
   const names = { from: from.name, to: to.name };
-  const notes = [...warnings, ...decisions, ...fixFirst, ...assessment.notes];
-  const sayNotes = () => {
-    say(`\n${options.changes ? changesText(rehearsal.changes, folder) : changesSummary(rehearsal.changes)}`);
-    for (const note of assessment.notes) say(`\nNote: ${displayText(note)}`);
+  const notes = [...mistakes, ...dangers, ...risks, ...decisions, ...fixFirst, ...assessment.notes];
+  const sayFindings = () => {
+    if (options.changes) say(`${changesText(rehearsal.changes, folder)}\n`);
+    else detail(changesSummary(rehearsal.changes));
+    for (const note of assessment.notes) detail(`Note: ${displayText(note)}`);
+    if (advice !== null && !assessment.isAdvisedAgainst) detail(advice);
+    for (const line of obstacleLines(assessment)) say(line);
   };
-  const writeRunbook = (result: RehearsalResult | null, lines: readonly string[]) => {
+  /** Writes the runbook, prints the result, and returns the conclusion. */
+  const finish = (result: RehearsalResult | null, { lines, summary }: Omit<RehearsalVerdict, 'exitCode'>) => {
     // Use the script that actually ran: the controllers may have elected different masters than the dry run assumed.
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
     const final =
@@ -128,48 +134,62 @@ async function runRehearsal(
       outcome: rehearsalOutcomeOf(result),
       lines,
       scope: rehearsalScopeOf(settings, result),
+      outages: measuredOutages(result),
+      wayBack: result.wayBack,
     };
     const masters = result?.masters ?? rehearsal.expectedMasters;
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
     writeSteps(evidenceFolder, settings, files.script, result, { ...final, outages: runbook.outages });
-    const { kind, text, changes } = runbook.conclusion;
-    const offer = settlementOffer(final.settlement, rehearsed?.outcome === 'lossy');
-    if (kind === 'after changes' && offer.length > 0) say(['', ...offer].join('\n'));
-    say(['', text, ...changes.map((change) => `- ${change}`)].join('\n'));
-    say(`\n${writeRunbooks(runbook, evidenceFolder, shown)}`);
+    const { kind } = runbook.conclusion;
+    const offer =
+      rehearsed !== null && kind === 'after changes'
+        ? settlementOffer(final.settlement, rehearsed.outcome === 'lossy')
+        : [];
+    const evidence = [...summary, ...planScopeText(plan, from, to)];
+    say(
+      [
+        ...closingLines({ runbook, script: files.script, evidence, offer }),
+        writeRunbooks(runbook, evidenceFolder, shown),
+      ].join('\n'),
+    );
+    return kind;
   };
 
   if (options.dryRun) {
     await rehearsal.check();
     const script = rehearsal.script();
-    say(
-      `\nThe runbook begins with the preparation: ${assessment.preparation.map(({ title }) => title.toLowerCase()).join('; ')}.\n`,
+    detail(
+      `The runbook begins with the preparation: ${assessment.preparation.map(({ title }) => title.toLowerCase()).join('; ')}.`,
     );
-    say(stepsText(script));
-    sayNotes();
-    writeRunbook(null, []);
+    say(`${verbose ? stepsText(script) : script.map((step) => stepLine(step, script.length)).join('\n')}\n`);
+    sayFindings();
+    const conclusion = finish(null, { lines: [], summary: [] });
     const steps = script.map((step) => stepFields(step, { hand: step.hand.map(instructionText) }));
-    const conclusion = conclusionOf(assessment, 'not run').kind;
+
     return {
       exitCode: 0,
-      json: jsonOf({ plan: plan.name, ...names, conclusion, scope: [dryRunScope()], advice, notes, steps }),
+      json: jsonOf({
+        plan: plan.name,
+        ...names,
+        conclusion,
+        scope: [dryRunScope()],
+        advice,
+        notes,
+        warnings: warningFields(script),
+        steps,
+      }),
     };
   }
-  sayNotes();
+  sayFindings();
+  for (const line of mistakeLines(rehearsal.script())) say(line);
   const copying = settings.stores.size === 0 ? '' : ', plus the time to copy and read your stores';
-  say(`\nThe rehearsal takes ${estimateText(progress.secondsLeft())}${copying}.`);
+  say(`The rehearsal takes ${estimateText(progress.secondsLeft())}${copying}.`);
   const result = await untilInterrupted(rehearsal.run());
-  const { lines, exitCode } = rehearsalVerdictOf(result);
-  const [answer, ...figures] = lines;
+  const { lines, summary, exitCode } = rehearsalVerdictOf(result);
   const scope = rehearsalScopeOf(settings, result);
-  const paragraphs = [
-    scope,
-    [answer, ...warnings.map(displayText), ...planScopeText(plan, from, to), ...figures],
-    decisions.length === 0 ? [] : [`${t`Open decisions`}:`, ...decisions.map((text) => `- ${displayText(text)}`)],
-    onRelease,
-  ];
-  for (const paragraph of paragraphs) if (paragraph.length > 0) say(`\n${paragraph.join('\n')}`);
-  const conclusion = conclusionOf(assessment, rehearsalOutcomeOf(result)).kind;
+  say('');
+  detail(scope[0], ...lines.slice(1).filter((line) => !summary.includes(line)));
+  const conclusion = finish(result, { lines, summary });
   const json = jsonOf({
     plan: plan.name,
     ...names,
@@ -180,10 +200,12 @@ async function runRehearsal(
     notes,
     lines,
     checks: result.evidence?.checked,
+    warnings: warningFields(result.script),
+    outages: measuredOutages(result),
     ...resultFields(result),
   });
   writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);
-  writeRunbook(result, lines);
+
   say(`server logs: ${shown(path.join(evidenceFolder, 'server-logs'))}${path.sep}`);
   return { exitCode, json };
 }
@@ -191,15 +213,16 @@ async function runRehearsal(
 function reportEvent(
   event: PlanEvent,
   total: number,
+  isVerbose: boolean,
   { say, reached }: RehearsalDialogue,
   progress: RehearsalProgress,
 ): void {
-  const text = eventText(event, total);
+  const text = eventText(event, total, isVerbose);
   if (text !== null) say(text);
   if ('title' in event) {
     const phase = `${event.kind === 'step started' ? 'step' : 'undo'} ${event.number}` as const;
     progress.begin(`${phase} of ${total}: ${event.title}`, phase);
-    reached.where = `in step ${stepText(event, total)}`;
+    reached.where = `in step ${stepLine(event, total, event.kind === 'rollback started')}`;
   } else if ('ms' in event) reached.where = `after step ${event.number}`;
 }
 
@@ -213,6 +236,10 @@ function resultFields({ run, pending, failover, wayBack }: RehearsalResult): obj
     wayBack:
       wayBack === null ? null : { ms: Math.round(wayBack.ms), failure: wayBack.failure, stoppedMs: wayBack.stoppedMs },
   };
+}
+
+function warningFields(script: readonly ScriptStep[]): object[] {
+  return warningsOf(script).map(({ rule, place, harm, remedy }) => ({ rule, place: place(), harm, remedy }));
 }
 
 function stepFields({ number, stage, action }: ScriptStep, more: object): object {

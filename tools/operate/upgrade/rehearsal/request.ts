@@ -65,6 +65,7 @@ export interface RehearseArguments {
   readonly name?: string;
   readonly dryRun?: true;
   readonly changes?: true;
+  readonly verbose?: boolean;
   readonly step?: true;
   readonly wayBack: boolean;
   readonly failover: boolean;

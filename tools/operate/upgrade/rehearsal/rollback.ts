@@ -4,6 +4,7 @@ import type { Profile } from '../../../lab/settings/profile.ts';
 import { downtimes } from '../../../lab/upgrade/load/load.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 import type { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
+import type { WriteGap } from '../../../lab/upgrade/load/write-gaps.ts';
 import type { PlanRunner } from '../../../lab/upgrade/plan-runner.ts';
 import { type Election, runElectionTrial } from '../guarantees/election-trial.ts';
 import type { UserSite } from '../site/user-site.ts';
@@ -16,6 +17,7 @@ export interface RollbackResult {
   readonly failure: string | null;
   /** The longest time without an acknowledgement in any group. Absent if the rollback failed. */
   readonly stoppedMs?: number;
+  readonly gaps?: readonly WriteGap[];
   /** Covers both the upgrade and the rollback; null if the rollback failed. */
   readonly messageCheck: MessageCheck | null;
 }
@@ -87,5 +89,11 @@ async function rollBack({ userSite, runner, load, onProgress }: RollbackContext)
   onProgress('comparing the messages again after the rollback', 'last check');
   const untilMs = Date.now();
   const stoppedMs = Math.max(0, ...downtimes(load.attempts, fromMs, untilMs).map(({ ms }) => ms));
-  return { ms: untilMs - fromMs, failure: null, stoppedMs, messageCheck: await load.checkMessages() };
+  return {
+    ms: untilMs - fromMs,
+    failure: null,
+    stoppedMs,
+    gaps: runner.rollbackGaps,
+    messageCheck: await load.checkMessages(),
+  };
 }

@@ -36,7 +36,7 @@ Upgrade the broker group (b)
 
 test('progress events are not printed, but completed and failed steps are', () => {
   const load = { sent: 9, acknowledged: 7, refused: 2, unknown: 0, delivered: 6 };
-  const textOf = (event: object) => eventText({ atMs: 0, number: 1, load, ...event } as PlanEvent, 3);
+  const textOf = (event: object) => eventText({ atMs: 0, number: 1, load, ...event } as PlanEvent, 3, true);
   assert.equal(textOf({ kind: 'progress', text: 'b0 stopped' }), null);
   assert.equal(
     textOf({ kind: 'step held', ms: 1_240 }),

@@ -8,6 +8,7 @@ import type { SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { stageTitle } from '../runbook/runbook.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
+import { stepLine } from './summary.ts';
 
 export function stepText(
   { number, hand }: Pick<ScriptStep, 'number' | 'hand'>,
@@ -33,12 +34,14 @@ export function stepsText(script: readonly ScriptStep[]): string {
 }
 
 /** Formats an event for the terminal; null if it is only recorded. */
-export function eventText(event: PlanEvent, total: number): string | null {
+export function eventText(event: PlanEvent, total: number, isVerbose: boolean): string | null {
   const { acknowledged, delivered } = event.load;
-  if ('title' in event) return stepText(event, total, event.kind === 'rollback started');
+  if ('title' in event) return (isVerbose ? stepText : stepLine)(event, total, event.kind === 'rollback started');
+  if (event.kind === 'provoked') return `      ${event.text}`;
   if ('text' in event) return null;
   if (event.kind === 'harm shown') return `      Continuing, to show the loss: ${event.reason}`;
   if ('reason' in event) return `      ${event.kind === 'stopped before harm' ? 'Stopped' : 'Failed'}: ${event.reason}`;
+  if (!isVerbose) return null;
   return `      not run as printed; the lab's own action took ${secondsText(event.ms)}; messages acknowledged: ${acknowledged}, delivered: ${delivered}`;
 }
 

@@ -17,6 +17,8 @@ import type { Violation } from '../../../lab/judge/history/ledger.ts';
 export interface RehearsalVerdict {
   /** The first line is the overall result; figures and reasons follow. */
   readonly lines: readonly string[];
+  /** The result with its evidence, and every line about a loss or a failure. */
+  readonly summary: readonly string[];
   /** 0 if every step succeeded, writes resumed and nothing was lost; otherwise 1, even if the loss was deliberate. 2 without evidence. */
   readonly exitCode: 0 | 1 | 2;
 }
@@ -66,6 +68,23 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     ...outageOf(run),
     ...disconnected.map(disconnectionText),
   ];
+  const failures = [
+    ...broken.map(({ check, text }) => t`Failed check ${check}: ${text}`),
+    ...(result.shownIssues ?? []).map((id) => t`A check failed through the known issue ${id}.`),
+  ];
+  const checked = afterRollback ?? messageCheck;
+  const summary = [
+    answer.join(' '),
+    ...(checked === null
+      ? []
+      : [
+          t`Checked: ${translatedCount(checked.figures.acknowledged + (checked.production?.acknowledged ?? 0), 'acknowledged message')}.`,
+        ]),
+    ...failoverLines({ groups: failover?.groups.filter(({ lost }) => lost !== 0) ?? [], skipped: [] }),
+    ...(wayBack === null ? [] : [wayBackText(wayBack)]),
+    ...run.harms.map(({ what }) => t`Deliberate data loss: ${what}`),
+    ...failures,
+  ];
   const lines = [
     answer.join(' '),
     ...(run.outcome === 'completed' ? [t`All ${script.length} steps succeeded.`] : []),
@@ -84,14 +103,14 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     ),
     ...pending.map((kept) => pendingLine(kept, startsEmpty.has(kept.group))),
     ...conversionsIn(run),
-    ...broken.map(({ check, text }) => t`Failed check ${check}: ${text}`),
-    ...(result.shownIssues ?? []).map((id) => t`A check failed through the known issue ${id}.`),
+    ...failures,
   ];
   const isGood = run.outcome === 'completed' && run.harms.length + losses.length + weakened.length === 0;
   if (!isGood || run.downtimes.some(({ ended }) => !ended) || (wayBack?.failure ?? null) !== null)
-    return { lines, exitCode: 1 };
-  if (unproved.length === 0) return { lines, exitCode: 0 };
-  return { lines: [...lines, t`Required checks had no evidence: ${unproved.join(', ')}.`], exitCode: 2 };
+    return { lines, summary, exitCode: 1 };
+  if (unproved.length === 0) return { lines, summary, exitCode: 0 };
+  const lacking = t`Required checks had no evidence: ${unproved.join(', ')}.`;
+  return { lines: [...lines, lacking], summary: [...summary, lacking], exitCode: 2 };
 }
 
 /** The violations in the history that no part of the result has. Lost and skipped messages have sentences of their own. */

@@ -1,6 +1,8 @@
 import { t, translated } from '../../../base/text/language.ts';
 import { preparedCopiesOf } from '../../../lab/upgrade/instructions/prepared-files.ts';
+import { warningText, warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import { fileCommands } from './file-commands.ts';
+import { oldReleaseDecisions } from './old-release-lines.ts';
 import { type RollbackWarning, rollbackWarningsOf } from './rollback-warnings.ts';
 import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
@@ -30,6 +32,8 @@ import { hostLossDecisions } from '../guarantees/host-losses.ts';
 
 /** The parts of a runbook other than the numbered steps. */
 export interface RunbookSections {
+  /** The rules about order that the plan breaks, each with its line. */
+  readonly mistakes: readonly string[];
   /** The reasons not to begin: data or guarantees that the upgrade would lose with the current files. */
   readonly dangers: readonly string[];
   /** The ways to lose messages that the new release or mode adds. */
@@ -110,13 +114,16 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...once(touched.flatMap(({ platform }) => platform.questions)),
     ...named('early-switch', earlySwitchDecisions(files)),
     ...named('stores', storeQuestions(files)),
+    ...named('old-release', oldReleaseDecisions(files)),
+    ...named('not-rehearsed', unrehearsedCommands(script)),
     ...once(unread.flatMap(({ name, question }) => (name === undefined ? [] : { name, text: question }))),
   ];
   const losses = issues
     .filter(({ harm }) => harm === 'lost')
-    .map(({ id, title }) => ({ name: id, text: translated(title) }));
+    .map(({ id, title }) => ({ name: id, text: translated(title), partOf: `risks-of-${files.to.rocketmq}` }));
   const settlement = settle([...decisions, ...losses], files.acceptances ?? []);
   return {
+    mistakes: warningsOf(script).map(warningText),
     risks: addedLossDangers(
       issues.filter(({ id }) => settlement.open.includes(id)),
       files.to.rocketmq,
@@ -150,6 +157,21 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       steps,
     })),
   };
+}
+
+/** A plan's own commands are only printed, so the result of a rehearsal says nothing about them. */
+function unrehearsedCommands(script: PlannedFiles['script']): string[] {
+  const byLine = new Map(
+    script.flatMap(({ unrehearsed }) =>
+      unrehearsed?.programs.length ? [[unrehearsed.place, unrehearsed.programs] as const] : [],
+    ),
+  );
+  const lines = [...byLine].map(([place, programs]) => `${place()} ${distinct(programs).join(', ')}`);
+  return lines.length === 0
+    ? []
+    : [
+        t`These commands of the plan are not rehearsed, so check yourself that they do what their steps assume: ${lines.join('; ')}.`,
+      ];
 }
 
 /** Hosts with the same commands are adjacent, so that the runbook can show those once. */

@@ -12,6 +12,8 @@ export type RunbookBlock =
       readonly tone?: 'verdict' | 'warning' | 'aside';
     }
   | { readonly kind: 'list'; readonly items: readonly string[] }
+  /** The first row has the headings. The cells are already printable. */
+  | { readonly kind: 'table'; readonly rows: readonly (readonly string[])[] }
   /** The lines are already printable. Each command is one line. */
   | {
       readonly kind: 'code';

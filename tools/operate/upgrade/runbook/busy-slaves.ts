@@ -25,8 +25,9 @@ export function busySlaveNotes(files: UserFiles): string[] {
 function busyStopsOf({ script }: UserFiles): { step: ScriptStep; member: SiteMember }[] {
   const closed = new Set<SiteMember['group']>();
   return script.flatMap((step) => {
-    for (const group of step.opens ?? []) closed.delete(group);
-    for (const group of step.closes ?? []) closed.add(group);
+    for (const [group, sends] of step.sends ?? [])
+      if (sends === 'refused') closed.add(group);
+      else closed.delete(group);
     if (step.action.verb !== 'stop') return [];
     return step.members.flatMap((member) =>
       member.role === 'broker' && !closed.has(member.group) ? { step, member } : [],

@@ -31,6 +31,8 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   advice: null,
   ownServer: null,
   hasOneGroup: true,
+  mistakes: [],
+  overview: [['Steps']],
   conclusion: { kind: 'go ahead', text: '', changes: [] },
   dangers: [],
   risks: [],

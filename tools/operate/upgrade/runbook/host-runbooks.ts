@@ -96,7 +96,7 @@ function stepOfHost(all: readonly RunbookStep[], host: string, previous: number,
   const rollbackWaitsFor = later?.map(([other, number]) => t`Step ${number} is undone on ${other}.`) ?? [
     t`All steps from ${step.number + 1} on are undone on the other hosts.`,
   ];
-  return { ...step, hand: hand!, rollback: rollback!, waitsFor, rollbackWaitsFor };
+  return { ...step, pass: undefined, hand: hand!, rollback: rollback!, waitsFor, rollbackWaitsFor };
 }
 
 /**

@@ -15,6 +15,7 @@ import { inTaskOrder } from '../../../lab/upgrade/rollback-task.ts';
 
 export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   return [
+    { kind: 'table', rows: runbook.overview },
     ...chapter('verdict', t`Verdict`, verdict(runbook)),
     ...chapter('open', t`Open decisions`, list(runbook.decisions)),
     ...chapter('preparation', t`Preparation, without downtime`, [
@@ -41,7 +42,7 @@ function verdict(runbook: Runbook): RunbookBlock[] {
     paragraph(conclusion.text, { tone: 'verdict' }),
     ...list(conclusion.changes),
     ...(answer === undefined ? [dryRunScope()] : scope).map((text) => paragraph(text)),
-    ...dangers.map((text) => paragraph(text, { tone: 'warning' })),
+    ...[...runbook.mistakes, ...dangers].map((text) => paragraph(text, { tone: 'warning' })),
     ...risks.map((text) => paragraph(text)),
     paragraph(`${releases} ${about}`),
     paragraph(outageSummary(outages)),
@@ -96,6 +97,9 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
     const inner = [
       ...precondition(own.waitsFor ?? [], own.before),
       ...banner(stopping, number, (groups) => t`Downtime begins: writes to ${groups} stop with this step.`),
+      ...(stopping!.has(number) || !own.pauses?.length
+        ? []
+        : [paragraph(t`Writes to ${own.pauses.join(', ')} can pause for up to 30 s.`, { tone: 'warning' })]),
       ...banner(dark, number, (groups) => t`Reads from ${groups} stop with this step.`),
       ...(noReturn === null ? [] : [paragraph(noReturn, { label: t`No rollback from here on`, tone: 'warning' })]),
       ...(harm === null ? [] : [paragraph(harm, { label: t`Data loss`, tone: 'warning' })]),

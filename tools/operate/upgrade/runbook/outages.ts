@@ -1,5 +1,6 @@
 import { t } from '../../../base/text/language.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
+import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
 import { resumesWrites, stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
@@ -12,6 +13,8 @@ export interface Outage {
   readonly resumes: number | null;
   /** The step that stops the group's last running replica; null if one keeps running. */
   readonly readsStop: number | null;
+  /** The master stores the messages throughout, but answers SLAVE_NOT_AVAILABLE. */
+  readonly isUnconfirmed?: boolean;
   /** The minimum and maximum duration when an operator follows the runbook by hand. */
   readonly seconds: readonly [number, number];
 }
@@ -35,6 +38,8 @@ export function outagesOf({ members, script }: Pick<PlannedFiles, 'members' | 's
       stops: during[0]!.number,
       resumes: isEnded ? during.at(-1)!.number : null,
       readsStop: during.find((step) => dark.includes(step))?.number ?? null,
+      isUnconfirmed:
+        during[0]!.sends?.get(group) === 'unconfirmed' && during.every(({ sends }) => sends?.get(group) !== 'refused'),
       seconds: manualOutageSeconds(during, group, isStop),
     }));
   });
@@ -72,14 +77,17 @@ export interface RollbackDowntime {
   readonly ends: string | null;
 }
 
-/** @param isElected whether the step's servers can become master without a change of their configuration */
-export function rollbackDowntimeOf(
-  { opens = [], closes = [], rollback, members, groups }: ScriptStep,
-  isElected: boolean,
-): RollbackDowntime {
+export function rollbackDowntimeOf({
+  opens = [],
+  closes = [],
+  rollback,
+  members,
+  groups,
+}: ScriptStep): RollbackDowntime {
   const [stopped] = members;
+  const isElected = members.every(({ role, settings = {} }) => role === 'broker' && roleModeOf(settings) !== 'fixed');
   const mayFailOver = isElected && rollback?.action.verb === 'stop' && members.length === 1;
-  const pause = t`If ${stopped?.labels.name} is the master of ${groups.join(', ')}, writes pause until another replica has taken over.`;
+  const pause = t`If ${stopped?.labels.name} is the master of ${groups.join(', ')}, writes pause until another replica has taken over. A master that waits for it as a slave pauses too.`;
   const begins = t`Downtime begins: writes to ${opens.join(', ')} stop with this entry.`;
   return {
     begins: opens.length > 0 ? begins : mayFailOver ? pause : null,
@@ -87,8 +95,10 @@ export function rollbackDowntimeOf(
   };
 }
 
-export function outageText({ group, stops, resumes, readsStop, seconds }: Outage): string {
+export function outageText({ group, stops, resumes, readsStop, seconds, isUnconfirmed }: Outage): string {
   const reads = readsStop === null ? '' : t` Reads stop at step ${readsStop}.`;
   if (resumes === null) return t`${group}: writes stop at step ${stops}, and no step resumes them.${reads}`;
+  if (isUnconfirmed)
+    return t`${group}: sends return SLAVE_NOT_AVAILABLE from step ${stops} to step ${resumes}. Expect ${durationRangeText(seconds)}.`;
   return t`${group}: writes stop at step ${stops} and resume at step ${resumes}. Expect ${durationRangeText(seconds)}.${reads}`;
 }

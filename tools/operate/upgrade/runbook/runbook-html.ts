@@ -17,6 +17,7 @@ input{width:1.1rem;height:1.1rem;margin:0 .6rem 0 0;vertical-align:-.15rem}.task
 .code{display:flex;align-items:start;gap:.5rem;margin:.4rem 0;background:var(--code);border-radius:4px}
 pre{flex:1;min-width:0;margin:0;padding:.5rem .7rem;font:14px/1.45 ui-monospace,monospace;white-space:pre-wrap;overflow-wrap:anywhere}
 pre small{font-size:.75em}.word{display:inline-block;max-width:100%}.code button{margin:.4rem;min-width:4.5rem}
+table{border-collapse:collapse;margin:1rem 0}th,td{border-bottom:1px solid var(--line);padding:.3rem 1rem .3rem 0;text-align:left;overflow-wrap:anywhere}
 ins,del{text-decoration:none}ins{background:#2a43}del{background:#e333}summary{cursor:pointer}
 .rollback{border:2px dashed var(--warn);border-radius:6px;padding:.7rem 1rem}.rollback>summary{color:var(--warn);font-weight:600}
 @media print{body{font-size:11pt;max-width:none;margin:0}button,nav{display:none}.task:not(:has(input:not(:checked))){opacity:1}
@@ -94,6 +95,11 @@ function blockHtml(block: RunbookBlock): string {
     }
     case 'list':
       return `<ul>${block.items.map((item) => `<li>${escape(item)}</li>`).join('')}</ul>`;
+    case 'table': {
+      const row = (cells: readonly string[], i: number) =>
+        `<tr>${cells.map((cell) => (i === 0 ? `<th>${escape(cell)}</th>` : `<td>${escape(cell)}</td>`)).join('')}</tr>`;
+      return `<table>${block.rows.map(row).join('')}</table>`;
+    }
     case 'code': {
       const { language, lines, prefixLengths = [] } = block;
       const sh = (line: string, i: number) =>

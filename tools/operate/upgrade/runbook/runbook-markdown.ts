@@ -11,7 +11,7 @@ export function renderMarkdown(runbook: Runbook): string {
 /** Fences, headings and list items delimit themselves, so a step fits on a screen without blank lines around them. */
 function needsBlankLine(text: string, next: string | undefined): boolean {
   if (next === undefined) return false;
-  return next.startsWith('#') || text.startsWith('<') || !(/^(```|#)/.test(text) || /^(```|- )/.test(next));
+  return /^[#|]/.test(next) || /^[<|]/.test(text) || !(/^(```|#)/.test(text) || /^(```|- )/.test(next));
 }
 
 function paragraphsOf(block: RunbookBlock): string[] {
@@ -25,6 +25,12 @@ function paragraphsOf(block: RunbookBlock): string[] {
     }
     case 'list':
       return [block.items.map((item) => `- ${asText(item)}`).join('\n')];
+    case 'table': {
+      const [head, ...rows] = block.rows.map(
+        (cells) => `|${cells.map((cell) => asText(cell).replaceAll('|', '\\|')).join('|')}|`,
+      );
+      return [[head, `|${'---|'.repeat(block.rows[0]!.length)}`, ...rows].join('\n')];
+    }
     case 'code': {
       // A fence must be longer than any run of backticks inside it.
       const longest = Math.max(2, ...(block.lines.join('\n').match(/`+/g) ?? []).map(({ length }) => length));

@@ -2,6 +2,8 @@ import { t, translated } from '../../../base/text/language.ts';
 import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
 import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/conclusion.ts';
+import { type MeasuredOutage, surprisesIn } from '../rehearsal/measured-outages.ts';
+import type { RollbackResult } from '../rehearsal/rollback.ts';
 import { type OperatorCheck, stepCheckBuilderFor } from './checks.ts';
 import type { Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
@@ -12,9 +14,9 @@ import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
-import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
+import { overviewOf } from './overview.ts';
 import { checksBeforeStop } from './stop-checks.ts';
 import { displayText } from './display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
@@ -38,6 +40,8 @@ export interface Runbook extends Omit<Assessment, 'settlement'> {
   readonly result: readonly string[];
   readonly outages: readonly Outage[];
   readonly hasOneGroup: boolean;
+  /** The table of what changes, with its headings. */
+  readonly overview: readonly (readonly string[])[];
   readonly steps: readonly RunbookStep[];
 }
 
@@ -49,6 +53,10 @@ export interface RunbookStep {
   /** The title of the step's stage. */
   readonly stage: string;
   readonly verb: PlanVerb;
+  /** The first step of this pass through the stage. Absent in a per-host runbook, whose passes are not folded. */
+  readonly pass?: number;
+  /** The groups whose writes pause briefly. */
+  readonly pauses?: readonly string[];
   /** The names of its servers. */
   readonly names: string;
   readonly title: string;
@@ -90,6 +98,8 @@ export interface RunbookInput {
     readonly outcome: RehearsalOutcome;
     readonly lines: readonly string[];
     readonly scope?: readonly string[];
+    readonly outages?: readonly MeasuredOutage[];
+    readonly wayBack?: RollbackResult | null;
   } | null;
 }
 
@@ -100,16 +110,28 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
   const checks: PrintedChecks = (step, conditions) => build(step, conditions).map(printed);
   const beforeStop = (step: ScriptStep) => checksBeforeStop(step, files.script, masters, build).map(printed);
   const results = new Map(rehearsed?.steps.map((result) => [result.step.number, result]));
+  const outages = outagesOf(files, masters);
   return {
     ...assessment,
     title,
     about,
-    conclusion: conclusionOf(assessment, rehearsed?.outcome ?? 'not run'),
+    conclusion: conclusionOf(
+      { ...assessment, surprises: surprisesIn(rehearsed?.outages ?? []) },
+      rehearsed?.outcome ?? 'not run',
+    ),
     from: `${releaseOf(files.from)}${isReleaseAssumed(files.from) ? t` (assumed)` : ''}`,
     to: releaseOf(files.to),
     scope: rehearsed?.scope ?? [],
     result: rehearsed?.lines ?? [],
-    outages: outagesOf(files, masters),
+    outages,
+    overview: overviewOf({
+      script: files.script,
+      masters,
+      outages,
+      rehearsed,
+      from: releaseOf(files.from),
+      to: releaseOf(files.to),
+    }),
     hasOneGroup: new Set(files.members.flatMap(({ group }) => group ?? [])).size === 1,
     steps: files.script.map((step) => stepOf(step, checks, beforeStop(step), results.get(step.number))),
   };
@@ -159,8 +181,6 @@ const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
 const outcomes = () =>
   ({ held: t`its own action took`, failed: t`failed after`, refused: t`not done, stopped after` }) as const;
 
-const isElected = ({ role, settings = {} }: SiteMember) => role === 'broker' && roleModeOf(settings) !== 'fixed';
-
 function stepOf(
   step: ScriptStep,
   checks: PrintedChecks,
@@ -197,6 +217,8 @@ function stepOf(
     number,
     stage: stageTitle(step),
     verb: action.verb,
+    pass: step.pass,
+    pauses: step.pauses,
     names,
     title: titleOf(action),
     before: [...checks(step, step.before), ...beforeStop],
@@ -205,7 +227,7 @@ function stepOf(
     rollbackTitle: rollback === null ? '' : titleOf(rollback.action),
     // The rollback begins in the state after the step.
     rollbackBefore: checks({ ...step, number: number + 1 }, rollback?.before ?? []),
-    rollbackDowntime: rollbackDowntimeOf(step, members.every(isElected)),
+    rollbackDowntime: rollbackDowntimeOf(step),
     rollback: rollback?.hand ?? [],
     rollbackAfter:
       rollback === null

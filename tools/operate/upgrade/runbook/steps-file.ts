@@ -243,6 +243,7 @@ export function stepsOf(
       beforeRollback: around.beforeRollback.map(stored),
       cleanup: around.cleanup.map(stored),
       warnings: [
+        ...around.mistakes,
         ...around.dangers,
         ...around.risks,
         ...(around.isAdvisedAgainst ? [around.advice!] : []),

@@ -16,7 +16,14 @@ export async function dryRun(paths: readonly string[], more: Partial<RehearseArg
   await using output = await temporaryFolder();
   await using held = new AsyncDisposableStack();
   const evidenceFolder = path.join(output.path, 'run');
-  const defaults = { to: 'reference:new', profile: 'documented', seed: 1, wayBack: true, failover: true };
+  const defaults = {
+    to: 'reference:new',
+    profile: 'documented',
+    seed: 1,
+    wayBack: true,
+    failover: true,
+    verbose: true,
+  };
   const lines: string[] = [];
   const dialogue = {
     say: (text: string) => void lines.push(text),

@@ -81,9 +81,10 @@ test('every plan keeps a synchronous group synchronous, and its rollback removes
     const { files, settings, warnings } = await planOn(plan, { replicas: 3, to: '5.5.1' });
     const withoutControllers = plan.start.roles === 'fixed' ? 'inSyncReplicas=2 totalReplicas=3' : '';
     // A group that first gets the new release with fixed roles keeps those settings. allAckInSyncStateSet overrides them.
-    const withControllers = plan.plans.includes('fixed-roles-to-users')
-      ? 'allAckInSyncStateSet=true inSyncReplicas=2 minInSyncReplicas=2 totalReplicas=3'
-      : 'allAckInSyncStateSet=true minInSyncReplicas=2';
+    const withControllers =
+      plan.name === 'accounts-to-controller-mode'
+        ? 'allAckInSyncStateSet=true inSyncReplicas=2 minInSyncReplicas=2 totalReplicas=3'
+        : 'allAckInSyncStateSet=true minInSyncReplicas=2';
     const expected = endsWithControllers(plan) ? withControllers : withoutControllers;
     assert.deepEqual([settings, warnings], [[expected], ''], plan.name);
     for (const [i, { action, rollback }] of files.script.entries()) {

@@ -5,7 +5,9 @@ import { test } from 'node:test';
 import { onlyInFullRun } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inLanguage, translationsOf } from '../../../base/text/language.ts';
-import { type PlanStep, planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
+import { roles } from '../../../lab/settings/role.ts';
+import { type PlanStep, planNames, readPlan, parsePlan } from '../../../lab/upgrade/plan-file.ts';
+import { templateOf, verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { rules } from '../../doctor/rules/index.ts';
 import { renderMarkdown } from '../runbook/runbook-markdown.ts';
@@ -31,12 +33,25 @@ function keyAt(source: string, start: number): string {
 const marked = sources
   .filter((source) => source.includes('/language.ts'))
   .flatMap((source) => Array.from(source.matchAll(/(?<=[\s({[])t`/g), ({ index }) => keyAt(source, index + 2)));
-const proseOf = ({ hand, rollback, noReturn, harm }: PlanStep) => [hand, rollback?.hand, noReturn, harm?.what].flat();
-const ofPlans = planNames()
-  .map(readPlan)
-  .flatMap(({ title, about, stages }) => [title, about, stages.map((stage) => [stage.title, stage.steps.map(proseOf)])])
+const proseOf = (step: PlanStep) =>
+  [roles.map((role) => templateOf(step, role)), step.rollback?.hand, step.noReturn, step.harm?.what].flat(2);
+const examples = Object.values(verbs).map(
+  ({ example }) => parsePlan('x', `steps:\n  - ${example}`).stages[0]!.steps[0]!,
+);
+/** A verb translates a text itself if its argument is part of it. */
+const isUntranslated = (text: unknown): text is string => typeof text === 'string' && !/\p{Script=Han}/u.test(text);
+const ofPlans = inLanguage('zh-CN', () => [
+  ...planNames()
+    .map(readPlan)
+    .flatMap(({ title, about, stages }) => [
+      title,
+      about,
+      stages.map((stage) => [stage.title, stage.steps.map(proseOf)]),
+    ]),
+  ...examples.map(proseOf),
+])
   .flat(4)
-  .filter((text) => typeof text === 'string');
+  .filter(isUntranslated);
 /** A runbook can name any issue, and gives the details of those that lose messages, stop a group or affect a rollback. */
 const ofIssues = knownIssues()
   .flatMap(({ title, usage, trigger, harm, avoid, hits }) => {

@@ -1,0 +1,70 @@
+import { t } from '../../../base/text/language.ts';
+import { secondsText } from '../../../base/text/units.ts';
+import type { WriteGap } from '../../../lab/upgrade/load/write-gaps.ts';
+import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import { outagesOf, rollbackDowntimeOf } from '../runbook/outages.ts';
+import { stepRange } from '../runbook/overview.ts';
+import type { RehearsalResult } from './rehearsal.ts';
+
+/** A gap in the acknowledgements, compared with the runbook. These fields appear in the JSON output. */
+export interface MeasuredOutage {
+  readonly group: string;
+  readonly ms: number;
+  /** The steps that ran or were undone meanwhile, in that order. */
+  readonly steps: readonly number[];
+  readonly isRollback: boolean;
+  readonly isAnnounced: boolean;
+}
+
+/** A gap begins with the last acknowledgement, which can be this long before the step that causes it. */
+const leadMs = 1_000;
+/** The runbook says that clients need this long to refresh their routes. */
+const routesMs = 30_000;
+
+export function measuredOutages({
+  script,
+  masters,
+  run,
+  wayBack,
+}: Pick<RehearsalResult, 'script' | 'masters' | 'wayBack'> & {
+  readonly run: Pick<PlanResult, 'gaps'>;
+}): MeasuredOutage[] {
+  const outages = outagesOf({ members: [], script }, masters);
+  const compare = ({ group, ms, steps }: WriteGap, isRollback: boolean): MeasuredOutage => {
+    const announces = ({ number }: { readonly number: number }) =>
+      outages.some((one) => one.group === group && one.stops <= number && number <= (one.resumes ?? Infinity)) ||
+      announcesPause(script[number - 1]!, group, isRollback);
+    const first = steps.findIndex(announces);
+    const unannouncedMs = (some: typeof steps) => some.reduce((sum, step) => sum + (announces(step) ? 0 : step.ms), 0);
+    const isAnnounced =
+      first !== -1 && unannouncedMs(steps.slice(0, first)) <= leadMs && unannouncedMs(steps) <= routesMs;
+    return {
+      group,
+      ms,
+      steps: steps.slice(isAnnounced ? first : 0).map(({ number }) => number),
+      isRollback,
+      isAnnounced,
+    };
+  };
+  return [
+    ...(run.gaps ?? []).map((gap) => compare(gap, false)),
+    ...(wayBack?.gaps ?? []).map((gap) => compare(gap, true)),
+  ];
+}
+
+function announcesPause(step: ScriptStep, group: string, isRollback: boolean): boolean {
+  if (!isRollback) return step.pauses?.includes(group) ?? false;
+  const suspends = step.rollback?.tasks.some(({ action }) => action.verb === 'suspend writes') ?? false;
+  return step.groups.includes(group) && (suspends || rollbackDowntimeOf(step).begins !== null);
+}
+
+export function surprisesIn(measured: readonly MeasuredOutage[]): string[] {
+  return measured.flatMap(({ group, ms, steps, isRollback, isAnnounced }) => {
+    const numbers = stepRange(steps[0]!, steps.at(-1)!);
+    const where = isRollback ? t`the rollback of step ${numbers}` : t`step ${numbers}`;
+    return isAnnounced
+      ? []
+      : t`Find out why writes to ${group} stopped for ${secondsText(ms)} during ${where}, which the runbook does not announce.`;
+  });
+}
