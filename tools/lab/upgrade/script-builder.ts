@@ -96,7 +96,7 @@ export class ScriptBuilder {
     const entries = this.#entries;
     for (const member of this.#byMember.keys())
       for (const rule of endRules) {
-        const last = this.#lastOn(member, rule.verbs);
+        const last = this.#lastOn(member, rule.verbs(this.#state.of(member)));
         last?.step.warnings.push(
           ...firstWarning([rule], { ...last.context, members: [member], number: entries.length + 1 }, last.place),
         );

@@ -7,14 +7,14 @@ import { undrained } from './store-rules.ts';
 
 /** A rule about the state after the last step. Its warning names the member's last step with one of these verbs. */
 interface EndRule extends OrderRule {
-  readonly verbs: readonly PlanVerb[];
+  verbs(member: MemberState): readonly PlanVerb[];
 }
 
 export const endRules: readonly EndRule[] = [
   {
     id: 'left-stopped',
     about: 'A server is never started again, and no other replaces it.',
-    verbs: ['stop'],
+    verbs: () => ['stop'],
     check(member, { state, number }) {
       if (state.runs(member) || member.joins) return null;
       const [{ group, name, controllerAddress }, { site }] = [member, state];
@@ -32,7 +32,8 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'left-closed',
     about: 'A broker still refuses writes after the last step.',
-    verbs: ['forbid writes', 'suspend writes', 'freeze', 'mqadmin'],
+    verbs: ({ process }) =>
+      permitsWrites(process?.settings ?? {}) ? ['freeze', 'mqadmin'] : ['forbid writes', 'suspend writes', 'mqadmin'],
     check(member, { state, number }) {
       const { group, name } = member;
       if (group === null || !state.runs(member) || isReplaced(group, state)) return null;
@@ -50,7 +51,7 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'not-restarted',
     about: 'A server gets another release or setting, and is not restarted afterwards.',
-    verbs: ['upgrade', 'set'],
+    verbs: ({ process, target }) => [process?.target === target ? 'set' : 'upgrade'],
     check(member, { state }) {
       const { process, settings, target } = state.of(member);
       if (process === null) return null;
@@ -67,7 +68,7 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'not-upgraded',
     about: 'A server restarts on the old release, although its replicas are upgraded, or no server is.',
-    verbs: ['start'],
+    verbs: () => ['start'],
     check(member, { state }) {
       const { site } = state;
       if (site.from.name === site.to.name || state.of(member).target !== site.from) return null;
