@@ -947,8 +947,6 @@
   "有 Topic 设置了消息类型（Apache 的 Dashboard 总会设置，Proxy 也可能要求）"
 "one failover can then remove all topics":
   "此时一次主备切换就可能删除所有 Topic"
-"Repeat the last command until it shows the java process, which must have {0}/ in its class path.":
-  "重复执行最后一条命令，直到输出中出现 java 进程；它的 classpath 必须包含 {0}/。"
 "every server in this step has exited":
   "本步骤的每个服务都已退出"
 "every server in this step has exited on its own, or does not respond":
@@ -1045,10 +1043,6 @@
   "允许"
 "A restart of {0} allows writes again. Stop the producers if that must not happen.":
   "{0} 重启后会重新允许写入。如果不能接受，请停止生产者。"
-"Restore the configuration, which the broker may have rewritten:":
-  "恢复可能已被 Broker 重写的配置文件："
-"Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:":
-  "备份配置文件。如果文件可写，updateBrokerConfig 会让 Broker 重写它："
 "{0} is not known to the cluster":
   "集群中找不到 {0}"
 "no server is known":
@@ -1973,8 +1967,6 @@
   "{0} 的 ExecStop 会执行 mqshutdown，从而停止本机上的所有 {1}。去掉它之后，systemd 只向这一个服务发送 SIGTERM。"
 "Also remove KillMode: the signal has to reach the java process.":
   "同时删除 KillMode：信号必须能到达 java 进程。"
-"This must show the same unit as your copy {0}, without drop-ins that change how it starts:":
-  "此命令显示的 unit 必须与你的拷贝 {0} 相同，且没有改变启动方式的 drop-in："
 "Can you run each server of {0} in a separate unit? The steps stop one server at a time.":
   "能否把 {0} 的每个服务放在单独的 unit 中运行？各步骤每次只停止一个服务。"
 "Where do the {0} run? Your files point to containers, but do not show how these servers start, so their steps say \"By hand\". Add their manifest, Compose file, script or unit, with the command that runs mq{1}, and rehearse again.":
@@ -2489,8 +2481,6 @@
   "本操作手册从 {0} 升级到 {1}。"
 "Release":
   "版本"
-"The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use. The follow command can guide you through the steps and check each one: see docs/follow.md.":
-  "以下步骤显示的是演练所用文件的路径。如果演练用的是拷贝，请编辑服务实际使用的文件。follow 命令可以引导你完成各步骤并逐一检查，见 docs/follow.md。"
 "This is the only group, so the whole cluster refuses writes meanwhile.":
   "这是唯一的副本组，因此在此期间整个集群都拒绝写入。"
 "Meanwhile, producers send to the other groups, provided that those groups also have the topic.":
@@ -2519,8 +2509,6 @@
   "如果无法排除原因，请回滚。"
 "Expect":
   "预期结果"
-"If not within {0} minutes":
-  "若 {0} 分钟内未达到"
 " There is no rollback past step {0}.":
   "第 {0} 步之后无法回滚。"
 "The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.{0}":
@@ -2623,8 +2611,6 @@
   "转换存储目录："
 "Restore the old store of":
   "恢复旧的存储目录："
-"its own action took":
-  "对应的操作用时"
 "{0} is on {1} instead of {2}":
   "{0} 的版本是 {1}，而不是 {2}"
 "{0} still has changed settings ({1})":
@@ -3391,3 +3377,101 @@
   "等待 {group} 的每个 Slave 达到 Master 稍早显示的 commitLogMaxOffset："
 "added by rehearse":
   "由 rehearse 添加"
+"brokerVersionDesc: {0} release":
+  "brokerVersionDesc：{0}版本"
+"The process or container has exited. After the limit that the step names, it is killed. A clean shutdown of a broker logs \"Shutdown hook over\" in broker.log, or with a Proxy removes the file abort from the store.":
+  "进程或容器已退出。超过步骤中给出的时限，它会被强制结束。Broker 正常关闭时会在 broker.log 中记录 \"Shutdown hook over\"；带 Proxy 时则会删除存储中的 abort 文件。"
+"Keep waiting while it writes to its log, and do not use kill -9. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.":
+  "只要它还在写日志就继续等待，不要使用 kill -9。如果它被强制结束，请用同一版本启动它以恢复数据，然后调大时限并重复本步骤。"
+"the server":
+  "该服务"
+"the given address":
+  "给出的地址"
+"the group":
+  "该组"
+"Checks":
+  "检查项"
+"Paths are those of the files that you rehearsed with: edit the ones that your servers use. follow (docs/follow.md) gives each exact command, and checks each step.":
+  "这里的路径来自演练所用的文件：请修改服务实际使用的文件。follow（docs/follow.md）会给出每条确切的命令，并检查每个步骤。"
+"Figures of the rehearsal":
+  "演练数据"
+"Known issues, their workarounds, and the figures of the rehearsal":
+  "已知问题、规避方法和演练数据"
+"Row":
+  "行"
+"A step names its checks, and has their commands. Wait up to {0} minutes for each.{1}":
+  "每个步骤会列出检查项的名称和所需命令。每项最多等待 {0} 分钟。{1}"
+"{0} If not: {1}":
+  "{0}否则：{1}"
+"This belongs to runbook.md, which has the warnings and explains the checks.":
+  "本文件是 runbook.md 的一部分，警告和检查项的说明见该文件。"
+"Do the next task for each row, with its values:":
+  "对每一行，代入该行的值执行下一项任务："
+"Finish this section for one row after the other, with its values:":
+  "逐行代入该行的值执行本节，完成一行再开始下一行："
+"Undo: {0}":
+  "撤销：{0}"
+"Repeat the last command until java runs from {0}/.":
+  "重复最后一条命令，直到 java 从 {0}/ 运行。"
+"This must match {0}, without drop-ins that change the start:":
+  "输出必须与 {0} 一致，且没有改变启动方式的 drop-in："
+"{0} to lose messages, which the runbook lists under \"Verification\".":
+  "丢失消息的 {0}，操作手册的“验证”一节已列出。"
+"Restore the configuration:":
+  "恢复配置文件："
+"Back up the configuration, which updateBrokerConfig rewrites:":
+  "备份配置文件，updateBrokerConfig 会改写它："
+"serves":
+  "有响应"
+"does not serve":
+  "无响应"
+"online":
+  "在线"
+"another serves":
+  "另有服务可用"
+"writes forbidden":
+  "已禁写"
+"routes refreshed":
+  "路由已刷新"
+"not written":
+  "无写入"
+"acknowledged":
+  "写入正常"
+"nothing pending":
+  "无待投递消息"
+"drained":
+  "已消费完"
+"aligned":
+  "日志一致"
+"caught up":
+  "已追平"
+"offsets copied":
+  "位点已复制"
+"read from slaves":
+  "可从 Slave 读取"
+"elected":
+  "已当选"
+"master elected":
+  "已选出 Master"
+"in the SyncStateSet":
+  "在 SyncStateSet 中"
+"led":
+  "已有 Leader"
+"group unknown":
+  "组未注册"
+"topics known":
+  "Topic 齐全"
+"queues built":
+  "队列已构建"
+"log empty":
+  "日志为空"
+"data in DLedger form":
+  "DLedger 格式数据"
+"no DLedger data":
+  "无 DLedger 数据"
+"no learner":
+  "不是 Learner"
+"accounts accepted":
+  "账号可用"
+"no epoch file":
+  "无 epoch 文件"

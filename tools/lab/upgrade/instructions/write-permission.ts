@@ -63,11 +63,6 @@ export function confCopy(
       pathOnHost === null ? { beside: file } : { goesWith: direction === 'restore' ? 'previous' : 'next' },
     );
   return direction === 'restore'
-    ? [textPart(t`Restore the configuration, which the broker may have rewritten:`), copy(`${own}.${suffix}`, own)]
-    : [
-        textPart(
-          t`Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:`,
-        ),
-        copy(own, `${own}.${suffix}`),
-      ];
+    ? [textPart(t`Restore the configuration:`), copy(`${own}.${suffix}`, own)]
+    : [textPart(t`Back up the configuration, which updateBrokerConfig rewrites:`), copy(own, `${own}.${suffix}`)];
 }

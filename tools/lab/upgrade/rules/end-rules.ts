@@ -1,6 +1,6 @@
 import { t } from '../../../base/text/language.ts';
 import type { PlanVerb } from '../action.ts';
-import { type PlannedState, permitsWrites } from '../planned-state.ts';
+import { type PlannedState, permitsWrites, type MemberState } from '../planned-state.ts';
 import type { SiteMember } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import { undrained } from './store-rules.ts';

@@ -1,4 +1,4 @@
-import { t } from '../../../base/text/language.ts';
+import { t, translatedCount } from '../../../base/text/language.ts';
 import { type Acceptance, upgradePrefix } from '../../doctor/accepted.ts';
 
 /** A decision or a risk that an entry of `--accept` can settle. */
@@ -34,13 +34,18 @@ export function settle(points: readonly OpenPoint[], acceptances: readonly Accep
     [...points.flatMap(({ name, partOf = name }) => [name, partOf]), trialLoss].map((name) => upgradePrefix + name),
   );
   const open = points.filter((point) => entryOf(point) === undefined);
-  const ofTrial = { name: trialLoss, text: t`A failover can lose acknowledged messages, as the old settings allowed.` };
+  const ofTrial: OpenPoint = {
+    name: trialLoss,
+    text: t`A failover can lose acknowledged messages, as the old settings allowed.`,
+  };
   return {
     open: [...new Set(open.map(({ name }) => name))],
     missing: [...new Set(open.map(({ name, partOf }) => partOf ?? name))],
     accepted: [...points, ofTrial].flatMap((point) => {
       const entry = entryOf(point);
-      return entry === undefined ? [] : { name: point.name, text: point.text, reason: entry.reason };
+      return entry === undefined
+        ? []
+        : { ...point, partOf: named(point.name) ? undefined : point.partOf, reason: entry.reason };
     }),
     unused: acceptances.filter(({ finding }) => finding.startsWith(upgradePrefix) && !known.has(finding)),
     ofDoctor: acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)),
@@ -49,7 +54,15 @@ export function settle(points: readonly OpenPoint[], acceptances: readonly Accep
 }
 
 export function acceptedTexts({ accepted }: Settlement): string[] {
-  return accepted.map(({ name, text, reason }) => t`Accepted, ${upgradePrefix + name} (${reason}): ${text}`);
+  // The runbook lists the risks of a release anyway, so an entry for all of them needs one line.
+  return [...Map.groupBy(accepted, ({ name, text, partOf }) => partOf ?? name + text).values()].map((same) => {
+    const [{ name, text, reason, partOf }] = same as [(typeof accepted)[number]];
+    const what =
+      partOf === undefined
+        ? text
+        : t`${translatedCount(same.length, 'way')} to lose messages, which the runbook lists under "Verification".`;
+    return t`Accepted, ${upgradePrefix + (partOf ?? name)} (${reason}): ${what}`;
+  });
 }
 
 export function settlementNotes(settlement: Settlement): string[] {

@@ -42,9 +42,7 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
       : [
           query('status', '--no-pager', '-l', unit.name),
           // With Type=simple, `start` returns before the script has started Java.
-          textPart(
-            t`Repeat the last command until it shows the java process, which must have ${home}/ in its class path.`,
-          ),
+          textPart(t`Repeat the last command until java runs from ${home}/.`),
         ];
   const raise = [
     textPart(
@@ -73,7 +71,7 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     reload,
   ];
   const verify = [
-    textPart(t`This must show the same unit as your copy ${unit.path}, without drop-ins that change how it starts:`),
+    textPart(t`This must match ${unit.path}, without drop-ins that change the start:`),
     query('cat', unit.name),
   ];
   // A new server has to come back after a reboot, and must not after its rollback.

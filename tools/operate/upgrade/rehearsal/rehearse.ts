@@ -133,6 +133,7 @@ async function runRehearsal(
       steps: result.run.steps,
       outcome: rehearsalOutcomeOf(result),
       lines,
+      summary,
       scope: rehearsalScopeOf(settings, result),
       outages: measuredOutages(result),
       wayBack: result.wayBack,

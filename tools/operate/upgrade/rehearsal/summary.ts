@@ -15,11 +15,11 @@ import { dryRunScope } from './scope.ts';
 export function obstacleLines(assessment: Assessment): string[] {
   const { dangers, fixFirst, decisions, risks, advice, isAdvisedAgainst, settlement } = assessment;
   const texts = [
-    ...(isAdvisedAgainst ? [advice!] : []),
     ...dangers,
+    ...risks,
+    ...(isAdvisedAgainst ? [advice!] : []),
     ...fixFirst.map((note) => t`Fix first: ${note}`),
     ...decisions,
-    ...risks,
   ];
   if (texts.length === 0) return [];
   return [

@@ -29,7 +29,13 @@ export type RunbookBlock =
       readonly boxes: readonly { readonly id: string; readonly label: string }[];
       readonly blocks: readonly RunbookBlock[];
     }
-  | { readonly kind: 'rollback'; readonly summary: string; readonly blocks: readonly RunbookBlock[] };
+  /** A part that the upgrade itself does not need. HTML folds it, and Markdown can put it into the file `name`. */
+  | {
+      readonly kind: 'appendix';
+      readonly name: 'rollback' | 'findings';
+      readonly summary: string;
+      readonly blocks: readonly RunbookBlock[];
+    };
 
 type Paragraph = Extract<RunbookBlock, { kind: 'paragraph' }>;
 

@@ -19,8 +19,10 @@ export interface OperatorCheck {
   readonly commands: readonly CommandPart[];
   /** What to do if the expected result does not appear. */
   readonly remedy: string;
-  /** The remedy is an investigation, which may lead to a rollback. */
-  readonly isCauseUnknown: boolean;
+  /** The same for any server, which a runbook prints once under this name. Absent if the step has to spell it out. */
+  readonly definition?: { readonly name: string; readonly expected: string; readonly remedy: string };
+  /** What the step adds to the definition. */
+  readonly detail?: string;
 }
 
 /** How long the operator should wait for a condition: the same as the lab's deadline. */
@@ -184,13 +186,35 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
   ],
 };
 
-const withKnownCause: ReadonlySet<Condition> = new Set([
-  'stopped',
-  'not written',
-  'nothing pending',
-  'drained',
-  'accounts accepted',
-]);
+/** The parts of a check that differ between steps, and that its definition therefore lacks. */
+const details: Readonly<Partial<Record<Condition, (subject: Subject) => string>>> = {
+  serves: ({ release }) => (release === null ? '' : t`brokerVersionDesc: ${translated(release)} release`),
+  stopped: ({ stopLimit }) => (stopLimit === undefined ? '' : `${stopLimit.setting}: ${stopLimit.seconds} s`),
+  elected: ({ addresses }) => addresses.join(t` or `),
+  'in the SyncStateSet': ({ addresses }) => addresses.join(', '),
+};
+
+function definitionOf(condition: Condition, subject: Subject): OperatorCheck['definition'] {
+  // Stopped brokers cannot be compared, so that check has another meaning.
+  if (rows[condition] === undefined || (condition === 'aligned' && subject.statusOfReplicas().length === 0))
+    return undefined;
+  const name = translated(condition);
+  if (condition === 'stopped')
+    return {
+      name,
+      expected: t`The process or container has exited. After the limit that the step names, it is killed. A clean shutdown of a broker logs "Shutdown hook over" in broker.log, or with a Proxy removes the file abort from the store.`,
+      remedy: t`Keep waiting while it writes to its log, and do not use kill -9. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.`,
+    };
+  const anyServer = {
+    names: t`the server`,
+    addresses: [t`the given address`],
+    groups: t`the group`,
+    named: t`the group`,
+    release: null,
+  };
+  const [expected, , remedy = subject.readLog] = rows[condition]({ ...subject, ...anyServer });
+  return { name, expected: expected.replace(/^the /, 'The '), remedy };
+}
 
 export const hasCheck = (condition: Condition) => condition in rows;
 
@@ -278,7 +302,13 @@ export function stepCheckBuilderFor({
       const [expected, commands = [], remedy = subject.readLog] = rows[condition]?.(subject) ?? [
         t`Check that ${conditionMeanings()[condition]}.`,
       ];
-      return { expected, commands, remedy, isCauseUnknown: !withKnownCause.has(condition) };
+      return {
+        expected,
+        commands,
+        remedy,
+        definition: definitionOf(condition, subject),
+        detail: details[condition]?.(subject),
+      };
     });
   };
 }

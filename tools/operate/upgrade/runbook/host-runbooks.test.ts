@@ -32,6 +32,7 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   ownServer: null,
   hasOneGroup: true,
   mistakes: [],
+  valueKinds: new Map(),
   overview: [['Steps']],
   conclusion: { kind: 'go ahead', text: '', changes: [] },
   dangers: [],

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { runbookFor } from '../testing/cases.fixture.ts';
+import { unshared } from '../testing/shared-procedures.fixture.ts';
 import type { Runbook } from './runbook.ts';
 import { renderMarkdown } from './runbook-markdown.ts';
 
@@ -40,8 +41,8 @@ test('a rollback announces its downtime, which lasts until the slave is back', a
     'Allow writes to broker-a: ends',
   ]);
   assert.match(
-    renderMarkdown(runbook),
-    /Allow writes to broker-a \(undoes step \d+\)\n- \*\*Only if:\*\* .* shows every broker/,
+    renderMarkdown(unshared(runbook)),
+    /Allow writes to broker-a \(undoes step \d+\)\n- \*\*Only if:\*\* online/,
   );
 });
 

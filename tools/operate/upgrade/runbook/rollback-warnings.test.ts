@@ -35,5 +35,8 @@ test('a plan that upgrades no broker has no warning about stores', async () => {
 
 test('the rollback from controller mode says what to do about a replica that cannot return', async () => {
   const { written } = await dryRunOf(nightSite(), {});
-  assert.match(String(written.get('runbook.md')), /If one cannot get in sync, stay in controller mode.*resync-replica/);
+  assert.match(
+    String(written.get('rollback.md')),
+    /If one cannot get in sync, stay in controller mode.*resync-replica/,
+  );
 });

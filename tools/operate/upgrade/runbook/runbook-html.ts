@@ -116,7 +116,7 @@ function blockHtml(block: RunbookBlock): string {
       return `<div class="task">${boxes.join('')}${htmlOf(block.blocks)}</div>`;
     }
     default:
-      return `<details class="rollback"><summary>${block.summary}</summary>${htmlOf(block.blocks)}</details>`;
+      return `<details class="${block.name}"><summary>${block.summary}</summary>${htmlOf(block.blocks)}</details>`;
   }
 }
 

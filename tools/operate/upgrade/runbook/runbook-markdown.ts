@@ -1,10 +1,29 @@
-import type { RunbookBlock } from './blocks.ts';
+import { t } from '../../../base/text/language.ts';
+import { type RunbookBlock, paragraph } from './blocks.ts';
 import { runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
 import { displayText } from './display-text.ts';
 
 export function renderMarkdown(runbook: Runbook): string {
-  const paragraphs = [`# ${asText(displayText(runbook.title))}`, ...runbookLayoutOf(runbook).flatMap(paragraphsOf)];
+  return pageOf(runbook.title, runbookLayoutOf(runbook));
+}
+
+/** The runbook and its appendices by file name. A plain file cannot fold them away. */
+export function renderMarkdownFiles(runbook: Runbook): Map<string, string> {
+  const blocks = runbookLayoutOf(runbook);
+  const main = blocks.map((block) =>
+    block.kind === 'appendix' ? paragraph(`${block.summary}: ${block.name}.md`) : block,
+  );
+  const origin = paragraph(t`This belongs to runbook.md, which has the warnings and explains the checks.`);
+  const appendices = blocks.filter((block) => block.kind === 'appendix');
+  return new Map([
+    ['runbook.md', pageOf(runbook.title, main)],
+    ...appendices.map(({ name, summary, blocks: own }) => [`${name}.md`, pageOf(summary, [origin, ...own])] as const),
+  ]);
+}
+
+function pageOf(title: string, blocks: readonly RunbookBlock[]): string {
+  const paragraphs = [`# ${asText(displayText(title))}`, ...blocks.flatMap(paragraphsOf)];
   return paragraphs.map((text, i) => `${text}\n${needsBlankLine(text, paragraphs[i + 1]) ? '\n' : ''}`).join('');
 }
 

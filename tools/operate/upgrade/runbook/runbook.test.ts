@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
 import { templateOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { unshared } from '../testing/shared-procedures.fixture.ts';
 import { stepCheckBuilderFor, hasCheck } from './checks.ts';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
@@ -60,11 +61,11 @@ test("a runbook has its sections in order, with the user's hosts and none of the
       'undoes step 2',
       'undoes step 1)',
     ]);
-    assert.doesNotMatch(page, /[^\\]<b>it|127\.0\.0\.1|\{[\w.]+\}|undefined|\[object/);
+    assert.doesNotMatch(page, /[^\\]<b>it|127\.0\.0\.1|(?<!\{)\{[\w.]+\}|undefined|\[object/);
   }
 });
 
-test('a step has its precondition, downtime, host, commands, expectation, remedy and rehearsed time, in that order', async () => {
+test('a step has its precondition, downtime, host, commands and expectation, in that order', async () => {
   const { input, files } = await runbookFor(aligned);
   const held = { step: files.script[0]!, outcome: 'held', ms: 1_234, reason: null, seen: [] } as const;
   const failed = { ...held, step: files.script[1]!, outcome: 'failed', reason: 'it grows' } as const;
@@ -72,20 +73,19 @@ test('a step has its precondition, downtime, host, commands, expectation, remedy
     runbookOf({ ...input, rehearsed: { steps: [held, failed], outcome: 'failed', lines: ['One step failed.'] } }),
   );
   assertOrder(page.slice(page.indexOf('#### Step 1.'), page.indexOf('#### Step 2.')), [
-    '**Only if:** In group broker-a, mqadmin clusterList shows every broker',
+    '**Only if:** online',
     'Downtime begins: writes to broker-a stop',
     '- [ ] **On mq-a-0.example.com**',
     "```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4 | grep 'update broker config success'\n```",
-    '**Expect:** The route of broker-a has "perm":4.',
-    '**If not within 3 minutes:**',
-    '**In the lab, which did not run these commands:** its own action took 1.2 s',
+    '**Expect:** writes forbidden.',
   ]);
+  assert.match(page, /writes forbidden:\*\* The route of the group has "perm":4\. If not: Repeat/);
   assertOrder(page, ['**Do not go ahead: the rehearsal failed.**', 'One step failed.', 'failed after 1.2 s: it grows']);
 });
 
 test('a rollback is suggested only while it is possible, and its entries are named after what they do', async () => {
   const { runbook } = await runbookFor(aligned);
-  const [forward, back] = renderMarkdown(runbook).split('Open this only to roll back') as [string, string];
+  const [forward, back] = renderMarkdown(unshared(runbook)).split('Open this only to roll back') as [string, string];
   assert.match(forward, /Roll back if you cannot fix the cause/);
   assert.doesNotMatch(back, /Roll back if/);
   const start = runbook.steps.find(({ title }) => title.startsWith('Start '))!;

@@ -1,5 +1,6 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
+import { groupsOf } from '../../../lab/upgrade/script-builder.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
 import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/conclusion.ts';
 import { type MeasuredOutage, surprisesIn } from '../rehearsal/measured-outages.ts';
@@ -17,6 +18,7 @@ import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditio
 import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 import { overviewOf } from './overview.ts';
+import type { ValueKinds } from './shared-procedure.ts';
 import { checksBeforeStop } from './stop-checks.ts';
 import { displayText } from './display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
@@ -24,8 +26,7 @@ import type { RollbackTask } from '../../../lab/upgrade/rollback-task.ts';
 import { skipText } from './task-triggers.ts';
 
 /**
- * The document that an operator follows by hand: a plan's steps with the user's hosts and files, and how long each took
- * in the rehearsal.
+ * The document that an operator follows by hand: a plan's steps with the user's hosts and files.
  */
 export interface Runbook extends Omit<Assessment, 'settlement'> {
   readonly title: string;
@@ -38,8 +39,11 @@ export interface Runbook extends Omit<Assessment, 'settlement'> {
   readonly scope: readonly string[];
   /** The lines of the rehearsal's verdict, overall result first; empty after a dry run. */
   readonly result: readonly string[];
+  /** Those of them that the verdict shows. Default: all. */
+  readonly summary?: readonly string[];
   readonly outages: readonly Outage[];
   readonly hasOneGroup: boolean;
+  readonly valueKinds: ValueKinds;
   /** The table of what changes, with its headings. */
   readonly overview: readonly (readonly string[])[];
   readonly steps: readonly RunbookStep[];
@@ -50,8 +54,9 @@ export type PrintedCheck = Omit<OperatorCheck, 'commands'> & { readonly commands
 
 export interface RunbookStep {
   readonly number: number;
-  /** The title of the step's stage. */
+  /** The title of the step's stage, with and without its group. */
   readonly stage: string;
+  readonly stageTitle?: string;
   readonly verb: PlanVerb;
   /** The first step of this pass through the stage. Absent in a per-host runbook, whose passes are not folded. */
   readonly pass?: number;
@@ -74,7 +79,7 @@ export interface RunbookStep {
   readonly rollbackWaitsFor?: readonly string[];
   readonly noReturn: string | null;
   readonly harm: string | null;
-  /** The step's result in the rehearsal; null if it was not reached. */
+  /** Why the rehearsal ended at this step, or null. */
   readonly rehearsed: string | null;
 }
 
@@ -97,6 +102,7 @@ export interface RunbookInput {
     readonly steps: PlanResult['steps'];
     readonly outcome: RehearsalOutcome;
     readonly lines: readonly string[];
+    readonly summary?: readonly string[];
     readonly scope?: readonly string[];
     readonly outages?: readonly MeasuredOutage[];
     readonly wayBack?: RollbackResult | null;
@@ -123,6 +129,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
     to: releaseOf(files.to),
     scope: rehearsed?.scope ?? [],
     result: rehearsed?.lines ?? [],
+    summary: rehearsed?.summary,
     outages,
     overview: overviewOf({
       script: files.script,
@@ -132,6 +139,11 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
       from: releaseOf(files.from),
       to: releaseOf(files.to),
     }),
+    valueKinds: new Map([
+      ...files.members.map(({ name }) => [name, 'server'] as const),
+      ...files.members.map(({ labels }) => [labels.host ?? '', 'host'] as const),
+      ...groupsOf(files.members).map((group) => [group, 'group'] as const),
+    ]),
     hasOneGroup: new Set(files.members.flatMap(({ group }) => group ?? [])).size === 1,
     steps: files.script.map((step) => stepOf(step, checks, beforeStop(step), results.get(step.number))),
   };
@@ -178,8 +190,7 @@ const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
   unconvert: t`Restore the old store of`,
 });
 
-const outcomes = () =>
-  ({ held: t`its own action took`, failed: t`failed after`, refused: t`not done, stopped after` }) as const;
+const outcomes = () => ({ failed: t`failed after`, refused: t`not done, stopped after` }) as const;
 
 function stepOf(
   step: ScriptStep,
@@ -193,14 +204,7 @@ function stepOf(
     `${verbTitles()[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
   // Omit the commands, because the instruction of a wait step already contains them.
   const awaited = (own: PlanAction, subject = step) =>
-    own.verb === 'wait'
-      ? checks(subject, [own.of]).map(({ expected, remedy, isCauseUnknown }) => ({
-          expected,
-          remedy,
-          isCauseUnknown,
-          commands: [],
-        }))
-      : [];
+    own.verb === 'wait' ? checks(subject, [own.of]).map((check) => Object.assign(check, { commands: [] })) : [];
   const printedTask = (task: RollbackTask): PrintedTask => {
     const { title, place, onlyIf, master } = task;
     const subject = { ...step, members: task.members };
@@ -216,6 +220,7 @@ function stepOf(
   return {
     number,
     stage: stageTitle(step),
+    stageTitle: step.stage,
     verb: action.verb,
     pass: step.pass,
     pauses: step.pauses,
@@ -237,7 +242,7 @@ function stepOf(
     noReturn,
     harm: harm === null ? null : t`${harm.what} This is safe only if ${conditionMeanings()[harm.unless]}.`,
     rehearsed:
-      result === undefined
+      result === undefined || result.outcome === 'held'
         ? null
         : `${outcomes()[result.outcome]} ${secondsText(result.ms)}${result.reason === null ? '' : `: ${result.reason}`}`,
   };

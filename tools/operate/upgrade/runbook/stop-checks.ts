@@ -26,7 +26,7 @@ function notMaster(step: ScriptStep, script: readonly ScriptStep[], masters: Mas
   const next = script.find(({ number, action }) => number > step.number && /^(start|stop)$/.test(action.verb));
   if (next?.action.verb !== 'start') return [];
   const expected = t`${member!.name} is not the ${mode === 'dledger' ? 'leader' : 'master'}, which has BID 0. If it is, swap it with ${master.name} in the remaining steps, and in their rollback.`;
-  return [{ ...build(step, ['online'])[0]!, expected }];
+  return [{ ...build(step, ['online'])[0]!, expected, definition: undefined }];
 }
 
 /** Stopped brokers report no offsets, so the stop before a step that needs equal logs is the last chance to compare. */
@@ -34,5 +34,5 @@ function lastComparison(step: ScriptStep, script: readonly ScriptStep[], build: 
   const next = script[step.number];
   if (next === undefined || next.action.verb === 'stop' || !next.before.includes('aligned')) return [];
   const expected = t`commitLogMaxOffset of ${step.members.map(({ name }) => name).join(', ')} is still the value that the other replicas had when they stopped. If it has grown, start them again, and wait until the offsets are equal.`;
-  return [{ ...build(step, ['aligned'])[0]!, expected }];
+  return [{ ...build(step, ['aligned'])[0]!, expected, definition: undefined }];
 }

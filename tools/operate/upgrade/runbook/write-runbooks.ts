@@ -1,16 +1,17 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { hostRunbooks, hostsIn } from './host-runbooks.ts';
+import { renderMarkdown, renderMarkdownFiles } from './runbook-markdown.ts';
 import type { Runbook } from './runbook.ts';
 import { renderRunbookHtml } from './runbook-html.ts';
-import { renderMarkdown } from './runbook-markdown.ts';
 
 /**
  * Writes the runbook, and one per host in `hosts`, each as Markdown and HTML. Returns a message that says where they
  * are.
  */
 export function writeRunbooks(runbook: Runbook, folder: string, shown: (place: string) => string): string {
-  write(runbook, path.join(folder, 'runbook'));
+  for (const [name, text] of renderMarkdownFiles(runbook)) writeFileSync(path.join(folder, name), text);
+  writeFileSync(path.join(folder, 'runbook.html'), renderRunbookHtml(runbook));
   const hosts = hostsIn(runbook);
   const own = path.join(folder, 'hosts');
   if (hosts.length > 0) mkdirSync(own, { recursive: true });

@@ -6,6 +6,7 @@ import type { RunbookStep } from '../runbook/runbook.ts';
 import { partBlocks } from '../runbook/task-blocks.ts';
 import { commandsAmong, runbookForFiles } from './cases.fixture.ts';
 import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
+import { unshared, withRowsFilledIn } from './shared-procedures.fixture.ts';
 
 const night = () => runbookForFiles(nightSite(), { plan: 'cluster-to-controller-mode' });
 
@@ -17,7 +18,7 @@ test('four brokers get a short runbook, with at most 12 blocks and no edit by ha
     .split('\n## Rollback')
     .map((part) => part.split('\n').length);
   assert.ok(lengths[0]! < 580 && lengths[1]! < 510, `upgrade and rollback have ${lengths.join(' and ')} lines`);
-  const downtimes = page.match(/Downtime begins[^]*?Downtime ends/g)!;
+  const downtimes = withRowsFilledIn(page).match(/Downtime begins[^]*?Downtime ends/g)!;
   for (const downtime of downtimes.slice(0, 2)) assert.ok(codeBlocksIn(downtime).length <= 12, downtime);
   assert.doesNotMatch(downtimes.join(''), /```diff|By hand/);
   assert.equal(page.match(/Unpack the 5\.3\.3/g)!.length, 1);
@@ -25,14 +26,17 @@ test('four brokers get a short runbook, with at most 12 blocks and no edit by ha
 
 test('every check and command of a step is in its entry, and in that of its rollback', async () => {
   const { runbook } = await night();
-  const entries = renderMarkdown(runbook).split('\n#### ');
+  const entries = renderMarkdown(unshared(runbook)).split('\n#### ');
   const assertShown = (title: RegExp, number: number, checks: RunbookStep['before'], hand: RunbookStep['hand']) => {
     const entry = entries.find((text) => {
       const [, first, last = first] = title.exec(text) ?? [];
       return Number(first) <= number && number <= Number(last);
     });
     const parts = [...checks.flatMap(({ commands }) => commands), ...hand.flatMap((one) => one.parts)];
-    for (const text of [...checks.map(({ expected }) => expected), ...commandsAmong(parts)])
+    for (const text of [
+      ...checks.map(({ expected, definition }) => definition?.name ?? expected),
+      ...commandsAmong(parts),
+    ])
       assert.ok(entry?.includes(text), `step ${number}: ${text}`);
   };
   for (const { number, before, after, hand, rollbackBefore, rollbackAfter, rollback } of runbook.steps) {
@@ -48,4 +52,16 @@ test('a change never shares a block with the query or the condition before it', 
     blocks.flatMap((block) => (block.kind === 'code' ? [block.lines] : [])),
     [['look'], ['act'], ['act &&', 'look']],
   );
+});
+
+test('equal groups share one procedure, whose rows give the exact hosts and commands of each', async () => {
+  const { runbook } = await night();
+  const work = (page: string) =>
+    page.slice(page.indexOf('## Maintenance window')).match(/^```\w[^]*?^```|\*\*On .*?\*\*/gm);
+  const page = renderMarkdown(runbook);
+  assert.equal(page.match(/^#### Step \d+\. Forbid writes/gm)!.length, 1);
+  assert.deepEqual(work(withRowsFilledIn(page)), work(renderMarkdown(unshared(runbook))));
+  assert.match(page, /^# .*\n\n\|Steps\|Servers\|Change\|Sends\|/);
+  for (const { definition } of runbook.steps.flatMap(({ after }) => after))
+    assert.ok(page.includes(`**${definition!.name}:** ${definition!.expected} If not: ${definition!.remedy}`));
 });

@@ -8,6 +8,7 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeFiles } from './containers.fixture.ts';
 import { dryRun } from './dry-run.fixture.ts';
 import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
+import { withRowsFilledIn } from './shared-procedures.fixture.ts';
 
 const skip = process.platform !== 'linux' && 'these commands are for Linux hosts';
 
@@ -29,7 +30,10 @@ for (const host of ['a0', 'a1'])
     const withCrLf = 'a1/rocketmq-broker.service';
     writeFiles(folder.path, { ...files, [withCrLf]: files[withCrLf]!.replaceAll('\n', '\r\n') });
     const { written } = await dryRun([folder.path], { configure: ['slaveReadEnable=true'] });
-    const [page, cwd] = [String(written.get('runbook.md')), path.join(folder.path, host)];
+    const [page, cwd] = [
+      withRowsFilledIn(`${written.get('runbook.md')}<details>${written.get('rollback.md')}</details>`),
+      path.join(folder.path, host),
+    ];
     const paste = async (from: string, to: string) => {
       const tasks = page.slice(page.indexOf(from), page.indexOf(to)).split(/^(?=- \[ \]|#)/m);
       const blocks = tasks.filter((task) => task.includes(`**On ${host}**`)).flatMap(codeBlocksIn);

@@ -100,7 +100,7 @@ test("a unit's short stop timeout is raised in the preparation", async () => {
     editsAmong(preparation),
     ['master', 'slave'].map((name) => `units-one-host/${name}.service:3 TimeoutStopSec=600`),
   );
-  assert.match(renderMarkdown(runbook), /more than 600 s \(TimeoutStopSec\)/);
+  assert.match(renderMarkdown(runbook), /stopped \(TimeoutStopSec: 600 s\)/);
   const limits = [
     'Type=simple',
     'TimeoutSec=45s',

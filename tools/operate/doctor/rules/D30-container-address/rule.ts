@@ -13,7 +13,9 @@ function shared(all: readonly DockerBroker[]): Diagnostic[] {
   return all.flatMap((broker) => {
     const { address, listen, workload } = broker;
     const isDirect = workload.ports.some(({ published, target }) => published === listen && target === listen);
-    if (address === null || !isDirect || broker.broker.isUnresolved('brokerIP1')) return [];
+    // A broker that nobody can reach under its address has a finding about that.
+    const isReached = isDirect || announcedAddressDiagnostics(broker, [broker]).length === 0;
+    if (!address || !isReached || broker.broker.isUnresolved('brokerIP1')) return [];
     const announced = `${address}:${listen}`;
     const first = owners.get(announced);
     if (first === undefined) owners.set(announced, broker);
