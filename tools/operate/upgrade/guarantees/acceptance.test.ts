@@ -28,7 +28,7 @@ test('--accept settles one question about a platform, and leaves the others open
   const old = 'example/rocketmq-broker:5.1.4';
   const { printed } = await rehearsed(old, ['upgrade/image-heap'], [`${old}=apache/rocketmq:5.5.1`]);
   assert.match(printed, /Accepted, upgrade\/image-heap/);
-  assert.match(printed, /^Can the user of .*\(upgrade\/image-user\)$/m);
+  assert.match(printed, /^- Can the user of .*\(upgrade\/image-user\)$/m);
 });
 
 test('--accept shows in the conclusion, and says which entries are not for a rehearsal', () => {

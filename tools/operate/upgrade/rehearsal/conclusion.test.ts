@@ -47,7 +47,12 @@ test('the offered entries settle the decisions and risks, each only its own, and
   const entries = offered.map((entry) => entry.replace('""', 'ticket 7'));
   const all = await rehearsedWith(entries);
   assert.match(all.printed, /after these changes:\n- Rehearse all steps on Apache RocketMQ\.\n\n/);
-  assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/idle-failover-mixes-epochs \(ticket 7\)/);
+  assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/risks-of-5\.5\.1 \(ticket 7\)/);
+  const one = await rehearsedWith(
+    ['idle-failover-mixes-epochs', 'risks-of-5.3.3'].map((name) => `- { finding: upgrade/${name}, reason: ticket 8 }`),
+  );
+  assert.match(one.printed, /Accepted, upgrade\/idle-failover-mixes-epochs \(ticket 8\)/);
+  assert.deepEqual(offerIn(one), offered);
 
   const most = await rehearsedWith([...entries.slice(1, -1), '- { finding: upgrade/typo, reason: none }']);
   assert.deepEqual(offerIn(most), [offered[0], offered.at(-1)]);

@@ -1,3 +1,5 @@
+import { addedIssuesOf } from '../runbook/added-issues.ts';
+import { isGrave } from '../../../model/known-issues/known-issue.ts';
 import { currentLanguage, t, translated, translatedCount } from '../../../base/text/language.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { rangeText } from '../../../model/known-issues/known-issue.ts';
@@ -49,6 +51,9 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
       ...ofRunning.filter(({ severity }) => severity !== 'error'),
     ].map(kindOf),
   );
+  const amongRisks = new Set(
+    addedIssuesOf(files).flatMap((issue) => (issue.harm === 'lost' && isGrave(issue) ? issue.id : [])),
+  );
   const causes = (findings: readonly Finding[]) => findings.filter(({ follows }) => follows === null);
   return [
     ...causes(foundNow)
@@ -58,7 +63,8 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
     ...diagnose(after)
       .filter(({ severity, follows }) => follows === null || (severity === 'error' && follows.severity !== 'error'))
       .filter((finding) => finding.severity !== 'note' && !known.has(kindOf(finding)))
-      // The runbook has its own account of lost hosts, and of the choice of release.
+      // The runbook has its own account of lost hosts, of the choice of release, and of the risks that it adds.
+      .filter(({ caseName, severity }) => severity === 'error' || !amongRisks.has(caseName))
       .filter(({ rule, caseName }) => rule.name !== 'host-loss' && caseName !== 'advised-against')
       .map((finding) => noteOf('after', finding)),
   ];

@@ -29,11 +29,15 @@ test('an upgrade that adds a loss says so first in every output, also with a par
         .slice(0, 600);
     const json = JSON.parse(printed.slice(printed.lastIndexOf('\n{'))) as { advice: string; notes: string[] };
     const { warnings } = JSON.parse(String(written.get('steps.json'))) as { warnings: string[] };
-    const beginnings = [printed.split('\n').slice(0, 8).join(), verdictIn('runbook.md'), verdictIn('runbook.html')];
+    const beginnings = [
+      printed.split('in the way of "go ahead":\n')[1]!.split('\n')[0]!,
+      verdictIn('runbook.md'),
+      verdictIn('runbook.html'),
+    ];
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* No move from 5\.3\.4.* Set timerEnableRetryUntilSuccess = true and flushDiskType = SYNC_FLUSH\. .*failovers\.md\.$/,
+      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* No move from 5\.3\.4.*failovers\.md\.$/,
     );
   }
 });
@@ -42,25 +46,22 @@ test('a move into controller mode is warned of the losses of either release', as
   const printedFor = async (to: string) =>
     (await dryRunOf(fixed, { from: '4.9.7', to, goal: 'controller-mode' })).printed;
   const [older, newer] = [await printedFor('5.3.3'), await printedFor('5.5.1')];
-  assert.match(older, /^This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
-  assert.match(older, /^This upgrade adds a way .* disk is full\. .* Set timerEnableRetryUntilSuccess=true/m);
-  assert.doesNotMatch(older, /adds a way(?!.*disk is full)/);
-  assert.match(older, /^Do not upgrade to 5\.3\.3 .*message type/m);
+  assert.match(older, /^- This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
+  assert.match(older, /\+timerEnableRetryUntilSuccess=true/);
+  assert.doesNotMatch(older, /adds a way/);
+  assert.match(older, /^- Do not upgrade to 5\.3\.3 .*message type/m);
   assert.ok(newer.includes(warning));
-  assert.match(
-    newer,
-    /^You can rehearse .* Set timerEnableRetryUntilSuccess = true and flushDiskType = SYNC_FLUSH\. 5\.5\.1 still loses data.*failovers\.md\.$/m,
-  );
+  assert.match(newer, /^You can rehearse .* 5\.5\.1 still loses data.*failovers\.md\.$/m);
 });
 
 test('the runbook lists every loss that its verdict counts, and the outages that have a workaround', async () => {
   const { written } = await dryRunOf(fixed, { from: '4.9.7', to: '5.3.3', goal: 'controller-mode' });
   const page = String(written.get('runbook.md'));
-  const listed = /### Known issues that this upgrade adds\n((?:- .*\n)+)/.exec(page)![1]!;
+  const listed = /### Known issues that this upgrade adds\n((?:- .*\n)+)/.exec(String(written.get('findings.md')))![1]!;
   const losses = knownIssues().filter(({ harm, title }) => harm === 'lost' && listed.includes(title.slice(0, -1)));
   const rare = losses.filter(({ trigger }) => trigger === undefined);
   assert.match(page, new RegExp(`This upgrade adds ${rare.length} ways to lose messages`));
-  assert.match(listed, /^- .*full disk.*\n- As soon as one topic has a message type/);
+  assert.match(listed, /^- As soon as one topic has a message type/);
   assert.match(listed, /Avoid attributes such as message\.type/);
   assert.match(page, /or accept the risk\. With three replicas/);
 });
@@ -74,5 +75,5 @@ test('an upgrade that keeps a loss adds none, and names it without advising a do
 test('a Proxy among the files turns the advice against a release that loses typed topics', async () => {
   const files = { ...elected(''), 'rmq-proxy.json': '{"rocketMQClusterName": "DefaultCluster"}' };
   const { printed } = await dryRunOf(files, { from: '5.2.0', to: '5.3.3' });
-  assert.match(printed, /^Do not upgrade to 5\.3\.3 with these files: as soon as one topic has a message type/m);
+  assert.match(printed, /^- Do not upgrade to 5\.3\.3 with these files: as soon as one topic has a message type/m);
 });

@@ -14,7 +14,7 @@ export interface Repetition {
 export type ValueKinds = ReadonlyMap<string, 'host' | 'server' | 'group'>;
 
 /** A wider table is harder to follow than the repetitions. */
-const columnsMax = 10;
+const columnsMax = 12;
 const word = /\w+(?:(?:-|\\?\.)\w+)*/g;
 
 /** Equal for repetitions that can share a procedure. */
@@ -82,8 +82,12 @@ function withValues(
   kinds: ValueKinds,
   replace: (value: string) => string,
 ): RunbookBlock[] {
-  const text = (own: string) =>
-    own.replaceAll(word, (one) => (kinds.has(one) || /[\d._-]/.test(one) ? replace(one) : one));
+  const replaceIn = (one: string) => {
+    if (kinds.has(one) || /^[\d.]+$/.test(one)) return replace(one);
+    // The parts of a file name are values of their own, so that its copies need no further column.
+    return /[\d._-]/.test(one) ? one.replaceAll(/[\w-]+/g, replace) : one;
+  };
+  const text = (own: string) => own.replaceAll(word, replaceIn);
   const changed = (block: RunbookBlock): RunbookBlock => {
     switch (block.kind) {
       case 'heading':

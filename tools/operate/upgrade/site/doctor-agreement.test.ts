@@ -20,6 +20,9 @@ const compose = (...ports: string[]) => ({
 const controller = (id: string) =>
   `controllerDLegerGroup=g\ncontrollerDLegerPeers=n0-c:9878\ncontrollerDLegerSelfId=${id}\ncontrollerStorePath=/c\n`;
 
+const dledger = (id: number) =>
+  `enableDLegerCommitLog=true\ndLegerGroup=a\ndLegerSelfId=n${id}\ndLegerPeers=n0-mq0:40911; n1-mq1:40911;n2-mq2:40911\n`;
+
 const wrong: Readonly<Record<string, readonly [refusal: RegExp, rule: string, files: Files]>> = {
   'two brokers at one address': [/are both at/, 'D13', pair('brokerIP1=mq')],
   'two containers at the address of their host': [
@@ -38,7 +41,11 @@ const wrong: Readonly<Record<string, readonly [refusal: RegExp, rule: string, fi
     'D2',
     { ...pair(''), 'c.conf': controller('n1') },
   ],
-  'a space in a list of addresses': [/space next to a semicolon/, 'D23', pair('namesrvAddr=ns:9876; ns2:9876')],
+  'a space in a list of peers': [
+    /space next to a semicolon/,
+    'D24',
+    { 'b0.conf': broker(0, dledger(0)), 'b1.conf': broker(1, dledger(1)), 'b2.conf': broker(2, dledger(2)) },
+  ],
   'unreadable accounts': [
     /cannot start with this file/,
     'D68',
