@@ -3475,3 +3475,13 @@
   "账号可用"
 "no epoch file":
   "无 epoch 文件"
+"{0} has asyncLearner=true":
+  "{0} 设置了 asyncLearner=true"
+"Without its epochs, {0} cannot tell where its log agrees with the other replicas, so the logs can diverge.":
+  "没有 epoch，{0} 无法判断自己的日志与其他副本一致到哪里，日志可能分叉。"
+"Keep the epoch files, or unset enableControllerMode before this step.":
+  "请保留 epoch 文件，或在本步骤之前删除 enableControllerMode。"
+"The controllers no longer know {0}, so it cannot fail over.":
+  "Controller 不再有 {0} 的记录，因此它无法主备切换。"
+"Keep the controllers' data.":
+  "请保留 Controller 的数据。"

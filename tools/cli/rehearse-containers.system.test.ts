@@ -19,5 +19,5 @@ for (const [what, files] of testVariants(Object.entries(clusters)))
     );
     const { exitCode, all } = await run;
     assert.equal(exitCode, 0, all);
-    assert.match(all, /No acknowledged message was lost\.[^]*All 10 steps succeeded\./);
+    assert.match(all, /\[(\d+)\/\1\] [^]*No acknowledged message was lost\./);
   });

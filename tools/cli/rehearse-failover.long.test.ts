@@ -27,7 +27,7 @@ async function rehearsed(t: TestContext, plan: string) {
   assert.equal(wayBack?.failure, null, all);
   assert.ok(failover!.elections![0]!.stoppedMs! > 0, all);
   assert.ok(wayBack.stoppedMs! > 0, all);
-  assert.match(all, /\[undo .*\] elect /);
+  assert.match(all, /\[undo .*, elect /);
   return { exitCode, all, group: failover!.groups[0]!, disconnected: failover!.disconnected![0]! };
 }
 

@@ -65,6 +65,8 @@ export class ScriptBuilder {
     const [state, masters] = [this.#state, this.#masters];
     const eligible = selected.filter((member) => appliesTo(member, step, state));
     try {
+      if (step.do.verb === 'restore' && step.hand === undefined)
+        throw new SetupError('"restore" is only for a rollback. Use "set" or "unset".');
       for (const { action, members } of resolved(step.do, eligible, state)) {
         const [own, number] = [groupsOf(members), this.#entries.length + 1];
         const groups = own.length > 0 ? own : place.groups;
@@ -234,7 +236,8 @@ function assertLocal({ verb, of }: PlanAction, site: Site, values: () => Placeho
 }
 
 /** Whether a step takes away an elected master, or a slave that such a master waits for. */
-function pausesWrites({ verb }: PlanAction, group: string, { members, state }: StepContext): boolean {
+function pausesWrites({ verb, of }: PlanAction, group: string, { members, state }: StepContext): boolean {
+  if (verb === 'mqadmin') return of[0] === 'electMaster';
   const { master } = state.group(group);
   if (state.modeOf(master) === 'fixed' || verb !== 'stop') return verb === 'elect' || verb === 'hit';
   return members.includes(master) || isOn(state.of(master).process?.settings.allAckInSyncStateSet);

@@ -27,6 +27,12 @@ export function adminCallOf([name = '', ...args]: readonly string[]): AdminCall 
   const command = adminCommands.find((one) => one.name.toLowerCase() === name.toLowerCase());
   if (command === undefined) return null;
   const options = parseOptions([...command.options(command.releases.at(-1)!), ...commonOptions], args);
+  // The server parses both as a properties file, in which they could set an address under another key.
+  if (
+    command.name.endsWith('Config') &&
+    !/^[\w.]*=[^\r\n\\]*$/.test(`${options.get('k')?.replaceAll('=', ' ') ?? ''}=${options.get('v') ?? ''}`)
+  )
+    throw new Error('-k must be one key, and -v one line without a backslash.');
   if (command.anyOf?.every((short) => !options.has(short)))
     throw new Error(`it needs -${command.anyOf.join(' or -')}.`);
   return command.notBuilt?.some((short) => options.has(short)) ? null : { command, options };

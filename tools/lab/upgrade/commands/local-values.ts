@@ -36,9 +36,10 @@ const hostKey = /(IP\d|Host|^bindAddress)$/;
 /** The value that a server of the copy gets for a plan's setting. Throws `SetupError`. */
 export function localSetting(key: string, written: string, site: Site, values: PlaceholderValues): string {
   const value = fillPlaceholders(written, values);
-  if (!/^[\w.]+$/.test(key) || /[\r\n\\]/.test(written)) throw refusal(`${key} could set other keys too`);
+
   if (/^fetch.*Addr/.test(key) && isOn(value)) throw refusal(`${key} makes a server look up other addresses`);
   if (hostKey.test(key)) {
+    if (value === '0.0.0.0') return '127.0.0.1';
     const hostOf = (address: string) => parseAddress(address).host;
     const owner = site.members.find(({ address, labels }) =>
       [address, labels.address ?? address].map(hostOf).includes(value),

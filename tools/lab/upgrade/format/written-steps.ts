@@ -131,8 +131,10 @@ function actionIn(
 function asCommand(action: PlanAction, mistake: (text: string) => SetupError): PlanAction {
   if (action.verb !== 'mqadmin' && action.verb !== 'run') return action;
   const words = wordsOf(action.of);
-  const args = words[0] === 'mqadmin' ? words.slice(1) : words;
-  if (action.verb === 'run' && (args === words || needsShell(args))) return action;
+  const args = words.slice(
+    words.slice(0, words[0] === 'sh' ? 2 : 1).findIndex((word) => /(^|\/)mqadmin$/.test(word)) + 1,
+  );
+  if (action.verb === 'run' && (args.length === words.length || needsShell(args))) return action;
   try {
     return adminCallOf(args) === null ? { verb: 'run', of: ['mqadmin', ...args] } : { verb: 'mqadmin', of: args };
   } catch (thrown) {

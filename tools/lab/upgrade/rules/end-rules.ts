@@ -49,6 +49,21 @@ export const endRules: readonly EndRule[] = [
     },
   },
   {
+    id: 'left-unknown',
+    about: 'The controllers lose their record of a group, whose brokers do not restart.',
+    verbs: () => ['clear', 'delete', 'forget group'],
+    check(member, { state }) {
+      const isUnknown = (name: string) =>
+        !state.group(name).isRecorded && state.running(name).some((one) => state.modeOf(one) === 'elected');
+      const group = (member.group === null ? state.site.groups(false) : [member.group]).find(isUnknown);
+      if (group === undefined) return null;
+      return {
+        harm: t`The controllers no longer know ${group}, so it cannot fail over.`,
+        remedy: t`Keep the controllers' data.`,
+      };
+    },
+  },
+  {
     id: 'not-restarted',
     about: 'A server gets another release or setting, and is not restarted afterwards.',
     verbs: ({ process, target }) => [process?.target === target ? 'set' : 'upgrade'],

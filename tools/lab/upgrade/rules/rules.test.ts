@@ -93,6 +93,8 @@ const mistakes: readonly (readonly [expected: string, steps: readonly string[], 
   ['9 two-modes', drain.with(6, 'unset: [enableDLegerCommitLog], on: master')],
   ['9 asynchronous', drain.with(7, drain[7]!.replace(', allAckInSyncStateSet: true', ''))],
   ['2 no-successor', ['stop: controllers', 'stop: master', 'upgrade: controllers', 'start: controllers'], '5.3.3'],
+  ['2 left-unknown', ['stop: controllers', 'clear: { except: [] }, on: controllers', 'start: controllers'], '5.5.1'],
+  ['14 epochs-in-use', [...move, 'stop: slaves', 'delete: [epochFile*], on: slaves', 'start: slaves']],
   ['3 old-records', ['stop: controllers', 'upgrade: controllers', 'start: controllers'], '5.1.0'],
 ];
 

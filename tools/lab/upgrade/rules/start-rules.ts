@@ -12,7 +12,11 @@ import type { OrderMistake, OrderRule } from './order-rule.ts';
 /** Whether a stopped broker becomes master by starting, whatever its log holds. */
 export function takesOver(member: SiteMember, state: PlannedState): boolean {
   const group = member.group!;
-  if (state.modeOf(member) === 'elected') return !state.group(group).isRecorded;
+  const isUnclean = state.site.withControllerAddress.some((one) =>
+    isOn(state.of(one).settings.enableElectUncleanMaster),
+  );
+  if (state.modeOf(member) === 'elected')
+    return !state.group(group).isRecorded || (isUnclean && !state.hasMaster(group));
   return isConfiguredMaster(state.of(member).settings) && !state.hasMaster(group);
 }
 

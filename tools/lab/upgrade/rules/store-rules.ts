@@ -77,3 +77,21 @@ export function undrained(group: string, state: PlannedState): OrderMistake | nu
     proof: { condition: isPending ? 'nothing pending' : 'drained', members: [master], step: lastServed },
   };
 }
+
+export const epochsInUse: OrderRule = {
+  id: 'epochs-in-use',
+  about: 'A broker loses its epoch file, but keeps its log and stays in controller mode.',
+  check(member, step) {
+    const [{ state }, { group, name }] = [step, member];
+    const needsEpochs =
+      group !== null &&
+      state.group(group).isRecorded &&
+      state.modeOf(member) === 'elected' &&
+      !state.of(member).hasOldRecords;
+    if (!needsEpochs || !removes(step, 'epochFileCheckpoint') || removesLog(step, member)) return null;
+    return {
+      harm: t`Without its epochs, ${name} cannot tell where its log agrees with the other replicas, so the logs can diverge.`,
+      remedy: t`Keep the epoch files, or unset enableControllerMode before this step.`,
+    };
+  },
+};

@@ -1,3 +1,4 @@
+import { isOn } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import type { Condition } from '../conditions/condition.ts';
 import type { PlannedState } from '../planned-state.ts';
@@ -48,6 +49,8 @@ export function endlessWait(conditions: readonly Condition[]): OrderRule {
 
 function obstacleOn(member: SiteMember, condition: Condition, state: PlannedState): string | null {
   if (condition === 'stopped' && state.runs(member)) return t`${member.name} is running`;
+  if (condition === 'no learner' && isOn(state.of(member).settings.asyncLearner))
+    return t`${member.name} has asyncLearner=true`;
   if (needingProcess.has(condition) && !state.runs(member)) return t`${member.name} is not running`;
   if ((condition === 'led' || needingControllers.has(condition)) && !state.canElect) return t`too few controllers run`;
   return null;

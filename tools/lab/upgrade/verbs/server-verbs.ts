@@ -120,7 +120,7 @@ function start(member: SiteMember, { state }: StepContext): void {
   if (state.runs(member)) return;
   const [{ group }, { settings, target, store }, mode] = [member, state.of(member), state.modeOf(member)];
   if (group !== null && takesOver(member, state)) {
-    if (mode === 'elected' && store !== 'empty')
+    if (mode === 'elected' && store !== 'empty' && !state.group(group).isRecorded)
       for (const other of state.site.replicas(group).filter((one) => one !== member))
         if (!state.isAligned(other) && state.of(other).store === 'plain')
           state.change(other, { behindSince: state.group(group).lastAppend });

@@ -10,6 +10,7 @@ import {
   removesLog,
   storeInUse,
   unreadMessages,
+  epochsInUse,
 } from '../rules/store-rules.ts';
 import type { SiteMember } from '../site.ts';
 import { type StepContext, type Template, type Verbs, applying, query } from './verb.ts';
@@ -59,7 +60,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
       ...(except.length === 0 ? [] : [t`Keep ${except.join(', ')}.`]),
     ],
     before: whenStopped,
-    rules: [storeInUse, unreadMessages],
+    rules: [storeInUse, unreadMessages, epochsInUse],
     effect: removeFiles,
     undo: restored,
     noReturn: deletedMessages,
@@ -69,7 +70,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
     example: '{ delete: [epochFileCheckpoint, epochFileCheckpoint.bak], on: replicas }',
     instruction: (files) => [t`Delete ${files.join(', ')} in {store}.`],
     before: whenStopped,
-    rules: [storeInUse, unreadMessages],
+    rules: [storeInUse, unreadMessages, epochsInUse],
     effect: removeFiles,
     undo: restored,
     noReturn: deletedMessages,

@@ -1,3 +1,4 @@
+import { caseOf } from '../../doctor/rules/D19-versions/issues.ts';
 import { addedIssuesOf } from '../runbook/added-issues.ts';
 import { isGrave } from '../../../model/known-issues/known-issue.ts';
 import { currentLanguage, t, translated, translatedCount } from '../../../base/text/language.ts';
@@ -52,7 +53,7 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
     ].map(kindOf),
   );
   const amongRisks = new Set(
-    addedIssuesOf(files).flatMap((issue) => (issue.harm === 'lost' && isGrave(issue) ? issue.id : [])),
+    addedIssuesOf(files).flatMap((issue) => (issue.harm === 'lost' && isGrave(issue) ? caseOf(issue) : [])),
   );
   const causes = (findings: readonly Finding[]) => findings.filter(({ follows }) => follows === null);
   return [
