@@ -63,14 +63,14 @@ test('a rehearsal stops before starting a lagging slave ahead of its master, and
     plan: 'master-slave-slave-first',
     more: ['--json'],
     exitCode: 1,
-    says: [/^The rehearsal stopped before step 8 of 9, /m, slaveFirst, /replicas end at the same offset/],
+    says: [/^The rehearsal stopped before step 9 of 10, /m, slaveFirst, /replicas end at the same offset/],
   });
   const { exitCode, lines, steps } = JSON.parse(stdout) as Verdict;
   assert.equal(exitCode, 1);
-  assert.match(lines[0]!, /^The rehearsal stopped before step 8 of 9, /);
+  assert.match(lines[0]!, /^The rehearsal stopped before step 9 of 10, /);
   assert.deepEqual(
     steps.map(({ outcome }) => outcome),
-    [...Array<string>(7).fill('held'), 'refused'],
+    [...Array<string>(8).fill('held'), 'refused'],
   );
 });
 
@@ -82,7 +82,7 @@ test('--show-the-loss starts a lagging slave first anyway, and counts the lost m
     exitCode: 1,
     says: [
       /^[1-9]\d* acknowledged messages? w.* lost\./m,
-      /^All 9 steps succeeded\.$/m,
+      /^All 10 steps succeeded\.$/m,
       /Continuing, to show the loss: /,
       slaveFirst,
     ],
@@ -94,7 +94,7 @@ test("a rehearsal stops before starting a learner as the group's first broker", 
     plan: 'master-slave-aligned',
     more: ['--set', 'asyncLearner=true'],
     exitCode: 1,
-    says: [/^The rehearsal stopped before step 10 of 12, .*learner.*broker-a-0 is a learner/m],
+    says: [/^The rehearsal stopped before step 11 of 13, .*learner.*broker-a-0 is a learner/m],
   });
 });
 

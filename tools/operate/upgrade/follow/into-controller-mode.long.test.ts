@@ -82,13 +82,13 @@ async function followedUpgrade(plan: string, work: (follower: Follower, machines
 
 test('follow tracks an upgrade from 4.9.7 to controller mode without false warnings', async () => {
   const { events, done } = await followedUpgrade('cluster-to-controller-mode', (follower) =>
-    follower.typeInTurn(1, 20),
+    follower.typeInTurn(1, 21),
   );
-  assert.deepEqual([events, done], [[], 20]);
+  assert.deepEqual([events, done], [[], 21]);
 });
 
 test('follow warns about a crashed master, an out-of-order step and skipped steps before the next step', async () => {
-  const [forbid, stopSlave, stopMaster, install, startMaster, allow, startSlave] = [3, 6, 7, 8, 12, 13, 14];
+  const [forbid, stopSlave, stopMaster, install, startMaster, allow, startSlave] = [3, 6, 7, 8, 13, 14, 15];
   const { events } = await followedUpgrade('master-slave-beside-old-nameservers', async (follower, { standIn }) => {
     await follower.typeInTurn(1, forbid - 1);
     await follower.following.says(/^Step 3 of /m);
@@ -104,9 +104,9 @@ test('follow warns about a crashed master, an out-of-order step and skipped step
     await follower.following.says(/^broker-a-0 runs 4\.9\.7, not 5\.3\.3: step 8 was skipped/m);
     for (const number of [stopMaster, install, startMaster]) await follower.type(number);
 
-    await follower.following.says(/^Step 13 of /m);
+    await follower.following.says(/^Step 14 of /m);
     await follower.typeBlindly(startSlave);
-    await follower.following.says(/^The cluster shows that step 14 was run\. /m);
+    await follower.following.says(/^The cluster shows that step 15 was run\. /m);
     await follower.type(allow);
   });
   assert.equal(events.length, 4, JSON.stringify(events));

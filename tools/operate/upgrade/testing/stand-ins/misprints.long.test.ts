@@ -14,7 +14,7 @@ test('a rollback that omits the volume mounts is detected before the broker star
       await operator.rollBack();
     },
   });
-  await assert.rejects(executed, /Rollback of step 23: mq2-broker would come back .* brokerName broker-a instead of/);
+  await assert.rejects(executed, /Rollback of step 27: mq2-broker would come back .* brokerName broker-a instead of/);
 });
 
 const withoutSwitch: Misprint = (part) => (part.kind === 'manual' && part.task === 'use new release' ? [] : [part]);
