@@ -5,7 +5,7 @@ import { ScenarioError } from '../../base/errors.ts';
 import type { PlanAction, PlanVerb } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
 import { actionText } from './plan-runner.ts';
-import type { Masters, ScriptStep } from './script.ts';
+import type { Masters, ScriptStep } from './script-step.ts';
 
 type Replicas = 'master' | 'slaves' | 'replicas';
 type ActionTest = (action: PlanAction) => boolean;

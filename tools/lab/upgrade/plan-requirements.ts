@@ -2,7 +2,7 @@ import { gte, lt, satisfies } from 'semver';
 import type { Target } from '../targets/target.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { Role } from '../settings/role.ts';
-import type { UpgradePlan } from './plan-file.ts';
+import type { UpgradePlan } from './plan.ts';
 import { rolesOn } from './selectors.ts';
 import { hostsController, roleModeOf, type Site, type SiteMember } from './site.ts';
 

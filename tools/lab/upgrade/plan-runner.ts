@@ -8,18 +8,21 @@ import { t } from '../../base/text/language.ts';
 import type { Deadline } from '../../base/waiting/until.ts';
 import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
-import { type Instruction, distinct } from './instructions/instruction.ts';
+import { distinct } from './instructions/instruction.ts';
 import { type WriteGap, writeGaps } from './load/write-gaps.ts';
-import { type PlanHarm, type UpgradePlan, demonstratesHarm } from './plan-file.ts';
-import type { PlanWarning } from './rules/order-rule.ts';
+import { demonstratesHarm } from './plan-file.ts';
+import type { PlanEvent, PlanResult, PlanStepResult } from './plan-result.ts';
+import type { PlanHarm, UpgradePlan } from './plan.ts';
+import type { PlanWarning } from './rules/warning.ts';
 import { provoke } from './rules/provocation.ts';
 import { runAction } from './run-action.ts';
-import { type Downtime, downtimes, type Load, type LoadCounts } from './load/load.ts';
+import { downtimes, type Load } from './load/load.ts';
 import { checkCondition } from './conditions/conditions.ts';
 import type { ConditionContext } from './conditions/condition-context.ts';
 import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
 import { groupsOf } from './script-builder.ts';
-import { type Masters, mastersOf, scriptOf, type ScriptStep } from './script.ts';
+import { mastersOf, scriptOf } from './script.ts';
+import type { Masters, ScriptStep } from './script-step.ts';
 import { InitialState } from './initial-state.ts';
 import { isRunning, type Site, type SiteMember } from './site.ts';
 import { offsetsCopyPeriodMs } from './conditions/slave-conditions.ts';
@@ -27,57 +30,6 @@ import { convertStores } from './stores/store-conversion.ts';
 import { untilHolds } from './conditions/until-holds.ts';
 import { isTaskNeeded } from './group-record.ts';
 import { inTaskOrder, type RollbackTask, type ScriptRollback } from './rollback-task.ts';
-
-export type PlanEvent = { readonly atMs: number; readonly number: number; readonly load: LoadCounts } & (
-  | {
-      readonly kind: 'step started' | 'rollback started';
-      readonly title: string;
-      readonly action: PlanAction;
-      readonly members: readonly SiteMember[];
-      readonly isInserted?: boolean;
-      readonly hand: readonly Instruction[];
-    }
-  /** An action was applied to one member, or a condition was met. */
-  | { readonly kind: 'progress'; readonly text: string }
-  | { readonly kind: 'step held' | 'rollback held'; readonly ms: number }
-  | { readonly kind: 'step failed' | 'rollback failed'; readonly ms: number; readonly reason: string }
-  /** The lab has brought about the circumstance of a warning. */
-  | { readonly kind: 'provoked'; readonly text: string }
-  /** The step would cause damage and was not run. */
-  | { readonly kind: 'stopped before harm'; readonly reason: string }
-  /** The step causes damage, and is run to demonstrate it. */
-  | { readonly kind: 'harm shown'; readonly reason: string }
-);
-
-/**
- * `held`: the step ran and its postconditions hold. `refused`: it was not run, because of possible damage or an unmet
- * precondition.
- */
-export interface PlanStepResult {
-  readonly step: ScriptStep;
-  readonly outcome: 'held' | 'failed' | 'refused';
-  readonly ms: number;
-  readonly reason: string | null;
-  readonly seen: readonly string[];
-  /** For a store conversion: what was verified afterwards. */
-  readonly verified?: string;
-  readonly failure?: FailureDetails;
-  /** The postcondition at which the step failed. */
-  readonly unmet?: Condition;
-}
-
-export interface PlanResult {
-  /** `stopped`: `mayGoOn` or `upTo` ended the run between two steps. */
-  readonly outcome: 'completed' | 'stopped' | 'refused' | 'failed';
-  readonly steps: readonly PlanStepResult[];
-  /** The damage that the run demonstrated. */
-  readonly harms: readonly PlanHarm[];
-  /** The downtime of every group that acknowledged anything, between the first and the last step. */
-  readonly downtimes: readonly Downtime[];
-  readonly refusedOnPurpose: number;
-  /** Each period in which a group acknowledged nothing, with its steps. */
-  readonly gaps?: readonly WriteGap[];
-}
 
 export interface PlanRunnerOptions {
   readonly site: Site;

@@ -2,8 +2,8 @@ import { lt } from 'semver';
 import { type Settings, isOn } from '../../base/input/settings-file.ts';
 import type { Target } from '../targets/target.ts';
 import type { Condition } from './conditions/condition.ts';
-import type { UpgradePlan } from './plan-file.ts';
-import type { Masters } from './script.ts';
+import type { UpgradePlan } from './plan.ts';
+import type { Masters, Sends } from './script-step.ts';
 import { type Site, type SiteMember, hostsController, roleModeOf } from './site.ts';
 import { replicasNeeded, roleOf } from './synchronous-replication.ts';
 
@@ -47,9 +47,6 @@ export interface GroupState {
   readonly lastBacklog: number;
   readonly lastServed: number;
 }
-
-/** What a producer gets from a group. `unconfirmed` is the SLAVE_NOT_AVAILABLE of a 4.x master, which stores the message. */
-export type Sends = 'acknowledged' | 'unconfirmed' | 'refused';
 
 /** What is certain about every server and group at one point of a plan. The verbs change it; nothing runs. */
 export class PlannedState {

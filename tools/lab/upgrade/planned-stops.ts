@@ -1,5 +1,5 @@
 import type { SendAttempt } from '../judge/history/ledger.ts';
-import type { Masters, ScriptStep } from './script.ts';
+import type { Masters, ScriptStep } from './script-step.ts';
 
 export interface StepTime {
   readonly step: ScriptStep;

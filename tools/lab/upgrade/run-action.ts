@@ -26,7 +26,7 @@ import {
 } from './stores/store-files.ts';
 import { unconvertStore } from './stores/store-conversion.ts';
 import { roleOf } from './synchronous-replication.ts';
-import type { Masters } from './script.ts';
+import type { Masters } from './script-step.ts';
 import { placeholderValuesOf } from './instructions/placeholders.ts';
 import { electBroker, forgetGroup } from './group-record.ts';
 import { setAsideSuffix, setLeftoversAside } from './stores/leftovers.ts';

@@ -17,19 +17,21 @@ import { type PlaceholderValues, displayValuesOf, placeholderValuesOf } from './
 import { withPreparedFiles } from './instructions/prepared-files.ts';
 import { withSharedSettingsKept } from './instructions/shared-rollback.ts';
 import { withRollbackTasks } from './leaving-controller-mode.ts';
-import type { PlanStage, PlanStep } from './plan-file.ts';
+import type { PlanStage, PlanStep } from './plan.ts';
 import type { PlannedState } from './planned-state.ts';
 import { rollbackPreconditions } from './rollback-conditions.ts';
 import { endRules } from './rules/end-rules.ts';
-import { type PlanWarning, firstWarning } from './rules/order-rule.ts';
+import { firstWarning } from './rules/order-rule.ts';
+import type { PlanWarning } from './rules/warning.ts';
 import { endlessWait } from './rules/wait-rule.ts';
-import type { Masters, ScriptStep } from './script.ts';
+import type { Masters, ScriptStep } from './script-step.ts';
 import type { Place } from './selection.ts';
 import { type Site, type SiteMember, operationsOf } from './site.ts';
 import { roleOf } from './synchronous-replication.ts';
 import { accessVerbs } from './verbs/access-verbs.ts';
 import { missingForSynchronous, missingOf } from './verbs/missing-settings.ts';
-import type { StepContext, Template } from './verbs/verb.ts';
+import type { Template } from './verbs/verb.ts';
+import type { StepContext } from './step-context.ts';
 import { templateOf, verbs } from './verbs/verbs.ts';
 import { writeVerbs } from './verbs/write-verbs.ts';
 

@@ -1,8 +1,8 @@
 // Resolves the selectors of a plan to the members of a site.
 
-import type { PlanStage } from './plan-file.ts';
+import type { PlanStage } from './plan.ts';
 import { isFolderRenamed } from './plan-requirements.ts';
-import type { Masters } from './script.ts';
+import type { Masters } from './script-step.ts';
 import type { StageSelector, StepSelector } from './selectors.ts';
 import { type Site, type SiteMember, hostsController } from './site.ts';
 

@@ -1,6 +1,6 @@
 import type { Role } from '../../settings/role.ts';
 import { wordsOf } from '../action.ts';
-import type { PlanStep } from '../plan-file.ts';
+import type { PlanStep } from '../plan.ts';
 import type { Template } from '../verbs/verb.ts';
 import { templateOf } from '../verbs/verbs.ts';
 

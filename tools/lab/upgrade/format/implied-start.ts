@@ -1,7 +1,7 @@
 // A plan without `start` is for whatever cluster it is given.
 
-import type { PlanStage } from '../plan-file.ts';
-import type { PlanStart } from './plan-schema.ts';
+import type { PlanStage } from '../plan.ts';
+import type { PlanStart } from './plan-header.ts';
 
 /** What the user's files say about the cluster. */
 export interface GivenCluster {

@@ -1,7 +1,8 @@
 // A plan file as it is written. The descriptions appear in editors, through the JSON schema.
 
+import { planHeader, planText as text } from './plan-header.ts';
 import { z } from 'zod';
-import { mustBeMessage, notValidMessage } from '../../../base/input/schema-errors.ts';
+import { mustBeMessage } from '../../../base/input/schema-errors.ts';
 import { requirement, versionRange } from '../../../base/input/settings-file.ts';
 import { type PlanVerb, planActionSchema, verbArguments } from '../action.ts';
 import { conditionSchema } from '../conditions/condition.ts';
@@ -9,7 +10,6 @@ import { instructionTemplateSchema } from '../instructions/instruction-schema.ts
 import { type StepSelector, selectorSynonyms, stageSelectors, stepSelectors } from '../selectors.ts';
 import { verbs } from '../verbs/verbs.ts';
 
-const text = z.string().trim().min(1);
 const conditions = z.array(conditionSchema).optional();
 const synonyms: Readonly<Record<string, StepSelector>> = selectorSynonyms;
 const selectorNames = [...stepSelectors, ...Object.keys(synonyms)];
@@ -45,7 +45,6 @@ const harm = z.strictObject({
   what: text,
   counted: z.enum(['acknowledged messages', 'nothing']).describe('How a report measures the damage.'),
 });
-export type PlanHarm = z.infer<typeof harm>;
 
 /** One of some words, as the alternative to a mapping. The first schema keeps a mapping's errors from naming the words. */
 const word = <W extends string>(words: readonly W[]) =>
@@ -85,62 +84,12 @@ const entryKeys = stepKeys.extend({
   include: text.optional().describe('Another plan, whose steps run here.'),
 });
 
-const presence = z.enum(['from', 'to']);
-const start = z.strictObject({
-  namesrv: presence,
-  controller: z
-    .enum(['from', 'to', 'joins', 'none'])
-    .describe('`joins` means that the upgrade adds the first controllers.'),
-  broker: presence,
-  roles: z.enum(['fixed', 'elected', 'dledger']),
-  controllers: z
-    .enum(['apart', 'in NameServers', 'anywhere', 'none'])
-    .describe('Where the controllers run. `apart` means standalone.'),
-  groupsJoin: z
-    .boolean()
-    .default(false)
-    .describe('A new group in controller mode is added next to each existing group.'),
-  replicasJoin: z.boolean().default(false).describe('New replicas join groups that are running.'),
-  defaultControllerFolder: z
-    .boolean()
-    .default(false)
-    .describe("The controllers have no controllerStorePath, so their data is in their release's default folder."),
-  controllersJoin: z.boolean().default(false).describe('More controllers join the running ones.'),
-  controllersMove: z
-    .boolean()
-    .default(false)
-    .describe('Each controller moves between a NameServer and a standalone process, and keeps its address and data.'),
-  namesrvsLeast: z.number().int().min(1).default(1),
-  replicasLeast: z.number().int().min(1).default(1),
-  accounts: z.boolean().default(false).describe('Brokers have `aclEnable`.'),
-});
-
-export const upgradePlan = z
-  .strictObject({
-    title: text.optional(),
-    about: text.default(''),
+export const upgradePlan = planHeader
+  .extend({
     steps: z
       .array(z.union([bareVerb, entryKeys], notAStep))
       .default([])
       .describe('The procedure.'),
-    goal: z
-      .string()
-      .regex(/^[a-z\d-]+$/, { error: notValidMessage('goal name, such as controller-mode') })
-      .optional()
-      .describe('Plans with the same goal are alternatives.'),
-    rank: z
-      .number()
-      .int()
-      .min(1)
-      .default(100)
-      .describe('The fitting plan of a goal with the lowest rank is recommended.'),
-    takeIf: text.optional().describe('When to prefer this plan. Completes the sentence "Take this if …".'),
-    outage: text.optional().describe('Which groups refuse writes, and for how long.'),
-    requirements: z.array(requirement).default([]).describe('The statements that the plan rests on.'),
-    from: versionRange.default('>=4.0.0').describe('The releases that the plan upgrades from.'),
-    to: versionRange.default('>=4.0.0').describe('The releases that the plan upgrades to.'),
-    start: start.optional().describe('The cluster that the plan is for. Default: the one that your files describe.'),
-    mayKeepRelease: z.boolean().optional().describe('The plan also applies if the release stays the same.'),
     plans: z.array(text).default([]).describe('The long form of `include`. These plans run first.'),
     stages: z.array(stage).default([]).describe('The long form of `steps`.'),
   })
@@ -149,4 +98,3 @@ export const upgradePlan = z
 export type WrittenPlan = z.infer<typeof upgradePlan>;
 export type WrittenStep = z.infer<typeof stepKeys>;
 export type WrittenUndo = z.infer<typeof undo>;
-export type PlanStart = z.infer<typeof start>;

@@ -6,7 +6,7 @@ import { runsOf } from '../../../base/runs.ts';
 import type { Role } from '../../settings/role.ts';
 import { type PlanAction, isVerb, wordsOf } from '../action.ts';
 import { adminCallOf, needsShell } from '../commands/admin-call.ts';
-import type { PlanStage, PlanStep } from '../plan-file.ts';
+import type { PlanStage, PlanStep } from '../plan.ts';
 import { type StageSelector, type StepSelector, isForOneServer, rolesOn } from '../selectors.ts';
 import { verbs } from '../verbs/verbs.ts';
 import { type WrittenPlan, type WrittenStep, type WrittenUndo, selectorOf, takesServers } from './plan-schema.ts';

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { SendReceipt, Violation } from '../../judge/history/ledger.ts';
-import { demonstratesHarm, drainsStores, type UpgradePlan } from '../plan-file.ts';
+import { demonstratesHarm, drainsStores } from '../plan-file.ts';
+import type { UpgradePlan } from '../plan.ts';
 import type { Site } from '../site.ts';
 import { delayedTopic } from './load-topic.ts';
 import { RetryingConsumer } from './retrying-consumer.ts';

@@ -7,7 +7,8 @@ import { consumerGroupFor, messageKinds, type WorkloadPart } from '../../traffic
 import { readQueues } from '../../traffic/workload/served-queues.ts';
 import type { WorkloadReading } from '../../judge/workload.ts';
 import { Workload } from '../../traffic/workload/workload.ts';
-import { drainsStores, type UpgradePlan } from '../plan-file.ts';
+import { drainsStores } from '../plan-file.ts';
+import type { UpgradePlan } from '../plan.ts';
 import type { Site } from '../site.ts';
 import type { LoadConsumer } from './load.ts';
 import { isLoss } from '../../judge/checks.ts';

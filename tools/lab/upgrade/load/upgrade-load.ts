@@ -19,7 +19,7 @@ import { withOrigins } from '../../judge/origins.ts';
 import { keyRows, undeliveredKeys } from '../../judge/presence.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember, nextMaster } from '../site.ts';
-import type { UpgradePlan } from '../plan-file.ts';
+import type { UpgradePlan } from '../plan.ts';
 import { DelayedLoad, whyNoDelayedMessages } from './delayed-load.ts';
 import { delayedConsumers, delayedTopic } from './load-topic.ts';
 import type { ProductionLoad } from './production-load.ts';

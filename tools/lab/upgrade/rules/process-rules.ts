@@ -2,8 +2,9 @@ import { t } from '../../../base/text/language.ts';
 import { localCallOf } from '../commands/admin-call.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import type { SiteMember } from '../site.ts';
-import type { StepContext } from '../verbs/verb.ts';
-import type { OrderMistake, OrderRule } from './order-rule.ts';
+import type { StepContext } from '../step-context.ts';
+import type { OrderRule } from './order-rule.ts';
+import type { OrderMistake } from './warning.ts';
 
 export const lastNameServer: OrderRule = {
   id: 'last-nameserver',

@@ -11,7 +11,7 @@ import { senderIntervals } from '../../traffic/sender.ts';
 import { memberLogEnd } from '../conditions/slave-conditions.ts';
 import type { Load } from '../load/load.ts';
 import { type Site, type SiteMember, isRunning, nextMaster, processOf } from '../site.ts';
-import type { OrderMistake } from './order-rule.ts';
+import type { OrderMistake } from './warning.ts';
 
 /** Long enough for a delayed message of the load to fall due. */
 const backlogMs = 1_500;

@@ -6,8 +6,9 @@ import { type MemberState, type PlannedState, writesOldRecords } from '../planne
 import { type SiteMember, isConfiguredMaster, roleModeOf } from '../site.ts';
 import { roleOf, waitsForSlave } from '../synchronous-replication.ts';
 import { missingForSynchronous } from '../verbs/missing-settings.ts';
-import type { StepContext } from '../verbs/verb.ts';
-import type { OrderMistake, OrderRule } from './order-rule.ts';
+import type { StepContext } from '../step-context.ts';
+import type { OrderRule } from './order-rule.ts';
+import type { OrderMistake } from './warning.ts';
 
 /** Whether a stopped broker becomes master by starting, whatever its log holds. */
 export function takesOver(member: SiteMember, state: PlannedState): boolean {

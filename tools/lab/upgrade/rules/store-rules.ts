@@ -2,8 +2,9 @@ import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
 import type { PlannedState } from '../planned-state.ts';
 import type { SiteMember } from '../site.ts';
-import type { StepContext } from '../verbs/verb.ts';
-import type { OrderMistake, OrderRule } from './order-rule.ts';
+import type { StepContext } from '../step-context.ts';
+import type { OrderRule } from './order-rule.ts';
+import type { OrderMistake } from './warning.ts';
 
 /** Whether one of the paths or patterns selects a file of a store, or a folder above it. */
 export const covers = (patterns: readonly string[], file: string) =>

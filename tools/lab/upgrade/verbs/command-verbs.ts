@@ -8,7 +8,8 @@ import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import { adminTargetStopped } from '../rules/process-rules.ts';
 import type { SiteMember } from '../site.ts';
 import { serverVerbs } from './server-verbs.ts';
-import { type StepContext, type Template, type Verbs, applying, areOpen, areServed, query } from './verb.ts';
+import { type Template, type Verbs, applying, areOpen, areServed, query } from './verb.ts';
+import type { StepContext } from '../step-context.ts';
 
 const status = query('brokerStatus', '-b', '{address}');
 const record = query('getSyncStateSet', '-a', '{controller}', '-b', '{group}');

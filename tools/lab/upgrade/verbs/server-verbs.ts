@@ -2,7 +2,8 @@ import type { Condition } from '../conditions/condition.ts';
 import { lastNameServer, noSuccessor, notRunning } from '../rules/process-rules.ts';
 import { startRules, takesOver } from '../rules/start-rules.ts';
 import type { SiteMember } from '../site.ts';
-import { type StepContext, type Template, type Verbs, applying, areOpen, areServed, areWhole, query } from './verb.ts';
+import { type Template, type Verbs, applying, areOpen, areServed, areWhole, query } from './verb.ts';
+import type { StepContext } from '../step-context.ts';
 
 const stopTexts = { namesrv: 'Stop the NameServer:', controller: 'Stop the controller:', broker: 'Stop {name}:' };
 const startTexts = { namesrv: 'Start the NameServer:', controller: 'Start the controller:', broker: 'Start {name}:' };

@@ -1,4 +1,5 @@
-import type { StepContext, Template, Verb, Verbs } from './verb.ts';
+import type { Template, Verb, Verbs } from './verb.ts';
+import type { StepContext } from '../step-context.ts';
 
 const change = (): Template => [{ use: 'change' }];
 

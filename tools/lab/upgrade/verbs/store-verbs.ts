@@ -13,7 +13,8 @@ import {
   epochsInUse,
 } from '../rules/store-rules.ts';
 import type { SiteMember } from '../site.ts';
-import { type StepContext, type Template, type Verbs, applying, query } from './verb.ts';
+import { type Template, type Verbs, applying, query } from './verb.ts';
+import type { StepContext } from '../step-context.ts';
 
 const run = (...words: string[]) => ({ run: words });
 const onBroker = (role: Role, text: string) => (role === 'broker' ? [text] : []);

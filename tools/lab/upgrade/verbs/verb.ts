@@ -2,25 +2,9 @@ import type { Role } from '../../settings/role.ts';
 import type { VerbArguments, PlanAction, PlanVerb } from '../action.ts';
 import type { Condition } from '../conditions/condition.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
-import type { PlannedState } from '../planned-state.ts';
 import type { OrderRule } from '../rules/order-rule.ts';
-import type { Masters } from '../script.ts';
 import type { SiteMember } from '../site.ts';
-
-/** A step at its point of a plan. */
-export interface StepContext<V extends PlanVerb = PlanVerb> {
-  readonly of: VerbArguments[V];
-  readonly number: number;
-  readonly members: readonly SiteMember[];
-  /** The groups of the members, or else of the stage. */
-  readonly groups: readonly string[];
-  readonly state: PlannedState;
-  readonly masters: Masters;
-  /** The stage handles one server at a time. */
-  readonly isRolling: boolean;
-  /** The action undoes another, and `state` is the one that it restores. */
-  readonly isUndo: boolean;
-}
+import type { StepContext } from '../step-context.ts';
 
 export type Template = readonly TemplatePart[];
 

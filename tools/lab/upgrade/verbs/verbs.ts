@@ -2,7 +2,7 @@ import type { Role } from '../../settings/role.ts';
 import type { PlanVerb } from '../action.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import { parseLegacyTemplate } from '../instructions/legacy-sentences.ts';
-import type { PlanStep } from '../plan-file.ts';
+import type { PlanStep } from '../plan.ts';
 import { accessVerbs } from './access-verbs.ts';
 import { commandVerbs, testVerbs } from './command-verbs.ts';
 import { serverVerbs } from './server-verbs.ts';

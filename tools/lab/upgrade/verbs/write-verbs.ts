@@ -2,7 +2,8 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import { frozenTimers, notRunning } from '../rules/process-rules.ts';
 import type { SiteMember } from '../site.ts';
 import { roleOf } from '../synchronous-replication.ts';
-import { type StepContext, type Verbs, applying, areOpen, areServed } from './verb.ts';
+import { type Verbs, applying, areOpen, areServed } from './verb.ts';
+import type { StepContext } from '../step-context.ts';
 
 const forbid = { run: ['mqadmin', 'updateBrokerConfig', '-b', '{address}', '-k', 'brokerPermission', '-v', '4'] };
 const live =

@@ -45,7 +45,12 @@ export function settle(points: readonly OpenPoint[], acceptances: readonly Accep
       const entry = entryOf(point);
       return entry === undefined
         ? []
-        : { ...point, partOf: named(point.name) ? undefined : point.partOf, reason: entry.reason };
+        : {
+            name: point.name,
+            text: point.text,
+            partOf: named(point.name) ? undefined : point.partOf,
+            reason: entry.reason,
+          };
     }),
     unused: acceptances.filter(({ finding }) => finding.startsWith(upgradePrefix) && !known.has(finding)),
     ofDoctor: acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)),

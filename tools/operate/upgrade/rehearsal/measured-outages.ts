@@ -1,10 +1,9 @@
 import { t } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { WriteGap } from '../../../lab/upgrade/load/write-gaps.ts';
-import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanResult } from '../../../lab/upgrade/plan-result.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { outagesOf, rollbackDowntimeOf } from '../runbook/outages.ts';
-import { stepRange } from '../runbook/overview.ts';
+import { outagesOf, rollbackDowntimeOf, stepRange } from '../runbook/outages.ts';
 import type { RehearsalResult } from './rehearsal.ts';
 
 /** A gap in the acknowledgements, compared with the runbook. These fields appear in the JSON output. */

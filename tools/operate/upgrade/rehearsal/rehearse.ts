@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { writeFileSync } from 'node:fs';
 import { inLanguage, t } from '../../../base/text/language.ts';
-import { actionText, type PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
+import { actionText } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanEvent } from '../../../lab/upgrade/plan-result.ts';
 import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import type { RehearsalPosition } from './interrupted.ts';
 import { measuredOutages } from './measured-outages.ts';

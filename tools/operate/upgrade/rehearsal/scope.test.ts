@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { PlanStepResult } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanStepResult } from '../../../lab/upgrade/plan-result.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { rehearsalScopeOf } from './scope.ts';

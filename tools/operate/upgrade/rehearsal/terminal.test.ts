@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanEvent } from '../../../lab/upgrade/plan-result.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { changesSummary, changesText, eventText, stepsText } from './terminal.ts';

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { secondsText } from '../../../base/text/units.ts';
 import { maskedSettingValue } from '../../../base/secrets.ts';
-import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanEvent } from '../../../lab/upgrade/plan-result.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { displayText } from '../runbook/display-text.ts';
 import type { SettingChange } from '../../../lab/user-cluster/copy-settings.ts';

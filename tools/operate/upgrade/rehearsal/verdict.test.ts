@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
-import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/plan-result.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { FailoverTrial } from '../guarantees/failover-trial.ts';
 import type { RehearsalResult } from './rehearsal.ts';

@@ -2,7 +2,7 @@ import { t, translatedCount } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
 import { noticedMs } from '../../../lab/upgrade/load/write-gaps.ts';
-import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanResult } from '../../../lab/upgrade/plan-result.ts';
 import { choiceNotes } from '../../../lab/traffic/workload/choose-parts.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
 import { outagesOf } from '../runbook/outages.ts';

@@ -102,3 +102,5 @@ export function outageText({ group, stops, resumes, readsStop, seconds, isUnconf
     return t`${group}: sends return SLAVE_NOT_AVAILABLE from step ${stops} to step ${resumes}. Expect ${durationRangeText(seconds)}.`;
   return t`${group}: writes stop at step ${stops} and resume at step ${resumes}. Expect ${durationRangeText(seconds)}.${reads}`;
 }
+
+export const stepRange = (first: number, last: number) => (first === last ? String(first) : `${first}–${last}`);

@@ -7,15 +7,23 @@ import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import { distinct } from '../../../lab/upgrade/instructions/instruction.ts';
 import { enteringControllerMode } from '../../../lab/upgrade/leaving-controller-mode.ts';
 import { groupsOf } from '../../../lab/upgrade/script-builder.ts';
+import type { Masters } from '../../../lab/upgrade/script-step.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import { pluralRoleNames } from '../plan/fit.ts';
 import type { MeasuredOutage } from '../rehearsal/measured-outages.ts';
+import type { RollbackResult } from '../rehearsal/rollback.ts';
 import { displayText } from './display-text.ts';
-import type { Outage } from './outages.ts';
-import type { RunbookInput } from './runbook.ts';
+import { type Outage, stepRange } from './outages.ts';
 
-interface OverviewInput extends Pick<RunbookInput, 'masters' | 'rehearsed'> {
+interface OverviewInput {
+  readonly masters: Masters;
+  /** Null after a dry run. */
+  readonly rehearsed: {
+    readonly steps: readonly unknown[];
+    readonly outages?: readonly MeasuredOutage[];
+    readonly wayBack?: RollbackResult | null;
+  } | null;
   readonly script: readonly ScriptStep[];
   readonly outages: readonly Outage[];
   readonly from: string;
@@ -24,8 +32,6 @@ interface OverviewInput extends Pick<RunbookInput, 'masters' | 'rehearsed'> {
 
 /** More passes of one stage share a row. */
 const passesMax = 3;
-
-export const stepRange = (first: number, last: number) => (first === last ? String(first) : `${first}–${last}`);
 
 export function overviewOf(input: OverviewInput): string[][] {
   const passes = runsOf(input.script, ([first], { pass }) => first!.pass === pass);

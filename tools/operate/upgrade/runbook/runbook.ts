@@ -9,7 +9,7 @@ import { type OperatorCheck, stepCheckBuilderFor } from './checks.ts';
 import type { Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { type Outage, outagesOf, type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
-import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanResult } from '../../../lab/upgrade/plan-result.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';

@@ -6,7 +6,7 @@ import { distinct } from '../../../lab/upgrade/instructions/instruction.ts';
 import { inTaskOrder } from '../../../lab/upgrade/rollback-task.ts';
 import { type RunbookBlock, heading, paragraph, step } from './blocks.ts';
 import { type RunbookEntry, entriesOf } from './entries.ts';
-import { stepRange } from './overview.ts';
+import { stepRange } from './outages.ts';
 import type { PrintedCheck, PrintedTask, Runbook } from './runbook.ts';
 import { type ValueKinds, shapeOf, sharedProcedure } from './shared-procedure.ts';
 import { partBlocks, taskBlocks } from './task-blocks.ts';

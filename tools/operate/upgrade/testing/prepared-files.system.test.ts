@@ -31,7 +31,7 @@ for (const host of ['a0', 'a1'])
     writeFiles(folder.path, { ...files, [withCrLf]: files[withCrLf]!.replaceAll('\n', '\r\n') });
     const { written } = await dryRun([folder.path], { configure: ['slaveReadEnable=true'] });
     const [page, cwd] = [
-      withRowsFilledIn(`${written.get('runbook.md')}<details>${written.get('rollback.md')}</details>`),
+      withRowsFilledIn(`${String(written.get('runbook.md'))}<details>${String(written.get('rollback.md'))}</details>`),
       path.join(folder.path, host),
     ];
     const paste = async (from: string, to: string) => {

@@ -1,0 +1,53 @@
+import type { PlanAction } from './action.ts';
+import type { Condition } from './conditions/condition.ts';
+import type { PlanHeader, PlanStart } from './format/plan-header.ts';
+import type { InstructionTemplate } from './instructions/instruction-schema.ts';
+import type { StageSelector, StepSelector } from './selectors.ts';
+
+/** One action on the members that `on` selects. Its verb supplies the instruction, conditions and undo that it lacks. */
+export interface PlanStep {
+  readonly do: PlanAction;
+  readonly on: StepSelector;
+  /** The file and line. */
+  readonly place: () => string;
+  /** The step is from a shipped plan, whose commands have tests of their own. */
+  readonly isShipped?: boolean;
+  readonly hand?: InstructionTemplate;
+  readonly note?: InstructionTemplate;
+  readonly noReturn?: string;
+  readonly harm?: PlanHarm;
+  readonly onlyTo?: string;
+  readonly onlyOn?: '4.x' | '5.x';
+  readonly onlyWith?: readonly string[];
+  readonly before?: readonly Condition[];
+  readonly after?: readonly Condition[];
+  /** Null if there is nothing to undo. */
+  readonly rollback?: {
+    readonly do?: PlanAction;
+    readonly after?: readonly Condition[];
+    readonly hand?: InstructionTemplate;
+  } | null;
+}
+
+/** The damage that a step can do to data, and the condition that prevents it. */
+export interface PlanHarm {
+  readonly unless: Condition;
+  readonly what: string;
+  readonly counted: 'acknowledged messages' | 'nothing';
+}
+
+/** Steps that run once for each member or group that `for` selects, sequentially. */
+export interface PlanStage {
+  readonly title: string;
+  readonly for: StageSelector;
+  readonly steps: readonly PlanStep[];
+}
+
+/** An upgrade procedure, with the stages of the plans that it includes. */
+export interface UpgradePlan extends Readonly<PlanHeader> {
+  readonly name: string;
+  readonly title: string;
+  readonly start: PlanStart;
+  readonly mayKeepRelease: boolean;
+  readonly stages: readonly PlanStage[];
+}
