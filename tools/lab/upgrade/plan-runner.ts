@@ -52,8 +52,8 @@ interface Objection {
 
 /** A grace period for preconditions, because the effect of an earlier step may still be propagating. */
 const preconditionMs = 2_000;
-/** The share of the deadline that a wait gets in a step with a warning, where its failure is expected. */
-const shareAfterWarning = 1 / 4;
+/** The longest wait in a step with a warning, where a failure is expected. Brokers register every 30 s. */
+const doomedWaitMs = 45_000;
 
 /** Runs an upgrade plan step by step on a running site, and rolls it back. The site's owner stops the processes. */
 export class PlanRunner {
@@ -285,7 +285,7 @@ export class PlanRunner {
     const extraMs = condition === 'offsets copied' ? offsetsCopyPeriodMs(step.members) : 0;
     const isDoomed =
       step.warnings?.some((warning) => this.#warnings.includes(warning)) && this.#rollbackTimes.length === 0;
-    const deadlineMs = this.#options.deadlines.online * (isDoomed ? shareAfterWarning : 1) + extraMs;
+    const deadlineMs = Math.min(this.#options.deadlines.online, isDoomed ? doomedWaitMs : Infinity) + extraMs;
     this.#report(step, seen, await this.#waitFor(step, condition, { deadlineMs }));
   }
 

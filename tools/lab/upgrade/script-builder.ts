@@ -101,7 +101,8 @@ export class ScriptBuilder {
     for (const member of this.#byMember.keys())
       for (const rule of endRules) {
         const last = this.#lastOn(member, rule.verbs(this.#state.of(member)));
-        last?.step.warnings.push(
+        if (last === undefined || last.step.warnings.length > 0) continue;
+        last.step.warnings.push(
           ...firstWarning([rule], { ...last.context, members: [member], number: entries.length + 1 }, last.place),
         );
       }

@@ -40,6 +40,9 @@ export function endlessWait(conditions: readonly Condition[]): OrderRule {
           return {
             harm: t`The procedure is stuck here: it needs "${condition}", but ${reason}.`,
             remedy: t`Move this step, or add the step that is missing before it.`,
+            ...(condition === 'aligned' && {
+              provocation: { kind: 'late message', group: own[0]!, step: state.group(own[0]!).lastAppend },
+            }),
           };
       }
       return null;

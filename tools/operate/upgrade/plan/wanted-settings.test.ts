@@ -20,7 +20,7 @@ async function minimumAfter(...args: Parameters<typeof dryRunOf>): Promise<strin
 
 test('a recommended minimum is set unless a file has its own, or the group has no spare replica', async () => {
   assert.equal(await minimumAfter(group(3), upgrade), '2');
-  assert.equal(await minimumAfter(group(3, 'minInSyncReplicas=1\n'), upgrade), undefined);
+  assert.equal(await minimumAfter(group(3, 'minInSyncReplicas=1\n'), upgrade), '1');
   assert.equal(await minimumAfter(group(2), upgrade), undefined);
 });
 

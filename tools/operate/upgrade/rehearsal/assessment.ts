@@ -1,4 +1,7 @@
 import path from 'node:path';
+import { isGrave, type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
+import { caseOf } from '../../doctor/rules/D19-versions/issues.ts';
+import { addedIssuesOf } from '../runbook/added-issues.ts';
 import { t } from '../../../base/text/language.ts';
 import { runbookSectionsOf, type RunbookSections } from '../runbook/around-steps.ts';
 import { type DoctorNote, doctorNotes, unrehearsedIssueNotes } from './doctor-notes.ts';
@@ -26,7 +29,15 @@ export function assessUpgrade(
   argv: readonly string[],
 ): Assessment {
   const { plan, from, to, access, evidenceFolder, shown } = settings;
-  const found = doctorNotes(files);
+  // The verdict already spells out these risks.
+  const amongRisks = new Set(
+    addedIssuesOf(files)
+      .filter((issue) => issue.harm === 'lost' && isGrave(issue))
+      .map(caseOf),
+  );
+  const found = doctorNotes(files).filter(
+    ({ caseName, severity }) => severity === 'error' || !amongRisks.has(caseName),
+  );
   const doctors = (time: DoctorNote['when'], wanted: DoctorNote['severity']) =>
     found.flatMap(({ when, severity, text }) => (when === time && severity === wanted ? [text] : []));
   const sections = runbookSectionsOf({ ...files, proxies, releaseQuestions, acceptances });

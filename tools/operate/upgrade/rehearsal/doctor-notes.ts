@@ -1,6 +1,3 @@
-import { caseOf } from '../../doctor/rules/D19-versions/issues.ts';
-import { addedIssuesOf } from '../runbook/added-issues.ts';
-import { isGrave } from '../../../model/known-issues/known-issue.ts';
 import { currentLanguage, t, translated, translatedCount } from '../../../base/text/language.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { rangeText } from '../../../model/known-issues/known-issue.ts';
@@ -15,6 +12,7 @@ export interface DoctorNote {
    */
   readonly when: 'before' | 'after';
   readonly severity: Finding['severity'];
+  readonly caseName: string;
   readonly text: string;
 }
 
@@ -52,9 +50,6 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
       ...ofRunning.filter(({ severity }) => severity !== 'error'),
     ].map(kindOf),
   );
-  const amongRisks = new Set(
-    addedIssuesOf(files).flatMap((issue) => (issue.harm === 'lost' && isGrave(issue) ? caseOf(issue) : [])),
-  );
   const causes = (findings: readonly Finding[]) => findings.filter(({ follows }) => follows === null);
   return [
     ...causes(foundNow)
@@ -64,8 +59,7 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
     ...diagnose(after)
       .filter(({ severity, follows }) => follows === null || (severity === 'error' && follows.severity !== 'error'))
       .filter((finding) => finding.severity !== 'note' && !known.has(kindOf(finding)))
-      // The runbook has its own account of lost hosts, of the choice of release, and of the risks that it adds.
-      .filter(({ caseName, severity }) => severity === 'error' || !amongRisks.has(caseName))
+      // The runbook has its own account of lost hosts, and of the choice of release.
       .filter(({ rule, caseName }) => rule.name !== 'host-loss' && caseName !== 'advised-against')
       .map((finding) => noteOf('after', finding)),
   ];
@@ -78,7 +72,7 @@ function kindOf({ rule, caseName, file }: Finding): string {
 const introductions = () => ({ before: t`Before the upgrade`, after: t`After the upgrade` }) as const;
 
 function noteOf(when: DoctorNote['when'], finding: Finding): DoctorNote {
-  const { rule, text, about, severity } = finding;
+  const { rule, text, about, severity, caseName } = finding;
   const [first, ...more] = placesOf(finding);
   const where = `${first!.path}:${first!.line}${more.length === 0 ? '' : t` (and ${translatedCount(more.length, 'other line')})`}`;
   const details = `${text}. ${about.consequence} ${about.remedy}`;
@@ -87,5 +81,5 @@ function noteOf(when: DoctorNote['when'], finding: Finding): DoctorNote {
     currentLanguage() === 'en'
       ? details
       : t`this breaks the rule ${rule.id}, "${translated(rule.title)}". Details: ${details}`;
-  return { when, severity, text: `${introductions()[when]}, ${where}: ${said}` };
+  return { when, severity, caseName, text: `${introductions()[when]}, ${where}: ${said}` };
 }

@@ -67,7 +67,7 @@ test('the runbook lists every loss that its verdict counts, and the outages that
 });
 
 test('an upgrade that keeps a loss adds none, and names it without advising a downgrade', async () => {
-  const { printed } = await dryRunOf(elected(''), { from: '5.5.0', to: '5.5.1' });
+  const { printed } = await dryRunOf(elected('flushDiskType=SYNC_FLUSH\n'), { from: '5.5.0', to: '5.5.1' });
   assert.doesNotMatch(printed, /Do not upgrade|This upgrade adds/);
   assert.match(printed, /^You can rehearse a move to 5\.5\.1\. .* still loses data when a master is cut off/m);
 });

@@ -123,5 +123,5 @@ test('an assumed number of pods is an open decision, and is refused if more brok
   await assert.rejects(dryRunOf({ ...unsized, ...saved }, upgrade), /belongs to no pod\. .*Set replicas of masters/);
   const ofFirstGroup = Object.fromEntries(Object.entries(saved).filter(([, text]) => text.includes('part-0')));
   const { printed } = await dryRunOf({ ...unsized, ...ofFirstGroup }, upgrade);
-  assert.match(printed, /^How many pods does masters have now\? The steps assume 1,.*\(upgrade\/pod-count\)$/m);
+  assert.match(printed, /^- How many pods does masters have now\? The steps assume 1,.*\(upgrade\/pod-count\)$/m);
 });

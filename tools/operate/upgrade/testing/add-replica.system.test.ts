@@ -30,7 +30,8 @@ async function runbookWith(running: Settings, added = running): Promise<string> 
       'mq.service': '[Service]\nExecStart=/opt/rocketmq-5.3.3/bin/mqbroker -c /etc/broker.conf\n',
     });
   const options = { from: '5.3.3', to: '5.3.3', add: [path.join(folder.path, 'add')] };
-  return String((await dryRun([path.join(folder.path, 'now')], options)).written.get('runbook.md'));
+  const { written } = await dryRun([path.join(folder.path, 'now')], options);
+  return ['runbook.md', 'rollback.md'].map((name) => written.get(name)).join('\n');
 }
 
 const plain = await runbookWith({});
@@ -48,14 +49,12 @@ test('a new replica gets users before it can be elected, and rules only if the g
 });
 
 test('the last step waits for the queues of a new replica', () => {
-  assert.match(plain.split('#### Step').at(-1)!, /dispatchBehindBytes/);
+  assert.match(plain.split('#### Step').at(-1)!, /Expect:\*\* queues built/);
+  assert.match(plain, /queues built:\*\* .*dispatchBehindBytes/);
 });
 
 test('the unit of a new replica is enabled, and disabled by the rollback', () => {
-  assert.match(
-    plain,
-    /has no WantedBy[^]*systemctl enable --now mq [^]*until it shows the java process[^]*systemctl disable --now mq/,
-  );
+  assert.match(plain, /has no WantedBy[^]*systemctl enable --now mq [^]*until java runs[^]*systemctl disable --now mq/);
 });
 
 test('the log and the epochs are copied between the paths that the files name', async () => {

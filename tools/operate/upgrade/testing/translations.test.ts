@@ -115,7 +115,12 @@ test(
 
 test('Chinese advice on a release names its settings as settings, and has no English reference', async () => {
   const files = { ...nightSite(), 'rmq-proxy.json': '{"rocketMQClusterName": "DefaultCluster"}' };
-  const { written } = await dryRunOf(files, { language: 'zh-CN', from: '4.9.7', to: '5.3.3' });
+  const { written } = await dryRunOf(files, {
+    language: 'zh-CN',
+    from: '4.9.7',
+    to: '5.3.3',
+    configure: ['flushDiskType=ASYNC_FLUSH'],
+  });
   const advice = /^- \*\*版本.*/m.exec(String(written.get('runbook.md')))![0];
   assert.match(advice, /在 5\.5\.1 上启用 Controller 模式。\S.*请设置 /);
   assert.doesNotMatch(advice, /See /);

@@ -84,7 +84,7 @@ test("commands that use a Compose service name run in that service's network", a
   const text = renderMarkdown((await runbookFor({ paths: ['compose-own-image'] })).runbook);
   assert.deepEqual([...new Set(text.match(/(?<=--network )\S+/g))], ['shop_default']);
   assert.match(text, /These names resolve only in the network of the containers/);
-  assert.match(text, /more than 120 s \(-t of the stop command\)/);
+  assert.match(text, /stopped \(-t of the stop command: 120 s\)/);
 });
 
 test("new controllers use apache/rocketmq if the new version of the brokers' image is unknown", async () => {
@@ -125,7 +125,7 @@ test('the runbook edits the installed unit, checks the running release, and warn
     partsOf('upgrade', 'slave').filter(isFileChange).flatMap(fileCommands)[0]!,
     /show -p FragmentPath slave/,
   );
-  assert.match(JSON.stringify(partsOf('start', 'slave')), /must have \/opt\/mq-5\.3\.3\/ in its class path/);
+  assert.match(JSON.stringify(partsOf('start', 'slave')), /java runs from \/opt\/mq-5\.3\.3\//);
   const stepOf = (title: string) => runbook.steps.find((step) => step.title === title)!;
   assert.match(stepOf('Start slave').after[0]!.expected, /shows the new release/);
   assert.match(stepOf('Stop slave').rollbackAfter[0]!.expected, /shows the old release/);
