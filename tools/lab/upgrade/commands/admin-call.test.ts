@@ -35,6 +35,7 @@ test('a plan reaches no address outside the copy', async () => {
     `run: mqadmin getControllerMetaData -a${foreign}`,
     `mqadmin: updateBrokerConfig -b {address} -k namesrvAddr -v ${foreign}`,
     `{ set: { haMasterAddress: '${foreign}' }, on: master }`,
+    `{ set: { pluginServer: '${foreign}' }, on: master }`,
     `{ pause: 1s, rollback: { mqadmin: 'clusterList -n ${foreign}' } }`,
   ]) {
     const expand = () =>

@@ -1,6 +1,7 @@
 // A plan is written for the user's hosts. Before one of its values reaches the copy, each address and path in it is
 // replaced with the copy's own, or refused.
 
+import { isSecret } from '../../../base/secrets.ts';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { type Settings, isOn } from '../../../base/input/settings-file.ts';
@@ -47,7 +48,10 @@ export function localSetting(key: string, written: string, site: Site, values: P
     if (owner === undefined) throw refusal(`${value} is not a host in your files`);
     return hostOf(owner.address);
   }
-  if (addressKey.test(key) && !/^(true|false)$/.test(value)) return localAddresses(value, site, key.endsWith('Peers'));
+  // A plug-in's key can have any name. A label only looks like an address.
+  const looksRemote = /^\w+:\/\/|^[\w.-]+:\d{2,5}($|[;,])/.test(written) && key !== 'metricsLabel' && !isSecret(key);
+  if (looksRemote || (addressKey.test(key) && !/^(true|false)$/.test(value)))
+    return localAddresses(value, site, key.endsWith('Peers'));
   if (/(^|[/,])\.\.(\/|$)/.test(written)) throw refusal(`${key} leads out of the copy's folder`);
   return fillPlaceholders(written.replaceAll(/(^|,)\s*(?=\/)/g, '$1{home}/files'), values);
 }
