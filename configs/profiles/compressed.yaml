@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/profile.schema.json
 # Timeouts and intervals at about a tenth of RocketMQ's defaults. For Switchlab's own server, which starts in well
 # under a second.
 keys:

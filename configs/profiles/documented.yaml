@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/profile.schema.json
 # RocketMQ's default timeouts and intervals. Slow: a frozen master is replaced after 11 s, and three controllers need 10 s to form a quorum.
 keys: {}
 deadlines:

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/profile.schema.json
 # For clusters with two implementations. Intervals are as in tuned, and timeouts as in documented: a starting JVM can be
 # unresponsive for seconds, and these scenarios use only kills, which peers notice at once.
 keys:

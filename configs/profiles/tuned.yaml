@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/profile.schema.json
 # Faster failure detection for Apache releases. The times are the shortest that have worked on a small machine.
 keys:
   namesrv:

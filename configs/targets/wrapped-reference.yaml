@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/target.schema.json
 # An example target file, which starts Switchlab's own server as if it were a third party's. See also docs/targets.md.
 
 # What reports call the server.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/topology.schema.json
 # Fixed roles. While the first group has no master, its slave acts as one and forwards due messages to the second group.
 namesrvs:
   - { release: new, config: { supportActingMaster: true } }

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/topology.schema.json
 # A pair with SQL92 filters and message recall, both of which RocketMQ disables by default.
 # Without allAckInSyncStateSet, `clients --failover` could miss messages that the slave had not copied.
 namesrvs:

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/topology.schema.json
 # A NameServer with an embedded controller, and two brokers in controller mode.
 namesrvs:
   - { release: new, controller: true }

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schemas/topology.schema.json
 # A synchronous pair whose hosts also run two of the three controllers, so that one failure can stop a broker and the leading controller.
 namesrvs:
   - { release: new, host: mq-3 }

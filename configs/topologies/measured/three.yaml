@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
 # Three sites with three replicas, of which two must be in sync. The release advice is measured on this layout.
 # One controller suffices, because only the master and its site fail. Use three in production.
 namesrvs:

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
 # The guest's NameServer and standalone controller.
 namesrvs:
   - { release: new, guest: true }

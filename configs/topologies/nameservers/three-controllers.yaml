@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
 # Three controllers, which tolerate the loss of one.
 namesrvs:
   - { release: new }

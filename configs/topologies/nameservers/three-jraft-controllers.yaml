@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
 # The controllers use jRaft instead of DLedger.
 namesrvs:
   - { release: new }

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
 # Three NameServers with embedded controllers.
 namesrvs:
   - { release: new, controller: true }

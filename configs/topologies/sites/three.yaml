@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
 # Three sites with one host each, which runs a NameServer, its controller and a replica.
 namesrvs:
   - { release: new, controller: true, host: east-1 }

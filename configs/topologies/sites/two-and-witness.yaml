@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
 # Two sites with a replica each, and a third site that has only a controller.
 namesrvs:
   - { release: new, controller: true, host: east-1 }

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
 # Two sites. East has two of the three controllers, so no election is possible without it.
 namesrvs:
   - { release: new, controller: true, host: east-1 }

@@ -17,6 +17,7 @@ const data = [
   'configs/**',
   'matrix/**/*.{yaml,ndjson,btm,edit,awk,txt,sh}',
   'docs/report.schema.json',
+  'docs/schemas/*.json',
   'tools/lab/stock-clients/{java,features,go,proxy/java,probes/java,probes/grpc}/**',
   'tools/suite/bench/java/**',
   'tools/lab/host/simulated/java/**',

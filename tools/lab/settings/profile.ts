@@ -38,7 +38,7 @@ export interface Profile {
 /** The profiles that a target may require, from fastest to slowest. */
 export const targetProfiles = ['compressed', 'tuned', 'documented'] as const;
 
-const profileFile = z.strictObject({
+export const profileFile = z.strictObject({
   keys: mapping({
     namesrv: settingsSchemaOf('namesrv'),
     controller: settingsSchemaOf('controller'),

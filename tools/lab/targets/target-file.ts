@@ -95,7 +95,7 @@ function tagsOfFeatures(): string[] {
 const accountFile = z.object({ accessKey: text, secretKey: text });
 
 /** @param here the folder of the target file, against which its paths are resolved */
-function targetFile(here: string) {
+export function targetFile(here: string) {
   const template = text.transform((name, context) => {
     const file = path.resolve(here, name);
     try {

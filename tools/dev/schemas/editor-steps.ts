@@ -1,0 +1,22 @@
+// Cucumber's editor extension parses step definitions without running them, and so understands only literals. Ours are
+// built from tables, so it gets a file in which they are spelled out.
+import { parameterPatternsOf, stepTextsOf } from '../../suite/conformance/step-library.ts';
+import { loadStepsWithoutRun } from '../../suite/conformance/step-list.ts';
+
+export const editorStepsPath = 'docs/schemas/steps.js';
+
+export async function editorStepsText(): Promise<string> {
+  const library = await loadStepsWithoutRun();
+  const types = [...parameterPatternsOf(library)].map(
+    ([name, pattern]) => `defineParameterType({ name: '${name}', regexp: ${new RegExp(pattern)} });`,
+  );
+  const steps = [...stepTextsOf(library).values()]
+    .filter(({ former }) => !former)
+    .map(({ keyword, text, order }) => `${keyword}(\`${text}\`);${order === null ? '' : ` // ${order}`}`);
+  return [
+    "// Switchlab's steps, for Cucumber's editor extension. Generated, and never run.",
+    ...types,
+    ...steps.sort(),
+    '',
+  ].join('\n');
+}
