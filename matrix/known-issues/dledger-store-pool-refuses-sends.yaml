@@ -30,4 +30,4 @@ shows:
   - log: 'Finish handling broker role change succ=true .*role=LEADER'
     failure:
       - { kind: timeout, fields: { lastRemark: '.*REJECTREQUEST.*system busy.*' } }
-note: 4.9.7 has the same check of the role, but uses the pool only with ASYNC_FLUSH. It has not been run with these settings.
+note: The report is about 4.x. 4.9.7 has the same check of the role, but uses the pool only with ASYNC_FLUSH. It has not been run with these settings.
