@@ -356,6 +356,19 @@ documented:
   table-old-brokers/new-namesrv-without-controller: 32.6
   table-old-brokers/old-namesrv: 32.7
   table-old-brokers/old-namesrv-standalone-controller: 32.9
+mixed:
+  rolling-one-controller/mixed-brokers-new: 175.9
+  rolling-one-controller/mixed-brokers-old: 144.1
+  rolling-one-controller/new-brokers-new: 269.9
+  rolling-one-controller/new-brokers-old: 118.1
+  rolling-one-controller/old-brokers-new: 202.5
+  rolling-one-controller/old-brokers-old: 117.8
+  rolling-three-controllers/mixed-brokers-one-new: 265.7
+  rolling-three-controllers/mixed-brokers-two-new: 172.6
+  rolling-three-controllers/new-brokers-one-new: 195
+  rolling-three-controllers/new-brokers-two-new: 226
+  rolling-three-controllers/old-brokers-one-new: 120.8
+  rolling-three-controllers/old-brokers-two-new: 138.8
 tuned:
   acl-brokers-without-account: 57
   acl-files-groups-survive: 66.7

@@ -92,7 +92,7 @@ function countsText(matrix: Matrix): string {
   if (tested === 0) return 'No combination was tested.';
   if (fail > 0) return `${fail} of ${of} ${fail === 1 ? 'does' : 'do'} not work as documented.${more}`;
   if (open > 0) return `No difference from the documentation, but ${open} of ${of} could not be completed.${more}`;
-  const apart = known === 0 ? '' : `, apart from ${counted(known, 'known issue')}`;
+  const apart = known === 0 ? '' : `, apart from ${known} with a known issue`;
   return `${tested === 1 ? 'The combination works' : `All ${of} work`} as documented${apart}.${more}`;
 }
 
