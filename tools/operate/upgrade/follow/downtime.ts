@@ -23,7 +23,7 @@ export function downtimeNotices(
   servers: readonly string[],
   now: Snapshot,
 ): string[] {
-  if (step.verb !== 'stop' && step.verb !== 'forbid writes') return [];
+  if (step.verb !== 'stop' && step.verb !== 'forbid writes' && step.outages === undefined) return [];
   const groups = new Set(runbook.servers.flatMap(({ name, group }) => (servers.includes(name) ? (group ?? []) : [])));
   return [...groups].flatMap((name) => {
     const group = groupOf(now, name);
@@ -52,7 +52,7 @@ function writesAfter(
   left: number,
 ): 'stop' | 'pause' | 'unchanged' {
   if (master === undefined || !responds(master) || takesWrites(master) === false) return 'unchanged';
-  if (verb === 'forbid writes') return 'stop';
+  if (verb !== 'stop') return 'stop';
   const release = master.release?.startsWith('4.') ? 'old' : 'new';
   if (left < replicasNeeded(Object.fromEntries(master.settings ?? []), { release }, replicas.length)) return 'stop';
   if (!servers.includes(master.name)) return 'unchanged';

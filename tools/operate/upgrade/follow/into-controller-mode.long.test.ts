@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
@@ -110,4 +111,29 @@ test('follow warns about a crashed master, an out-of-order step and skipped step
     await follower.type(allow);
   });
   assert.equal(events.length, 4, JSON.stringify(events));
+});
+
+test("follow gives the commands of a user's own plan, and announces their downtime", async () => {
+  await using folder = await temporaryFolder();
+  const plan = path.join(folder.path, 'own.yaml');
+  const steps = [
+    'start: controllers',
+    'mqadmin: wipeWritePerm -b {group}',
+    'freeze: master',
+    'wait: aligned',
+    'stop: slaves',
+    'stop: master',
+    'upgrade: replicas',
+    "{ set: { enableControllerMode: true, controllerAddr: '{controllers}' }, on: replicas }",
+    'keep synchronous: replicas',
+    'start: master',
+    'start: slaves',
+  ];
+  writeFileSync(plan, ['steps:', ...steps].join('\n  - '));
+  const { events, done } = await followedUpgrade(plan, async (follower) => {
+    await follower.typeInTurn(1, 12);
+    await follower.following.says(/mqadmin wipeWritePerm -b broker-a -n /);
+    await follower.following.says(/writes to broker-a stop with step 2\./);
+  });
+  assert.deepEqual([events, done], [[], 12]);
 });
