@@ -40,7 +40,7 @@ export const usesStore = (step: StoredStep): boolean =>
   step.condition === null &&
   !isEdit(step) &&
   !changesAccounts(step) &&
-  step.verb !== 'start' &&
+  !['start', 'pause', 'mqadmin', 'run', 'elect', 'load'].includes(step.verb) &&
   !changesServerState(step);
 
 /** Whether offsets from before the step say nothing about the commit log after it. */

@@ -56,7 +56,9 @@ function answerTo({ condition, step }: StepRequirement, observation: StepObserva
   if (condition === 'routes refreshed')
     return now.atMs - executed.atMs >= quietMs / 2 ? yes : no(t`producers may still have their old routes`);
   const row = rowFor(condition);
-  if (row === null) return { value: 'unknown', reasons: [], isFinal: true };
+  // wipeWritePerm changes only the routes, which `follow` does not read.
+  const isInRoutes = step.verb === 'mqadmin' && row === 'writes forbidden';
+  if (row === null || isInRoutes) return { value: 'unknown', reasons: [], isFinal: true };
   const answer = evaluate(row, now, { servers, groups, earlier: row === 'written' ? executed : previous, quietMs });
   if (row === 'written' && answer.value === 'unknown' && isSettled) return final(answer);
   if (row === 'group unknown' && answer.value === 'no' && step.before.includes(row)) return final(answer);
