@@ -195,3 +195,12 @@ test('a slave that stayed in sync for longer than it may lag must keep a message
     ['lost, discarded', 'allowed'],
   );
 });
+
+test('a member of the SyncStateSet has the same duties whether its master is replaced or loses power', () => {
+  const joined = [record(80_000, first, 1, first), record(96_000, first, 1, first, second)];
+  for (const failure of [kill, powerLoss]) {
+    assert.match(classOf(95_000, [...joined, ...failure], allAck), /^lost/);
+    assert.match(classOf(95_000, [...fault('namesrv-0', 'paused', 94_000), ...failure]), /^lost/);
+    assert.equal(classOf(95_000, [...fault(second, 'paused', 94_000), ...failure]), 'allowed');
+  }
+});

@@ -5,10 +5,12 @@ import { type SendReceipt, storedBy, physicalOffsetOf } from './history/ledger.t
 import { type MasterTerm, masterTerms } from './history/master-terms.ts';
 import type { GroupEvidence, Allowance } from './history/reading.ts';
 import { arrivalMs } from './invariants/checker.ts';
-import { lossWindows, covers } from './loss-windows.ts';
-import { Holders, noticeMs } from './holders.ts';
+import { droppedCopies, covers } from './dropped-copies.ts';
+import { Holders } from './holders.ts';
 
-/** With the default settings, a message acknowledged at least this long before a fault must have been replicated. */
+/** A master may notice that its slave is gone, and continue alone, up to this long before the lab does. */
+const noticeMs = 500;
+/** For steps that tolerate only the loss of a master's last messages: a healthy slave lags by less than this. */
 export const replicationLagMs = 2_000;
 type Granted = Allowance & LossEvent;
 
@@ -32,7 +34,7 @@ export class Allowances {
     const { history, name, durability, tolerance } = group;
     [this.#group, this.#stretch] = [group, stretch];
     this.#terms = masterTerms(history, name);
-    const ofSettings = durability === undefined ? [] : lossWindows(history, durability, stretch);
+    const ofSettings = durability === undefined ? [] : droppedCopies(history, durability, stretch);
     const tolerated = this.#tolerated(ofSettings);
     const [fromMs, untilMs] = (tolerance.of === 'settings' && tolerance.betweenMs) || [-Infinity, Infinity];
     this.#holders = new Holders(group, [...ofSettings, ...tolerated], stretch);

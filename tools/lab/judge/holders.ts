@@ -1,26 +1,25 @@
 // The rule behind every allowance: which replicas had to hold a message, and did one of them keep it?
 //
-// A replica had to hold it if the acknowledgement waited for it, if it stayed in the SyncStateSet for longer than it may lag, if it joined
-// that set later, or if it was seen with a copy. It kept it unless it lost its unflushed data, or the group could not turn to it.
+// A replica had to hold it if `ReplicaDuties` says so, or if it was seen with a copy. It kept it unless it dropped its copy
+// (`dropped-copies.ts`), or the group could not turn to it.
 import type { Allowance, GroupEvidence } from './history/reading.ts';
 import { type FaultPeriod, faultPeriods } from './history/fault-periods.ts';
 import type { LossEvent } from './account.ts';
 import type { LossWindow } from './invariants/checker.ts';
-import { type MasterTerm, masterTerms, recordsOf, wasInSync } from './history/master-terms.ts';
+import { type MasterTerm, masterTerms, recordsOf } from './history/master-terms.ts';
 import type { RecordEvent, Timed } from './history/events.ts';
 import type { SendReceipt } from './history/ledger.ts';
-import { type Settings, isOn } from '../../base/input/settings-file.ts';
-import { allowsUncleanElections, copiesRequired } from './quorum.ts';
-import { covers, outOfSyncSince, startedBetween } from './loss-windows.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
+import { copiesRequired } from './quorum.ts';
+import { covers, startedBetween } from './dropped-copies.ts';
+import { ReplicaDuties } from './replica-duties.ts';
 
-/** A master may notice that its slave is gone, and continue alone, up to this long before the lab does. */
-export const noticeMs = 500;
 /** Faults during which a slave copies nothing. */
 const blocking: ReadonlySet<string | null> = new Set(['killed', 'terminated', 'power-loss', 'paused', 'disconnected']);
 
 export class Holders {
   readonly #group: GroupEvidence;
-  readonly #stretch: number;
+  readonly #duties: ReplicaDuties | undefined;
   readonly #records: readonly Timed<RecordEvent>[];
   readonly #terms: readonly MasterTerm[];
   readonly #faults: readonly FaultPeriod[];
@@ -31,8 +30,15 @@ export class Holders {
 
   /** @param exposed what each event may have cost the replica that it hit */
   constructor(group: GroupEvidence, exposed: readonly Allowance[], stretch: number) {
-    const { history, name, durability } = group;
-    [this.#group, this.#stretch] = [group, stretch];
+    const { history, name, durability, tolerance } = group;
+    this.#group = group;
+    // A step that tolerates the loss of a tail says itself how far the slaves may lag.
+    this.#duties =
+      durability &&
+      new ReplicaDuties(history, {
+        ...durability,
+        lagMs: tolerance.of === 'tail' ? Infinity : durability.lagMs * stretch,
+      });
     [this.#records, this.#terms, this.#faults] = [
       recordsOf(history, name),
       masterTerms(history, name),
@@ -40,8 +46,7 @@ export class Holders {
     ];
     this.#erased = exposed.filter(({ event }) => event !== 'failover');
     const unclean = this.#terms.filter(
-      (term) =>
-        allowsUncleanElections(durability?.controllers ?? []) && outOfSyncSince(history, name, term) !== Infinity,
+      ({ broker, seenMs }) => (this.#duties?.outsiderSinceMs(broker, seenMs) ?? Infinity) !== Infinity,
     );
     this.#givenUp = exposed.filter(
       ({ event, atMs }) => event === 'failover' && unclean.some(({ seenMs }) => seenMs === atMs),
@@ -55,7 +60,7 @@ export class Holders {
     const intact = this.#intactBeside(send, event);
     const usable =
       this.#records.length === 0 ? intact : intact.filter((name) => last && this.#isElectable(name, last, event));
-    const known = usable.filter((name) => last && this.#hadToHold(name, send, last, event));
+    const known = usable.filter((name) => last && this.#hadToHold(name, send, event));
     if (known.length > 0) return known;
     // The lab does not see which slaves an acknowledgement counted, so they may have been those that are of no use now.
     const size = new Set(this.#group.brokers.values()).size;
@@ -68,19 +73,8 @@ export class Holders {
     return this.#intactBeside(send, event).find((name) => this.#hasCopy(name, send));
   }
 
-  #hadToHold(name: string, send: SendReceipt, last: Timed<RecordEvent>, event: LossEvent): boolean {
-    const { sentMs, answeredMs } = send;
-    const wasAwaited =
-      this.#isOn(event.broker, 'allAckInSyncStateSet') &&
-      wasInSync(this.#records, name, sentMs, Math.min(last.atMs, answeredMs + noticeMs * this.#stretch));
-    const copiedMs = answeredMs + (this.#group.durability?.lagMs ?? Infinity) * this.#stretch;
-    // A step that tolerates the loss of a tail says itself how far the slaves may lag.
-    const hadTime =
-      this.#group.tolerance.of !== 'tail' &&
-      copiedMs < event.atMs &&
-      wasInSync(this.#records, name, sentMs, copiedMs) &&
-      this.#faults.every(({ fromMs, untilMs }) => fromMs > copiedMs || untilMs < sentMs);
-    return wasAwaited || hadTime || this.#hasCopy(name, send) || this.#caughtUpAfter(name, send, event);
+  #hadToHold(name: string, send: SendReceipt, event: LossEvent): boolean {
+    return send.answeredMs <= (this.#duties?.heldUntilMs(name, event) ?? -Infinity) || this.#hasCopy(name, send);
   }
 
   /** An election cannot wait for a replica that is down, and without `allAckInSyncStateSet` it need not. */
@@ -115,21 +109,6 @@ export class Holders {
     return this.#group.copies.some(({ broker, keys }) => broker === name && keys.has(key));
   }
 
-  /** A slave joins a master that is alone only with its whole log, and so has what was acknowledged before the slave came back. */
-  #caughtUpAfter(name: string, { answeredMs }: SendReceipt, { broker, atMs: failedMs }: LossEvent): boolean {
-    const isReturn = (event: Timed) =>
-      event.kind === 'process' && event.process === name && ['started', 'SIGCONT'].includes(event.what);
-    const backMs = this.#group.history.find((event) => event.atMs > answeredMs && isReturn(event))?.atMs ?? Infinity;
-    return this.#records.some(
-      ({ atMs, master, inSync }, i) =>
-        atMs > backMs &&
-        atMs < failedMs &&
-        master === broker &&
-        inSync.includes(name) &&
-        this.#records[i - 1]?.inSync.join() === broker,
-    );
-  }
-
   /** The master after an event: the successor, or the same broker if it came back before one was elected. */
   masterAfter({ event, broker, atMs }: LossEvent): string {
     const servesMs =
@@ -139,9 +118,5 @@ export class Holders {
 
   #settingsOf(broker: string): readonly Settings[] {
     return this.#group.durability?.brokers.get(broker) ?? [{}];
-  }
-
-  #isOn(broker: string, key: string): boolean {
-    return this.#settingsOf(broker).every((settings) => isOn(settings[key]));
   }
 }

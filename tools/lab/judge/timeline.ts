@@ -13,7 +13,7 @@ import {
 import { masterEpochMonotone, oneMasterPerEpoch } from './invariants/replicas.ts';
 import { masterObservations, recordsOf } from './history/master-terms.ts';
 import { reusedBrokerIds } from './invariants/broker-ids.ts';
-import { startedBetween } from './loss-windows.ts';
+import { startedBetween } from './dropped-copies.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
 import { steadyPeriods } from './history/steady-periods.ts';
 

@@ -20,7 +20,7 @@ import type { Wait, GroupEvidence, BaseReading } from './history/reading.ts';
 import { movedMessages, nothingInvented } from './invariants/messages.ts';
 import type { QueueEntry } from './invariants/replica-differences.ts';
 import type { TransactionDecision } from './invariants/transactions.ts';
-import { lossWindows } from './loss-windows.ts';
+import { droppedCopies } from './dropped-copies.ts';
 import type { Sighting, DeliveryKind, Earlier } from './sighting.ts';
 import { type Check, checksIf } from './checks.ts';
 import { displacementsIn } from './displacement.ts';
@@ -175,7 +175,7 @@ function masterThatLostPool({ history, name, brokers, durability }: GroupEvidenc
   const master = masterTerms(history, name).findLast(({ seenMs }) => seenMs <= atMs)?.broker;
   if (master === undefined || durability === undefined) return undefined;
   const isPooled = durability.brokers.get(master)?.some((settings) => isOn(settings.transientStorePoolEnable));
-  const hasCrashed = lossWindows(history, durability).some(
+  const hasCrashed = droppedCopies(history, durability).some(
     ({ event, broker, afterMs, untilMs }) =>
       event !== 'failover' && broker === master && afterMs < atMs && atMs <= untilMs,
   );

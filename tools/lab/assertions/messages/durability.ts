@@ -1,7 +1,7 @@
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { durabilityKeys, type Durability } from '../../judge/history/reading.ts';
-import { isReplicatedSafely } from '../../judge/loss-windows.ts';
+import { isReplicatedSafely } from '../../judge/replica-duties.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { syncRemovalRangeMs } from '../intervals.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Settings } from '../../base/input/settings-file.ts';
-import { lossWindows } from './loss-windows.ts';
+import { droppedCopies } from './dropped-copies.ts';
 import type { Timed } from './history/events.ts';
 import { allAck, begins, failover, fault, first, record, second, unclean } from './history/timeline.fixture.ts';
 
@@ -13,11 +13,11 @@ function windows(
 ) {
   const brokers = new Map([first, second].map((name) => [name, [broker].flat()]));
   const history = [begins, ...events].sort((a, b) => a.atMs - b.atMs);
-  const found = lossWindows(history, { group: 'broker-a', brokers, controllers: [controller], lagMs });
+  const found = droppedCopies(history, { group: 'broker-a', brokers, controllers: [controller], lagMs });
   return found.map((window) => [window.broker, window.afterMs, window.untilMs]);
 }
 
-test('there is no loss window without a failover, whatever happens to other servers', () => {
+test('no copy is dropped without a failover, whatever happens to other servers', () => {
   const events = [...fault(second, 'killed'), ...fault('controller-0', 'paused'), ...fault(first, 'disconnected')];
   assert.deepEqual(windows(events), []);
   assert.deepEqual(windows(events, {}, unclean, Infinity), []);
@@ -40,7 +40,7 @@ test('a master that keeps running may lose messages until it has learned of its 
   assert.deepEqual(windows([failover]), [[first, 100_000, 104_000]]);
 });
 
-test('the loss window starts with an outage of the successor, unless that ended long before', () => {
+test('a successor may lack everything since its own outage began, unless that ended long before', () => {
   const lost = [...fault(first, 'killed'), failover];
   assert.deepEqual(windows([...fault(second, 'paused', 94_000), ...lost]), [[first, 92_000, 100_500]]);
   assert.deepEqual(windows([...fault(second, 'paused', 50_000), ...lost]), [[first, 98_000, 100_500]]);
