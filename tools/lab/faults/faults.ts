@@ -4,11 +4,19 @@ import type { ConnectionKind } from '../network/link.ts';
 import { type FailpointFaultName, failpointFaultNames, failpointFaults } from './failpoint-faults.ts';
 import type { Fault, FaultyLink, FaultyServer } from './faulty-server.ts';
 import { failpoints } from './failpoint.ts';
-import { clockJumpMs, failpointDelayMs, failpointOrders, slowFlushMs } from './internals.ts';
+import {
+  clockJumpMs,
+  failpointDelayMs,
+  failpointOrders,
+  flushPoints,
+  type Malfunction,
+  slowFlushMs,
+} from './internals.ts';
 
 export const latencyMs = 200;
 /** The range of each packet's delay under jitter. */
 export const jitterMs = { least: 50, most: 350 };
+const foreverMs = 1e9;
 
 /** Each kind of connection: its name in steps, and what it carries. */
 const connections: Readonly<Record<ConnectionKind, { readonly name: string; readonly traffic: string }>> = {
@@ -28,9 +36,6 @@ const connectionFaults = {
   'half-open-heartbeats': halfOpen('heartbeats'),
   'half-open-registration': halfOpen('registration'),
 };
-
-/** The faults of a disk or clock that last until they are cleared. Each host has a mechanism for them. */
-export type Malfunction = 'slow-disk' | 'stalled-disk' | 'full-disk' | 'clock-jump';
 
 /** Every fault that a server can have. Steps, upgrade plans, the API, `cluster` and reports all use this table. */
 const table = {
@@ -115,18 +120,30 @@ const table = {
   'slow-disk': {
     what: 'has a slow disk',
     how: `each flush takes ${slowFlushMs} ms longer, or ${failpointDelayMs} ms in a Java server`,
-    ...during('slow-disk'),
+    ...during({
+      own: { file: 'slow-disk', value: slowFlushMs },
+      java: { points: flushPoints, order: 'delay' },
+      simulated: { effect: 'flushDelayMs', value: failpointDelayMs },
+    }),
   },
   'full-disk': {
     what: 'has a full disk',
     how: 'its disk appears full, so a broker refuses messages',
-    ...during('full-disk'),
+    ...during({
+      own: { file: 'full-disk', value: 100 },
+      java: { points: ['disk-usage'], order: 'fail' },
+      simulated: { effect: 'fullDisk', value: 1 },
+      firstNoticedMs: 60_000,
+    }),
   },
   'clock-jump': {
     what: 'has a clock that jumps',
     how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back when the fault ends; only for Switchlab's own server, or in simulation`,
     isOwn: true,
-    ...during('clock-jump'),
+    ...during({
+      own: { file: 'clock', value: clockJumpMs },
+      simulated: { effect: 'clockOffsetMs', value: clockJumpMs },
+    }),
   },
   'power-loss': {
     what: 'loses power',
@@ -139,7 +156,11 @@ const table = {
   'stalled-disk': {
     what: 'has a stalled disk',
     how: 'no flush of a log completes',
-    ...during('stalled-disk'),
+    ...during({
+      own: { file: 'stalled-disk', value: 1 },
+      java: { points: flushPoints, order: 'hold' },
+      simulated: { effect: 'flushDelayMs', value: foreverMs },
+    }),
   },
   ...connectionFaults,
 } satisfies Record<string, Fault>;

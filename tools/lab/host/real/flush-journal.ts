@@ -10,9 +10,7 @@ import path from 'node:path';
 import { gte } from 'semver';
 import { type Failpoint, locationsIn } from '../../faults/failpoint.ts';
 import { rewriteRules, undoRewrites } from './rewrite-journal.ts';
-
-/** The failpoints in the `flush` methods of the mapped file classes. */
-export const flushPoints: readonly string[] = ['flush', 'raft-flush'];
+import { flushPoints } from '../../faults/internals.ts';
 
 export const journalIn = (folder: string): string => path.join(folder, 'flushed.log');
 

@@ -5,7 +5,7 @@ import { Unsupported } from '../../../base/errors.ts';
 import { awaitReached } from '../../faults/failpoint-faults.ts';
 import { type Failpoint, failpoints } from '../../faults/failpoint.ts';
 import type { FaultyProcess } from '../../faults/faulty-server.ts';
-import { clockJumpMs, type FailpointOrder, type Internals, slowFlushMs } from '../../faults/internals.ts';
+import { flushPoints, type Internals } from '../../faults/internals.ts';
 import {
   failpointsVariable,
   giveOrder,
@@ -14,27 +14,11 @@ import {
   type RealServer,
   withdrawOrder,
 } from './failpoint-orders.ts';
-import { discardUnflushed, flushPoints, journalIn } from './flush-journal.ts';
+import { discardUnflushed, journalIn } from './flush-journal.ts';
 import { losePower } from './power-loss.ts';
 import { syncRewrites } from './rewrite-journal.ts';
-import type { Malfunction } from '../../faults/faults.ts';
 
 const ownVariable = 'SWITCHLAB_FAULTS';
-
-interface Mechanism {
-  /** Switchlab's own server has the malfunction while this file exists. It contains `value`. */
-  readonly file: string;
-  readonly value: number;
-  /** `isAwaited`: the malfunction takes effect only when the JVM reaches the first point. */
-  readonly java?: { readonly points: readonly string[]; readonly order: FailpointOrder; readonly isAwaited?: true };
-}
-
-const mechanisms: Readonly<Record<Malfunction, Mechanism>> = {
-  'slow-disk': { file: 'slow-disk', value: slowFlushMs, java: { points: flushPoints, order: 'delay' } },
-  'stalled-disk': { file: 'stalled-disk', value: 1, java: { points: flushPoints, order: 'hold' } },
-  'full-disk': { file: 'full-disk', value: 100, java: { points: ['disk-usage'], order: 'fail', isAwaited: true } },
-  'clock-jump': { file: 'clock', value: clockJumpMs },
-};
 
 export function realInternals(server: RealServer): Internals {
   const { name, env } = server;
@@ -43,8 +27,7 @@ export function realInternals(server: RealServer): Internals {
     giveOrder: (point, order) => giveOrder(server, point, order),
     withdrawOrder: (point, order) => withdrawOrder(server, point.name, order),
     hasReached: (point) => existsSync(reachedFile(orders!, point.name)),
-    async begin(malfunction: Malfunction) {
-      const { file, value, java } = mechanisms[malfunction];
+    async begin({ own: { file, value }, java, firstNoticedMs }) {
       if (own !== undefined) return writeFileSync(path.join(own, file), String(value));
       if (java === undefined)
         throw new Unsupported(
@@ -52,10 +35,9 @@ export function realInternals(server: RealServer): Internals {
         );
       const points = pointsOf(server, java.points);
       for (const point of points) giveOrder(server, point, java.order);
-      if (java.isAwaited) await awaitReached({ name, internals }, points[0]!, java.order);
+      if (firstNoticedMs !== undefined) await awaitReached({ name, internals }, points[0]!, java.order);
     },
-    end(malfunction: Malfunction) {
-      const { file, java } = mechanisms[malfunction];
+    end({ own: { file }, java }) {
       if (own !== undefined) rmSync(path.join(own, file), { force: true });
       else if (java !== undefined) for (const point of java.points) withdrawOrder(server, point, java.order);
     },

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Failpoint, locationsIn } from '../../faults/failpoint.ts';
 import type { FaultyProcess } from '../../faults/faulty-server.ts';
-import { clockJumpMs, failpointDelayMs, type FailpointOrder, type Internals } from '../../faults/internals.ts';
+import { failpointDelayMs, type FailpointOrder, type Internals, type Malfunction } from '../../faults/internals.ts';
 import type { StartedServer } from '../../machine/spawn.ts';
 import type { SpawnRequest } from '../../machine/spawner.ts';
 import { Unsupported } from '../../../base/errors.ts';
@@ -10,7 +10,6 @@ import type { SimulatorBuild } from './build.ts';
 import type { ServerCommand } from './protocol.ts';
 import type { Simulation } from './simulation.ts';
 import { simulatorCommand } from './targets.ts';
-import type { Malfunction } from '../../faults/faults.ts';
 
 interface MachineOptions {
   readonly simulation: Simulation;
@@ -23,19 +22,7 @@ interface MachineOptions {
 const bootMs = { least: 1_000, more: 2_000 };
 /** Above every real pid, so that no real process is mistaken for a simulated one. */
 const firstPid = 100_000_000;
-/** A broker first checks its disk usage a minute after its start. */
-const firstDiskCheckMs = 60_000;
-const foreverMs = 1e9;
 const killedStatus = 137;
-
-const healthy = { flushDelayMs: 0, isDiskFull: false, clockOffsetMs: 0 };
-/** A later row overrides an earlier one. */
-const effects: Readonly<Record<Malfunction, Partial<typeof healthy>>> = {
-  'slow-disk': { flushDelayMs: failpointDelayMs },
-  'stalled-disk': { flushDelayMs: foreverMs },
-  'full-disk': { isDiskFull: true },
-  'clock-jump': { clockOffsetMs: clockJumpMs },
-};
 
 const signals: Partial<Record<NodeJS.Signals, ServerCommand>> = {
   SIGKILL: { do: 'kill' },
@@ -106,7 +93,8 @@ export class SimulatedMachine implements Internals {
   async begin(malfunction: Malfunction): Promise<void> {
     this.#malfunctions.add(malfunction);
     this.#tellMalfunctions();
-    if (malfunction === 'full-disk') await delay(Math.max(0, this.#spawnedMs + firstDiskCheckMs - Date.now()));
+    const { firstNoticedMs } = malfunction;
+    if (firstNoticedMs !== undefined) await delay(Math.max(0, this.#spawnedMs + firstNoticedMs - Date.now()));
   }
 
   end(malfunction: Malfunction): void {
@@ -138,9 +126,6 @@ export class SimulatedMachine implements Internals {
   }
 
   #tellMalfunctions(): void {
-    const active = Object.entries(effects).filter(([name]) => this.#malfunctions.has(name as Malfunction));
-    const state = { ...healthy };
-    for (const [, effect] of active) Object.assign(state, effect);
-    this.tell({ do: 'malfunction', ...state });
+    this.tell({ do: 'malfunction', effects: Array.from(this.#malfunctions, ({ simulated }) => simulated) });
   }
 }

@@ -46,9 +46,7 @@ export type ServerCommand =
   | { readonly do: 'lose-power'; readonly survivesOneIn: number }
   | {
       readonly do: 'malfunction';
-      readonly flushDelayMs: number;
-      readonly isDiskFull: boolean;
-      readonly clockOffsetMs: number;
+      readonly effects: readonly { readonly effect: string; readonly value: number }[];
     }
   | {
       readonly do: 'failpoint';

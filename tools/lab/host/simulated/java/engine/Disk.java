@@ -30,9 +30,7 @@ final class Disk {
   /** Logs and queues are named by their first offset. */
   private static final Pattern SEGMENT = Pattern.compile("\\d{20}");
 
-  boolean isFull;
-  long flushDelay;
-
+  private final Malfunctions malfunctions;
   private final Path folder;
   private final SplittableRandom random;
   private final Map<Object, FileImage> byInode = new HashMap<>();
@@ -40,7 +38,8 @@ final class Disk {
   private final Set<Path> preallocated = new HashSet<>();
   private boolean isTracked;
 
-  Disk(Path folder, SplittableRandom random) {
+  Disk(Path folder, SplittableRandom random, Malfunctions malfunctions) {
+    this.malfunctions = malfunctions;
     this.folder = folder;
     this.random = random;
   }
@@ -48,7 +47,7 @@ final class Disk {
   /** Begins to keep the durable contents, which only a simulation with a power loss needs. */
   void track() {
     isTracked = true;
-    if (flushDelay < WRITE_BACK_PERIOD) writeBack(false);
+    if (flushDelay() < WRITE_BACK_PERIOD) writeBack(false);
     Scheduler.after(WRITE_BACK_PERIOD, this::track);
   }
 
@@ -69,7 +68,7 @@ final class Disk {
   void force(Path file) throws IOException {
     long began = Scheduler.now();
     Scheduler.delay(random.nextLong(100 * MICROSECOND, 2 * MILLISECOND));
-    while (Scheduler.now() - began < flushDelay && isLog(file)) Scheduler.delay(20 * MILLISECOND);
+    while (Scheduler.now() - began < flushDelay() && isLog(file)) Scheduler.delay(20 * MILLISECOND);
     if (isTracked && Files.isRegularFile(file)) imageOf(file).update();
   }
 
@@ -134,5 +133,9 @@ final class Disk {
 
   private static Object inodeOf(Path file) throws IOException {
     return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+  }
+
+  private long flushDelay() {
+    return malfunctions.valueOf("flushDelayMs") * MILLISECOND;
   }
 }

@@ -96,11 +96,7 @@ public final class Engine {
       case "lose-power" -> machine.losePower(command.getIntValue("survivesOneIn"));
       case "track-disk" -> machine.disk.track();
       case "sync-disk" -> machine.disk.writeBack(command.getBooleanValue("sparesLogs"));
-      case "malfunction" -> {
-        machine.disk.flushDelay = command.getLongValue("flushDelayMs") * MILLISECOND;
-        machine.disk.isFull = command.getBooleanValue("isDiskFull");
-        machine.clockOffsetMillis = command.getLongValue("clockOffsetMs");
-      }
+      case "malfunction" -> machine.malfunctions.replaceBy(command.getJSONArray("effects"));
       case "failpoint" ->
           machine.holds.setOrder(
               command.getString("name"),

@@ -88,7 +88,7 @@ public final class FileHooks {
 
   @Redirects({"java.io.File.getFreeSpace", "java.io.File.getUsableSpace"})
   public static long freeSpace(File file) {
-    return Machine.current().disk.isFull ? 0 : DISK_BYTES / 10 * 9;
+    return Machine.current().malfunctions.valueOf("fullDisk") > 0 ? 0 : DISK_BYTES / 10 * 9;
   }
 
   private static <T extends ByteBuffer> T freedAtExit(T buffer) {

@@ -17,15 +17,15 @@ final class Machine {
   final Disk disk;
   final Holds holds;
   final ServerLog log = new ServerLog();
+  final Malfunctions malfunctions = new Malfunctions();
   ServerProcess process;
-  long clockOffsetMillis;
 
   private final SplittableRandom random;
 
   Machine(String name, SplittableRandom random) {
     this.name = name;
     this.random = random;
-    disk = new Disk(Path.of(name).toAbsolutePath(), random.split());
+    disk = new Disk(Path.of(name).toAbsolutePath(), random.split(), malfunctions);
     holds = new Holds(name);
   }
 

@@ -54,7 +54,7 @@ final class ServerProcess extends SimulatedProcess {
 
   @Override
   protected long epochMillis() {
-    return World.current().epochMillis + machine.clockOffsetMillis;
+    return World.current().epochMillis + machine.malfunctions.valueOf("clockOffsetMs");
   }
 
   @Override
