@@ -66,6 +66,8 @@ shows:
   - scenarios: [truncate-into-common-epoch]
     log: 'startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\d+, startOffset=\1,'
     failure:
+      - { kind: violation, id: [replica-log-bytes] }
+      # The same failure in older results.
       - { kind: assertion, id: [replica-log-bytes] }
     sometimes: true
 note: >-

@@ -25,4 +25,6 @@ shows:
   - scenarios: [power-loss-after-stall]
     steps: [its commit log has every message that it gave to a consumer]
     failure:
+      - { kind: violation, id: [delivered-were-flushed] }
+      # The same failure in older results.
       - { kind: assertion, id: [delivered-were-flushed] }

@@ -7,4 +7,4 @@ changes:
       if (voteResult === 'ACCEPT' && !fromSelf) member
 noticedBy:
   - candidate-votes-once
-says: it voted twice
+says: voted twice

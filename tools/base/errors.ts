@@ -54,13 +54,6 @@ export class ConditionFailure extends FailedAssertion {
   override name = 'ConditionFailure';
 }
 
-/** A safety assertion failed: neither a failover nor a busy machine can cause this. It keeps the name of its base class. */
-export class BrokenPromise extends ConditionFailure {
-  constructor(message?: string, options: FailureOptions = {}) {
-    super(message, { ...options, safety: true });
-  }
-}
-
 /** A process of the cluster exited unexpectedly. The message ends with the last lines of its log. */
 export class ProcessExit extends LabError {
   override name = 'ProcessExit';

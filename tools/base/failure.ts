@@ -111,7 +111,7 @@ export interface SingleFailure {
   /** For the wait for deliveries: the keys of all messages that had not arrived. */
   readonly undelivered?: readonly string[];
   readonly violations?: readonly ViolatedInvariant[];
-  /** A safety assertion failed: no timing can cause this. A violation has the class of its check instead. */
+  /** In older results, a safety assertion failed. A violation has the class of its check instead. */
   readonly safety?: true;
   /** What was measured, if the machine was busy: `the machine was busy: …`. */
   readonly busy?: string;

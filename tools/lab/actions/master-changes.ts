@@ -3,7 +3,7 @@ import { electMaster } from '../assertions/roles/elect-master.ts';
 import { awaitFailover, awaitListedAsMaster } from '../assertions/roles/masters.ts';
 import { awaitInSync } from '../assertions/roles/sync-state-set.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
-import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
+import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { injectFault } from './faults/faults.ts';
@@ -45,18 +45,17 @@ export class MasterChanges {
 
   async assertEpochsGrew(): Promise<void> {
     const { epochList } = await this.#epochsOf(await this.#trial.master());
-    let before = -1;
+    const elected = this.#changes.map(({ server, masterEpoch }) => ({ master: server.name, masterEpoch }));
+    this.#trial.history.assertProbe(
+      'new-epochs',
+      elected.filter(({ masterEpoch }, i) => masterEpoch <= (elected[i - 1]?.masterEpoch ?? -1)),
+    );
     for (const { server, masterEpoch, endBefore, endAfter } of this.#changes) {
-      if (masterEpoch <= before)
-        throw new BrokenPromise(
-          `A new master should have a higher epoch, but ${server.name} got ${masterEpoch} after ${before}.`,
-        );
       const entry = epochList.find(({ epoch }) => epoch === masterEpoch);
       if (entry === undefined || entry.startOffset < endBefore || entry.startOffset > endAfter) {
         const expected = `an epoch ${masterEpoch} that starts at ${server.name}'s log end, from ${endBefore} to ${endAfter}`;
         throw new ConditionFailure(`The epoch list should have ${expected}. It is ${JSON.stringify(epochList)}.`);
       }
-      before = masterEpoch;
     }
     const epochs = this.#changes.map(({ masterEpoch }) => masterEpoch).join(', ');
     this.#trial.observe('epochs', this.#changes.length, `epochs ${epochs}`);

@@ -6,7 +6,7 @@ import type { FailureDetails, ViolatedInvariant } from '../../base/failure.ts';
  * - `safety`: the settings forbid a violation under any timing. One observation fails the scenario, whatever the load or a retry shows.
  * - `liveness`: something must happen by a deadline, or holds only while servers meet their timeouts. Overload can cause a violation.
  *
- * Waits and assertions outside this table are liveness checks, unless they throw `BrokenPromise`.
+ * Waits and assertions outside this table are liveness checks.
  */
 export const checkClasses = {
   'no-acknowledged-loss': 'safety',
@@ -27,6 +27,10 @@ export const checkClasses = {
   'confirm-offset-monotone': 'safety',
   'broker-ids': 'safety',
   'controller-commits': 'safety',
+  'one-vote-per-term': 'safety',
+  'replication-frames': 'safety',
+  'oversized-refused': 'safety',
+  flushed: 'safety',
   'log-kept': 'safety',
   'replica-log': 'safety',
   'replica-queues': 'safety',

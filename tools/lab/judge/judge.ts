@@ -50,7 +50,19 @@ export class Judge {
   readonly #missing = new Set<string>();
   readonly #foundMs = new Map<string, number>();
   readonly #places = new Map<string, QueueEntry>();
+  readonly #required = new Set<Check>();
+  readonly #checked = new Set<Check>();
   #hasLoss = false;
+
+  /** The checks that have had evidence, sorted. */
+  get checked(): Check[] {
+    return [...this.#checked].sort();
+  }
+
+  /** The required checks that have had none. */
+  get unproved(): Check[] {
+    return [...this.#required.difference(this.#checked)];
+  }
 
   /** The keys that the readings so far have reported, or accepted as lost. */
   get reported(): ReadonlySet<string> {
@@ -77,6 +89,9 @@ export class Judge {
   next(reading: Reading): Judgement {
     const judgement = this.preview(reading);
     this.#hasLoss ||= judgement.violations.some(isLoss);
+    for (const check of reading.type === 'required' ? reading.checks : []) this.#required.add(check);
+    for (const check of [...judgement.checked, ...judgement.violations.map((one) => one.check)])
+      this.#checked.add(check);
     const confirmedMs = confirmedMsOf(reading);
     for (const [key, fate] of confirmedMs === undefined ? [] : judgement.fates) {
       if (fate.class !== 'found') continue;
@@ -121,27 +136,23 @@ export interface HistoryVerdict {
 export function judgeHistory({ acknowledged, readings }: History): HistoryVerdict {
   const judge = new Judge();
   const fates = new Map<string, Fate>(Array.from(acknowledged, (key) => [key, { class: 'unchecked' }]));
-  const [checked, duplicates] = [new Set<Check>(), new Set<string>()];
+  const duplicates = new Set<string>();
   let lacksAnswer = false;
   const findings = readings.flatMap((reading) => {
     const judgement = judge.next(reading);
     for (const [key, fate] of judgement.fates) if (replaces(fate, fates.get(key))) fates.set(key, fate);
     lacksAnswer ||= judgement.lacksAnswer === true;
-    for (const check of [...judgement.checked, ...judgement.violations.map((one) => one.check)]) checked.add(check);
     for (const key of judgement.duplicates ?? []) if (acknowledged.has(key)) duplicates.add(key);
     return judgement.violations.map((violation) => ({ atMs: reading.atMs, type: reading.type, violation }));
   });
-  const required = new Set(
-    readings.flatMap((one) => (one.type === 'required' && acknowledged.size > 0 ? one.checks : [])),
-  );
   const account = accountOf(acknowledged.size, fates, duplicates.size);
   return {
     fates,
     account,
     findings,
     lacksAnswer,
-    checked: [...checked].sort(),
-    unproved: [...required.difference(checked)],
+    checked: judge.checked,
+    unproved: acknowledged.size > 0 ? judge.unproved : [],
   };
 }
 

@@ -1,8 +1,10 @@
-// Judges the safety probes of the final audit. A probe makes requests of its own, and records the responses that it did not expect.
+// Judges the safety probes of steps and of the final audit. A probe makes requests or reads files of its own, and records what it did not expect.
 import type { BaseReading } from './history/reading.ts';
 import { type Check, checksIf } from './checks.ts';
 import type { Judgement } from './account.ts';
 import { violationsOf } from './history/ledger.ts';
+
+type Meaning = readonly [check: Check, afterCount: string, id?: string];
 
 const probes = {
   'queue-locks': ['queue-lock', 'queues were assigned to a consumer while an orderly consumer held their lock'],
@@ -14,7 +16,22 @@ const probes = {
   'log-files': ['log-kept', 'brokers discarded their whole log and copied it again'],
   'first-epochs': ['log-kept', 'brokers copied the whole log again when they entered controller mode'],
   'raft-logs': ['controller-commits', 'pairs of controllers have committed different entries at one index'],
-} as const satisfies Record<string, readonly [Check, string]>;
+  'second-vote': ['one-vote-per-term', 'controllers voted twice in one term, so two can become leader'],
+  'new-epochs': ['master-epoch-monotone', 'masters got no higher epoch than their predecessor'],
+  'same-ids': ['broker-ids', 'groups have other broker ids, or another master, than before'],
+  'log-bytes': ['replica-log', 'logs differ from the first, although they have the same end', 'replica-log-bytes'],
+  'frame-offsets': ['replication-frames', 'frames do not begin at the end of the previous frame'],
+  'frame-bytes': ['replication-frames', "copies differ from the master's log"],
+  'frame-epochs': ['replication-frames', 'frames extend beyond the start of another epoch'],
+  'frame-confirmations': ['replication-frames', 'frames have a confirm offset outside the log'],
+  'oversized-message': [
+    'oversized-refused',
+    'messages were not refused, although they fit into no log file',
+    'oversized-message-refused',
+  ],
+  'flushed-acknowledgements': ['flushed', 'acknowledged messages are missing from the commit log', 'flushed-messages'],
+  'flushed-deliveries': ['flushed', 'delivered messages are missing from the commit log', 'delivered-were-flushed'],
+} as const satisfies Record<string, Meaning>;
 
 export interface ProbeReading extends BaseReading {
   readonly type: 'probe';
@@ -31,6 +48,10 @@ export function probeOf(probe: Probe['probe'], hasRun: boolean, unexpected: read
 }
 
 export function judgeProbe({ probe, hasRun, unexpected }: Probe): Judgement {
-  const [check, what] = probes[probe];
-  return { fates: new Map(), violations: violationsOf(check, unexpected, what), checked: checksIf(hasRun, check) };
+  const [check, what, id]: Meaning = probes[probe];
+  return {
+    fates: new Map(),
+    violations: violationsOf(check, unexpected, what, id === undefined ? {} : { id }),
+    checked: checksIf(hasRun, check),
+  };
 }

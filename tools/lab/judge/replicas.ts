@@ -5,6 +5,8 @@ import type { BaseReading } from './history/reading.ts';
 import {
   type ServedQueue,
   type LogComparison,
+  type EpochLists,
+  epochDifferences,
   logDifference,
   queueDifferences,
   queueEndDifferences,
@@ -20,6 +22,8 @@ export interface SlaveReading {
   readonly queues?: readonly [own: readonly ServedQueue[], master: readonly ServedQueue[]];
   /** It serves no consumers, so only the ends of its queues are known. */
   readonly isUnreadable?: boolean;
+  /** Its epoch list and the master's, in controller mode, and the offset up to which their logs were compared. */
+  readonly epochs?: EpochLists;
 }
 
 export interface ReplicasReading extends BaseReading {
@@ -33,10 +37,11 @@ export interface ReplicasReading extends BaseReading {
 }
 
 export function judgeReplicas({ after, expiredBelow, master, slaves }: Omit<ReplicasReading, 'atMs'>): Judgement {
-  const violations = slaves.flatMap(({ name, log, laterEnd, queues = [[], []], isUnreadable }) => {
+  const violations = slaves.flatMap(({ name, log, laterEnd, queues = [[], []], isUnreadable, epochs }) => {
     const ofQueues = isUnreadable ? queueEndDifferences : queueDifferences;
     const ofLog = logDifference(log, laterEnd, expiredBelow);
-    return (ofLog === null ? ofQueues(master.queues, ...queues, expiredBelow) : [ofLog]).map(
+    const ofEpochs = epochs === undefined ? [] : epochDifferences(epochs, expiredBelow);
+    return (ofLog === null ? [...ofQueues(master.queues, ...queues, expiredBelow), ...ofEpochs] : [ofLog]).map(
       ({ check, id, text, topics = '', isOfMaster }): Violation => ({
         check,
         id,
@@ -50,6 +55,10 @@ export function judgeReplicas({ after, expiredBelow, master, slaves }: Omit<Repl
   const hasQueues = master.queues.length > 0 && slaves.some(({ queues }) => queues !== undefined);
   const checked = [
     ...checksIf(slaves.length > 0, 'replica-log'),
+    ...checksIf(
+      slaves.some(({ epochs }) => epochs !== undefined),
+      'epochs-equal',
+    ),
     ...checksIf(hasQueues, 'replica-queues', 'replica-topics'),
   ];
   return { fates: new Map(), violations, checked };

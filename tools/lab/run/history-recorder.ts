@@ -7,6 +7,7 @@ import type { Wait } from '../judge/history/reading.ts';
 import { type Reading, Judge } from '../judge/judge.ts';
 import { HistoryWriter } from './history-file.ts';
 import { assertNoViolations } from './violations.ts';
+import { type Probe, probeOf } from '../judge/probes.ts';
 
 type Without<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never;
 type Untimed = Without<Reading, 'atMs'>;
@@ -29,8 +30,6 @@ export class HistoryRecorder {
   /** Is told the judgement of each recorded reading. */
   onJudgement?: (judgement: Judgement) => void;
   readonly #judge = new Judge();
-  readonly #required = new Set<Check>();
-  readonly #checked = new Set<Check>();
   readonly #writer: HistoryWriter;
   readonly #folder: string;
 
@@ -47,20 +46,23 @@ export class HistoryRecorder {
     const reading = { atMs: Date.now(), ...untimed };
     this.#writer.append(reading);
     const judgement = this.#judge.next(reading);
-    for (const check of judgement.checked) this.#checked.add(check);
     this.onJudgement?.(judgement);
     return judgement;
   }
 
+  /** Records a probe that has run, and throws if it saw anything unexpected. */
+  assertProbe(probe: Probe['probe'], unexpected: readonly object[]): void {
+    assertNoViolations(this.record(probeOf(probe, true, unexpected)).violations, this.#folder);
+  }
+
   /** Makes the result inconclusive unless each of these checks gets evidence. */
   require(...checks: Check[]): void {
-    for (const check of checks) this.#required.add(check);
     this.record({ type: 'required', checks });
   }
 
   /** The required checks that have had no evidence so far. */
   get unproved(): Check[] {
-    return [...this.#required.difference(this.#checked)];
+    return this.#judge.unproved;
   }
 
   /** Judges a reading without recording it. */

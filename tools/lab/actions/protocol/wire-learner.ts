@@ -14,7 +14,7 @@ import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import { assertBrokerIds } from '../../targets/support.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { BrokenPromise, ConditionFailure } from '../../../base/errors.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 
@@ -107,26 +107,24 @@ export class WireLearner implements AsyncDisposable {
   }
 
   assertSameLogAsMaster(): void {
-    const gap = this.#frames.find((frame, i) => i > 0 && frame.offset !== endOf(this.#frames[i - 1]!));
-    if (gap !== undefined)
-      throw new BrokenPromise(`A frame begins at ${gap.offset}, not at the end of the previous frame.`);
+    const gaps = this.#frames.filter((frame, i) => i > 0 && frame.offset !== endOf(this.#frames[i - 1]!));
+    this.#trial.history.assertProbe('frame-offsets', gaps);
     const copied = createHash('sha256');
     for (const bytes of this.#log) copied.update(bytes);
     const digest = copied.digest('hex');
     const text = `${this.#frames.length} frames from ${this.#frames[0]!.offset} to ${this.#end}`;
     this.#trial.observe('copied', this.#end, text);
     const wanted = this.#digestOfMaster();
-    if (digest !== wanted) throw new BrokenPromise(`${text}: they differ from the master's log.`);
+    this.#trial.history.assertProbe('frame-bytes', digest === wanted ? [] : [{ copied: text }]);
   }
 
   assertFramesWithinEpochs(): void {
     const { epochs } = this.#introduction!;
     const starts = epochs.map(({ startOffset }) => startOffset);
     const listed = new Set(epochs.map(({ epoch, startOffset }) => `${epoch} from ${startOffset}`));
+    const isCut = (frame: Frame) => starts.some((start) => start > frame.offset && start < endOf(frame));
+    this.#trial.history.assertProbe('frame-epochs', this.#frames.filter(isCut));
     for (const frame of this.#frames) {
-      const cut = starts.find((start) => start > frame.offset && start < endOf(frame));
-      if (cut !== undefined)
-        throw new BrokenPromise(`${describe(frame)} extends beyond ${cut}, where an epoch begins.`);
       if (!listed.has(`${frame.epoch} from ${frame.epochStartOffset}`))
         throw new ConditionFailure(`${describe(frame)} names an epoch that the master does not list.`);
     }
@@ -136,9 +134,11 @@ export class WireLearner implements AsyncDisposable {
   }
 
   assertValidConfirmOffsets(): void {
-    const beyond = this.#confirmed.find((confirmOffset) => confirmOffset < 0 || confirmOffset > this.#end);
-    if (beyond !== undefined)
-      throw new BrokenPromise(`A frame has confirm offset ${beyond}, but the log ends at ${this.#end}.`);
+    const outside = this.#confirmed.filter((confirmOffset) => confirmOffset < 0 || confirmOffset > this.#end);
+    this.#trial.history.assertProbe(
+      'frame-confirmations',
+      outside.map((confirmOffset) => ({ confirmOffset, logEnd: this.#end })),
+    );
     const { epoch: masterEpoch } = this.#introduction!;
     const address = addressOf(this.#master!);
     const samples = this.#confirmed.map((confirmOffset) => ({ address, masterEpoch, confirmOffset }));

@@ -3,7 +3,7 @@ import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { controllerGetNextBrokerId } from '../../../../reference-impl/remoting/commands/controller/controller-get-next-broker-id.ts';
 import { decodeHeader, encodeHeader } from '../../../../reference-impl/remoting/header.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
-import { BrokenPromise, ConditionFailure, NotYet } from '../../../base/errors.ts';
+import { ConditionFailure, NotYet } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { withNames } from '../../trial/descriptions.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -122,10 +122,8 @@ export class BrokerIdSnapshot {
   async assertUnchanged(): Promise<void> {
     await awaitInSync(this.#trial, this.#trial.replicas);
     const now = await this.#text();
-    if (now !== this.#noted)
-      throw new BrokenPromise('The broker ids should stay the same.', {
-        seen: withNames(this.#trial, `the ids changed from (${this.#noted}) to (${now})`),
-      });
+    const change = { before: withNames(this.#trial, this.#noted), after: withNames(this.#trial, now) };
+    this.#trial.history.assertProbe('same-ids', now === this.#noted ? [] : [change]);
   }
 
   async #text(): Promise<string> {

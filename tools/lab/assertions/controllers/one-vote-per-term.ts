@@ -3,7 +3,7 @@ import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { DLedgerCode } from '../../../../reference-impl/remoting/codes.ts';
 import { createRemotingServer } from '../../../../reference-impl/remoting/server.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import { BrokenPromise, NotYet, ScenarioError } from '../../../base/errors.ts';
+import { NotYet, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 
@@ -48,8 +48,7 @@ export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer):
       (seen) => `it answered ${seen.voteResult} in term ${seen.term}`,
     );
     const text = `${server.name} requested votes in term ${term}, and answered ${voteResult} to another candidate's vote request`;
-    if (voteResult === 'ACCEPT')
-      throw new BrokenPromise(`${text}: it voted twice, so two controllers can become leader in one term.`);
+    trial.history.assertProbe('second-vote', voteResult === 'ACCEPT' ? [{ controller: server.name, term }] : []);
     trial.observe('vote', voteResult, text);
   } finally {
     await listener.stop();

@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { type WatchedGroup, progressDeadlineMs, timelineOf } from './watched-group.ts';
 import type { TimelineReading } from '../../judge/history/timeline-reading.ts';
+import { obligationsOf } from '../../judge/progress.ts';
 
 const pollMs = 500;
 
@@ -44,7 +45,7 @@ export class TimelineCheck {
 
   /**
    * Leaves the current faults in place until the group has made the progress that it owes, or has missed a deadline. The next call of
-   * `timeline` reports that.
+   * `timeline` reports that. The result needs evidence for each kind of progress that was owed.
    */
   async outlastFaults(): Promise<void> {
     for (const startedMs = Date.now(); ; await delay(pollMs)) {
@@ -54,7 +55,13 @@ export class TimelineCheck {
       const { flows = [], rejoinMs = 0, stretch = 1 } = reading.progress ?? {};
       const isIdle = (name: string) =>
         flows.some(({ topic }) => topic === name) && !group.activities.some(({ sending }) => sending.includes(name));
-      if (violations.length > 0 || awaited.every(isIdle) || Date.now() > startedMs + 2 * rejoinMs * stretch) return;
+      if (violations.length > 0 || awaited.every(isIdle) || Date.now() > startedMs + 2 * rejoinMs * stretch) {
+        const atMs = Date.now();
+        const owed = obligationsOf({ ...reading, atMs }).filter(
+          ({ period, subject }) => period.untilMs === atMs && !isIdle(subject),
+        );
+        return group.history.require(...new Set(owed.map(({ check }) => check)));
+      }
       this.#options.onAwaited?.(awaited);
     }
   }

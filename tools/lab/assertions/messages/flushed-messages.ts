@@ -1,4 +1,4 @@
-import { BrokenPromise, Inconclusive } from '../../../base/errors.ts';
+import { Inconclusive } from '../../../base/errors.ts';
 import { counted } from '../../../base/text/units.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
@@ -13,13 +13,13 @@ export function assertUnflushed(trial: Trial, isExpected: boolean): void {
   const acknowledged = trial.traffic.ledger.attempts.filter(
     (attempt) => attempt.outcome === 'SEND_OK' && storedAt(attempt) === server.ports[0].listens,
   );
-  const missing = acknowledged.filter(({ key }) => !kept.has(key)).length;
+  const missing = acknowledged.filter(({ key }) => !kept.has(key));
   const others = trial.traffic.ledger.tally.count('SEND_OK') - acknowledged.length;
-  const seen = `the commit log of ${server.name} lacks ${missing} of ${counted(acknowledged.length, 'acknowledged message')}${others === 0 ? '' : `, and other replicas acknowledged ${others}`}`;
-  trial.observe('unflushed', missing, seen);
-  if (isExpected) return assertSituation(missing > 0, seen);
+  const seen = `the commit log of ${server.name} lacks ${missing.length} of ${counted(acknowledged.length, 'acknowledged message')}${others === 0 ? '' : `, and other replicas acknowledged ${others}`}`;
+  trial.observe('unflushed', missing.length, seen);
+  if (isExpected) return assertSituation(missing.length > 0, seen);
   assertSituation(acknowledged.length > 0, `${server.name} acknowledged nothing`);
-  if (missing > 0) throw new BrokenPromise(`${seen}.`, { id: 'flushed-messages', seen });
+  trial.history.assertProbe('flushed-acknowledgements', missing);
 }
 
 export function assertDeliveredWereFlushed(trial: Trial): void {
@@ -27,7 +27,8 @@ export function assertDeliveredWereFlushed(trial: Trial): void {
   const kept = keysInCommitLog(logFolder(trial, server), topic);
   const given = trial.traffic.ledger.deliveries.filter(({ address }) => address === addressOf(server));
   if (given.length === 0) throw new Inconclusive(`No consumer read from ${server.name}.`);
-  const missing = given.filter(({ key }) => !kept.has(key)).length;
-  const seen = `the commit log of ${server.name} lacks ${counted(missing, 'message')} that consumers got`;
-  if (missing > 0) throw new BrokenPromise(`${seen}.`, { id: 'delivered-were-flushed', seen });
+  trial.history.assertProbe(
+    'flushed-deliveries',
+    given.filter(({ key }) => !kept.has(key)),
+  );
 }

@@ -1,4 +1,3 @@
-import { BrokenPromise } from '../../../base/errors.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
@@ -26,9 +25,6 @@ export async function assertOversizedMessageRefused(trial: Trial, server: Planne
       options.evidenceFolder,
     );
   }
-  if (outcome.kind !== 'refused')
-    throw new BrokenPromise(`${server.name} answered a message of ${bodyBytes} bytes with ${outcome.kind}.`, {
-      id: 'oversized-message-refused',
-      fields: { outcome: outcome.kind },
-    });
+  const response = { broker: server.name, bodyBytes, outcome: outcome.kind };
+  trial.history.assertProbe('oversized-message', outcome.kind === 'refused' ? [] : [response]);
 }

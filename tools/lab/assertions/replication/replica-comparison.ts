@@ -8,6 +8,7 @@ import { assertNoViolations, overloadOf } from '../../run/violations.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import {
+  type EpochLists,
   logDifference,
   type StoredLog,
   type ServedQueue,
@@ -37,6 +38,7 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
   const topics = trial.with(WorkloadCheck).workload.topics.concat(trial.hasTraffic ? trial.traffic.topic : []);
   const comparison = new ReplicaComparison(watchedGroup(trial), topics, after);
   comparison.includesOutsiders = true;
+  comparison.readsEpochs = false;
   const first = comparison.wait();
   let overload = await overloadOf(first);
   if (comparison.reading === null) {
@@ -55,7 +57,7 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
 }
 
 /**
- * Compares the logs and queues of a group in controller mode that has no fault and is in sync. Does nothing for any other group.
+ * Compares the logs, queues and epochs of a group in controller mode that has no fault and is in sync. Does nothing for any other group.
  * @param after the faults that preceded the comparison
  */
 export async function compareReplicas(
@@ -95,6 +97,8 @@ class ReplicaComparison {
   reading: Omit<ReplicasReading, 'atMs'> | null = null;
   /** Also compares learners, and the slaves of a group that has no SyncStateSet. */
   includesOutsiders = false;
+  /** A search leaves this to its final audit, so that it can see the damage that different epoch lists do later. */
+  readsEpochs = true;
   readonly #after: string;
   readonly #group: WatchedGroup;
   readonly #topics: readonly string[];
@@ -154,6 +158,7 @@ class ReplicaComparison {
         log: compared,
         laterEnd,
         ...(difference === null && (await this.#queuesBeside(slave, master))),
+        ...(difference === null && this.readsEpochs && { epochs: await this.#epochsBeside(slave, master) }),
       });
       // The master's own file may have been read before its last bytes were written.
       if (difference?.id === 'differs') this.#wanted = null;
@@ -193,6 +198,12 @@ class ReplicaComparison {
     });
     const own = served ?? (await readQueueEnds(this.#group.observer.operator, this.#addressOf(slave), this.#topics));
     return { queues: [own, await this.#queuesOf(master)], ...(served === null && { isUnreadable: true }) };
+  }
+
+  async #epochsBeside(slave: WatchedServer, master: WatchedServer): Promise<EpochLists> {
+    const listOf = async ({ name }: WatchedServer) =>
+      (await this.#group.observer.epochs(name)).epochList.map(({ epoch, startOffset }) => ({ epoch, startOffset }));
+    return { own: await listOf(slave), master: await listOf(master), logEnd: this.logEnd };
   }
 
   async #queuesOf(server: WatchedServer): Promise<readonly ServedQueue[]> {

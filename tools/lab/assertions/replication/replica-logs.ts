@@ -4,7 +4,7 @@ import type { Violation } from '../../judge/history/ledger.ts';
 import { epochsEqual } from '../../judge/invariants/replicas.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import { BrokenPromise, ConditionFailure } from '../../../base/errors.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
 import { segmentsUpTo, wholeRecordsEnd } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
@@ -80,11 +80,8 @@ export async function assertLogsConverge(
     const poll = () => firstDifference(logFolder(trial, first), logFolder(trial, server), maxOffset, fromCommonStart);
     // Check again after a pause, because a broker advances its log end just before it writes the file.
     const at = poll() === null ? null : await delay(writtenMs).then(poll);
-    if (at !== null)
-      throw new BrokenPromise(
-        `The logs of ${first.name} and ${server.name} differ from ${at} on, although both end at ${maxOffset}.`,
-        { id: 'replica-log-bytes' },
-      );
+    const difference = { replica: server.name, first: first.name, fromOffset: at, maxOffset };
+    trial.history.assertProbe('log-bytes', at === null ? [] : [difference]);
   }
 }
 

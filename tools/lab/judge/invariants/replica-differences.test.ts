@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TimedDelivery } from './timers.ts';
-import { logDifference, queueDifferences, compareLogBytes } from './replica-differences.ts';
+import { epochDifferences, logDifference, queueDifferences, compareLogBytes } from './replica-differences.ts';
 
 /** Files of four bytes. An empty text is a file that does not exist. */
 const log = (...files: string[]) => ({
@@ -87,4 +87,19 @@ test('a queue whose entries have moved down differs, although it serves every me
 test('messages that arrive between two reads do not hide that entries have moved down', () => {
   const [before, after] = [queue(null, null, 60, 70), queue(null, null, 60, 70, 80)];
   assert.equal(queueDifferences(before, [{ ...after[0]!, maxOffset: 4 }], after, 50)[0]?.id, 'differs');
+});
+
+/** The start offsets of epochs 1, 2 and so on; null for one that is not listed. */
+const epochsFrom = (starts: (number | null)[]) =>
+  starts.flatMap((startOffset, i) => (startOffset === null ? [] : { epoch: i + 1, startOffset }));
+
+test('epoch lists differ if they assign a byte of the log to different epochs', () => {
+  const master = epochsFrom([0, 100, 100, 200]);
+  const differs = (own: (number | null)[], expiredBelow = 0) =>
+    epochDifferences({ own: epochsFrom(own), master, logEnd: 200 }, expiredBelow)[0]?.text;
+  assert.equal(differs([0, null, 100]), undefined);
+  assert.equal(differs([null, null, 100], 150), undefined);
+  assert.equal(differs([0, 100]), 'it has epoch 2 at offset 100, where its master has 3');
+  assert.equal(differs([0, null, 90]), 'it has epoch 3 at offset 90, where its master has 1');
+  assert.equal(differs([]), 'it has epoch none at offset 0, where its master has 1');
 });

@@ -173,6 +173,10 @@ export class SearchedGroup implements AsyncDisposable {
       this.trial.cluster.assertNoUnexpectedExit();
     } catch (thrown) {
       ignoreUnlessLabBug(thrown);
+      // The audit's checks of routes and lookups are not in the history.
+      const { violations: unrecorded, message: text } = failureDetails(thrown);
+      if (this.#violations.length === 0 && unrecorded !== undefined)
+        return unrecorded.map((one) => ({ ...one, text, rows: [] }) as Violation);
       if (this.#violations.length === 0) this.trial.history.record(await unrecovered(this.trial, thrown));
     }
     return this.#violations.splice(0);
