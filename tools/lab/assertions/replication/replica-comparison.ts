@@ -108,6 +108,8 @@ class ReplicaComparison {
   #confirmed = 0;
   #lastSeen = '';
   #hasLeft = false;
+  /** Nothing shows when a learner has found its new master, and until then it may keep the former one's messages. */
+  #learners: readonly string[] = [];
 
   constructor(group: WatchedGroup, topics: readonly string[], after: string) {
     [this.#group, this.#topics, this.#after] = [group, topics, after];
@@ -133,12 +135,11 @@ class ReplicaComparison {
     const seen = JSON.stringify(violations.filter(({ check }) => check === 'replica-log'));
     if (this.#hasLeft && seen !== '[]' && seen === this.#lastSeen) return true;
     [this.#lastSeen, this.#hasLeft] = [seen, false];
-    const isDamaged = violations.some(({ id }) => id !== 'behind');
+    const isDamage = ({ id, fields }: Violation) => id !== 'behind' && !this.#learners.includes(fields!.process!);
+    const isDamaged = violations.some(isDamage);
     this.#confirmed = isDamaged ? this.#confirmed + 1 : 0;
-    if (isDamaged) this.#queues.clear();
-    return (
-      violations.length === 0 || (this.#confirmed >= confirmations && violations.every(({ id }) => id !== 'behind'))
-    );
+    if (violations.some(({ id }) => id !== 'behind')) this.#queues.clear();
+    return violations.length === 0 || (this.#confirmed >= confirmations && violations.every(isDamage));
   }
 
   async #compare(): Promise<Omit<ReplicasReading, 'atMs'>> {
@@ -173,6 +174,7 @@ class ReplicaComparison {
     this.#hasLeft ||= lacks === 'sync-state-set';
     if (missing.length > 0 || master === null || (roles === 'elected' && syncStateSet === null))
       throw new NotYet(missing[0] ?? 'The group has no elected master.');
+    this.#learners = listed.filter((name) => syncStateSet?.includes(name) === false);
     const slaves = servers.filter(
       ({ name }) => name !== master && (this.includesOutsiders ? listed : syncStateSet!).includes(name),
     );
