@@ -4,7 +4,7 @@ import { type Check, checksIf } from './checks.ts';
 import type { Judgement } from './account.ts';
 import { violationsOf } from './history/ledger.ts';
 
-type Meaning = readonly [check: Check, afterCount: string, id?: string];
+type Meaning = readonly [check: Check, afterCount: string, marks?: { readonly id: string }];
 
 const probes = {
   'queue-locks': ['queue-lock', 'queues were assigned to a consumer while an orderly consumer held their lock'],
@@ -19,7 +19,11 @@ const probes = {
   'second-vote': ['one-vote-per-term', 'controllers voted twice in one term, so two can become leader'],
   'new-epochs': ['master-epoch-monotone', 'masters got no higher epoch than their predecessor'],
   'same-ids': ['broker-ids', 'groups have other broker ids, or another master, than before'],
-  'log-bytes': ['replica-log', 'logs differ from the first, although they have the same end', 'replica-log-bytes'],
+  'log-bytes': [
+    'replica-log',
+    'logs differ from the first, although they have the same end',
+    { id: 'replica-log-bytes' },
+  ],
   'frame-offsets': ['replication-frames', 'frames do not begin at the end of the previous frame'],
   'frame-bytes': ['replication-frames', "copies differ from the master's log"],
   'frame-epochs': ['replication-frames', 'frames extend beyond the start of another epoch'],
@@ -27,10 +31,18 @@ const probes = {
   'oversized-message': [
     'oversized-refused',
     'messages were not refused, although they fit into no log file',
-    'oversized-message-refused',
+    { id: 'oversized-message-refused' },
   ],
-  'flushed-acknowledgements': ['flushed', 'acknowledged messages are missing from the commit log', 'flushed-messages'],
-  'flushed-deliveries': ['flushed', 'delivered messages are missing from the commit log', 'delivered-were-flushed'],
+  'flushed-acknowledgements': [
+    'flushed',
+    'acknowledged messages are missing from the commit log',
+    { id: 'flushed-messages' },
+  ],
+  'flushed-deliveries': [
+    'flushed',
+    'delivered messages are missing from the commit log',
+    { id: 'delivered-were-flushed' },
+  ],
 } as const satisfies Record<string, Meaning>;
 
 export interface ProbeReading extends BaseReading {
@@ -48,10 +60,10 @@ export function probeOf(probe: Probe['probe'], hasRun: boolean, unexpected: read
 }
 
 export function judgeProbe({ probe, hasRun, unexpected }: Probe): Judgement {
-  const [check, what, id]: Meaning = probes[probe];
+  const [check, what, marks]: Meaning = probes[probe];
   return {
     fates: new Map(),
-    violations: violationsOf(check, unexpected, what, id === undefined ? {} : { id }),
+    violations: violationsOf(check, unexpected, what, marks),
     checked: checksIf(hasRun, check),
   };
 }
