@@ -1,5 +1,6 @@
-import { type DataTable, Given, When } from '@cucumber/cucumber';
+import { type DataTable, Given, Then, When } from '@cucumber/cucumber';
 import {
+  assertRunsParty,
   startSlavesOfFirstReplica,
   makeControllerLeader,
   type MixedClusterParty,
@@ -9,9 +10,12 @@ import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import { assertOnlySlavesConnected } from '../tools/lab/assertions/replication/connections.ts';
 import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/controllers.ts';
 import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
+import { roleOf } from '../tools/lab/settings/overridden-settings.ts';
+import { leadingController, serversOf } from '../tools/lab/trial/who.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { SettingParameter } from './support/params.ts';
+import { state } from './support/state.ts';
 import { traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -25,7 +29,7 @@ const dledgerStoreOf = (party: MixedClusterParty) => ['nameservers/old', `broker
 
 Given(
   'brokers with the settings',
-  traits((table: DataTable) => ({ settings: table.rowsHash() }), beforeCluster),
+  traits((table: DataTable) => ({ settings: table.rowsHash(), role: 'broker' }), beforeCluster),
   function (this: SwitchlabWorld, table: DataTable) {
     this.set('broker', table.rowsHash());
   },
@@ -33,7 +37,7 @@ Given(
 
 Given(
   'brokers that wait for every in-sync replica',
-  traits(() => ({ settings: { allAckInSyncStateSet: true } }), beforeCluster),
+  traits(() => ({ settings: { allAckInSyncStateSet: true }, role: 'broker' }), beforeCluster),
   function (this: SwitchlabWorld) {
     this.set('broker', { allAckInSyncStateSet: true });
   },
@@ -49,7 +53,7 @@ Given(
 
 Given(
   'controllers with {setting}',
-  traits((settings: SettingParameter) => ({ settings }), beforeCluster),
+  traits((settings: SettingParameter) => ({ settings, role: 'controller' }), beforeCluster),
   function (this: SwitchlabWorld, setting: SettingParameter) {
     this.set('controller', setting);
   },
@@ -57,7 +61,7 @@ Given(
 
 Given(
   '{place} with {setting}',
-  traits((_name: string, settings: SettingParameter) => ({ settings }), beforeCluster),
+  traits((name: string, settings: SettingParameter) => ({ settings, role: roleOf(name) }), beforeCluster),
   function (this: SwitchlabWorld, name: string, setting: SettingParameter) {
     this.setOf(name, setting);
   },
@@ -137,12 +141,35 @@ Given(
     hasTraffic,
   })),
   async function (this: SwitchlabWorld, slave: MixedClusterParty, _master: MixedClusterParty, traffic: boolean) {
-    this.heldBack = ['broker-a-1'];
-    await this.startTrial(withSlaveOf(slave));
-    await startSlavesOfFirstReplica(this.trial);
-    if (traffic) await awaitTraffic(this.trial);
+    await startWithFirstAsMaster(this, withSlaveOf(slave), traffic);
   },
 );
+
+Given(
+  '{mixedBrokers} under {mixedControllers}{traffic}',
+  traits((brokers: string, controllers: string, hasTraffic: boolean) => ({
+    topology: [controllers, brokers],
+    hasTraffic,
+  })),
+  async function (this: SwitchlabWorld, brokers: string, controllers: string, traffic: boolean) {
+    await startWithFirstAsMaster(this, [controllers, brokers], traffic);
+  },
+);
+
+async function startWithFirstAsMaster(
+  world: SwitchlabWorld,
+  parts: readonly string[],
+  traffic: boolean,
+): Promise<void> {
+  world.heldBack = ['broker-a-1'];
+  await world.startTrial(parts);
+  await startSlavesOfFirstReplica(world.trial);
+  if (traffic) await awaitTraffic(world.trial);
+}
+
+Then('{who} run(s) the {party}', async function (this: SwitchlabWorld, who: string, party: MixedClusterParty) {
+  assertRunsParty(this.trial, await serversOf(this.trial, who), party);
+});
 
 Given(
   'a group under two controllers of the implementation under test and one of the second, with traffic',
@@ -161,10 +188,15 @@ Given(
 Given(
   'a controller of the {party} leads the others',
   after('a group under two controllers of the implementation under test and one of the second'),
-  async function (this: SwitchlabWorld, party: MixedClusterParty) {
-    await makeControllerLeader(this.trial, party);
-  },
+  state<MixedClusterParty>({
+    arrange: makeControllerLeader,
+    check: async (trial, party) => assertRunsParty(trial, [await leadingController(trial)], party),
+  }),
 );
+
+When('a controller of the {party} takes the lead', async function (this: SwitchlabWorld, party: MixedClusterParty) {
+  await makeControllerLeader(this.trial, party);
+});
 
 /** Points `broker-b-0` at the store of `broker-a-0`. Their working folders are siblings. */
 const storeOfTheFirst = {
