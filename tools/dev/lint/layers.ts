@@ -63,7 +63,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],
   'tools/lab/actions': [...belowTrial, ...server('store'), ...lab('trial assertions')],
-  'tools/lab/upgrade': [...belowTrial, ...lab('trial assertions audit')],
+  'tools/lab/upgrade': [...belowTrial, ...server('admin'), ...lab('trial assertions audit')],
   'tools/lab/stock-clients': [...belowTrial, ...server('filter store'), ...lab('trial assertions audit')],
 
   'tools/api': belowTrial,
@@ -103,9 +103,11 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
   'tools/dev/ci': [...base, ...lab('machine'), ...suite('report')],
   'tools/dev/golden-logs': [...base, ...lab('judge run targets'), ...suite('report conformance')],
+  'tools/dev/verbs': [...base, ...server('admin'), ...lab('upgrade')],
   'tools/dev/keys': [...base, ...server('config'), ...lab('machine targets'), ...operate('doctor')],
   'tools/dev/lint': [],
   'tools/dev/package': [...base, ...lab('machine targets')],
+  'tools/dev/schemas': [...base, ...lab('settings targets upgrade'), ...suite('conformance')],
 
   steps: [...wholeLab.filter((component) => !clients.includes(component)), ...suite('report')],
 };

@@ -12,6 +12,7 @@ export interface DoctorNote {
    */
   readonly when: 'before' | 'after';
   readonly severity: Finding['severity'];
+  readonly caseName: string;
   readonly text: string;
 }
 
@@ -71,7 +72,7 @@ function kindOf({ rule, caseName, file }: Finding): string {
 const introductions = () => ({ before: t`Before the upgrade`, after: t`After the upgrade` }) as const;
 
 function noteOf(when: DoctorNote['when'], finding: Finding): DoctorNote {
-  const { rule, text, about, severity } = finding;
+  const { rule, text, about, severity, caseName } = finding;
   const [first, ...more] = placesOf(finding);
   const where = `${first!.path}:${first!.line}${more.length === 0 ? '' : t` (and ${translatedCount(more.length, 'other line')})`}`;
   const details = `${text}. ${about.consequence} ${about.remedy}`;
@@ -80,5 +81,5 @@ function noteOf(when: DoctorNote['when'], finding: Finding): DoctorNote {
     currentLanguage() === 'en'
       ? details
       : t`this breaks the rule ${rule.id}, "${translated(rule.title)}". Details: ${details}`;
-  return { when, severity, text: `${introductions()[when]}, ${where}: ${said}` };
+  return { when, severity, caseName, text: `${introductions()[when]}, ${where}: ${said}` };
 }

@@ -8,7 +8,8 @@ import { errorText } from '../../../../reference-impl/base/errors.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
 import { createLoadTopic, topic } from '../../../lab/upgrade/load/load-topic.ts';
-import { type PlanEvent, PlanRunner, type PlanResult } from '../../../lab/upgrade/plan-runner.ts';
+import { PlanRunner } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanEvent, PlanResult } from '../../../lab/upgrade/plan-result.ts';
 import { ProductionLoad } from '../../../lab/upgrade/load/production-load.ts';
 import { demonstratesHarm, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { unbatchedTransactions, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
@@ -230,6 +231,7 @@ export class Rehearsal implements AsyncDisposable {
       deadlines,
       onEvent: (event) => onEvent(eventIn(withUserPaths, event)),
       showTheLoss,
+      provokes: true,
       mayGoOn: async (step) => {
         const goesOn = (await mayGoOn?.(step)) ?? true;
         signal.throwIfAborted();

@@ -1,17 +1,36 @@
-import type { RunbookBlock } from './blocks.ts';
+import { t } from '../../../base/text/language.ts';
+import { type RunbookBlock, paragraph } from './blocks.ts';
 import { runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
 import { displayText } from './display-text.ts';
 
 export function renderMarkdown(runbook: Runbook): string {
-  const paragraphs = [`# ${asText(displayText(runbook.title))}`, ...runbookLayoutOf(runbook).flatMap(paragraphsOf)];
+  return pageOf(runbook.title, runbookLayoutOf(runbook));
+}
+
+/** The runbook and its appendices by file name. A plain file cannot fold them away. */
+export function renderMarkdownFiles(runbook: Runbook): Map<string, string> {
+  const blocks = runbookLayoutOf(runbook);
+  const main = blocks.map((block) =>
+    block.kind === 'appendix' ? paragraph(`${block.summary}: ${block.name}.md`) : block,
+  );
+  const origin = paragraph(t`This belongs to runbook.md, which has the warnings and explains the checks.`);
+  const appendices = blocks.filter((block) => block.kind === 'appendix');
+  return new Map([
+    ['runbook.md', pageOf(runbook.title, main)],
+    ...appendices.map(({ name, summary, blocks: own }) => [`${name}.md`, pageOf(summary, [origin, ...own])] as const),
+  ]);
+}
+
+function pageOf(title: string, blocks: readonly RunbookBlock[]): string {
+  const paragraphs = [`# ${asText(displayText(title))}`, ...blocks.flatMap(paragraphsOf)];
   return paragraphs.map((text, i) => `${text}\n${needsBlankLine(text, paragraphs[i + 1]) ? '\n' : ''}`).join('');
 }
 
 /** Fences, headings and list items delimit themselves, so a step fits on a screen without blank lines around them. */
 function needsBlankLine(text: string, next: string | undefined): boolean {
   if (next === undefined) return false;
-  return next.startsWith('#') || text.startsWith('<') || !(/^(```|#)/.test(text) || /^(```|- )/.test(next));
+  return /^[#|]/.test(next) || /^[<|]/.test(text) || !(/^(```|#)/.test(text) || /^(```|- )/.test(next));
 }
 
 function paragraphsOf(block: RunbookBlock): string[] {
@@ -25,6 +44,12 @@ function paragraphsOf(block: RunbookBlock): string[] {
     }
     case 'list':
       return [block.items.map((item) => `- ${asText(item)}`).join('\n')];
+    case 'table': {
+      const [head, ...rows] = block.rows.map(
+        (cells) => `|${cells.map((cell) => asText(cell).replaceAll('|', '\\|')).join('|')}|`,
+      );
+      return [[head, `|${'---|'.repeat(block.rows[0]!.length)}`, ...rows].join('\n')];
+    }
     case 'code': {
       // A fence must be longer than any run of backticks inside it.
       const longest = Math.max(2, ...(block.lines.join('\n').match(/`+/g) ?? []).map(({ length }) => length));

@@ -3,6 +3,8 @@ import path from 'node:path';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
+import { templateOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { unshared } from '../testing/shared-procedures.fixture.ts';
 import { stepCheckBuilderFor, hasCheck } from './checks.ts';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
@@ -59,11 +61,11 @@ test("a runbook has its sections in order, with the user's hosts and none of the
       'undoes step 2',
       'undoes step 1)',
     ]);
-    assert.doesNotMatch(page, /[^\\]<b>it|127\.0\.0\.1|\{[\w.]+\}|undefined|\[object/);
+    assert.doesNotMatch(page, /[^\\]<b>it|127\.0\.0\.1|(?<!\{)\{[\w.]+\}|undefined|\[object/);
   }
 });
 
-test('a step has its precondition, downtime, host, commands, expectation, remedy and rehearsed time, in that order', async () => {
+test('a step has its precondition, downtime, host, commands and expectation, in that order', async () => {
   const { input, files } = await runbookFor(aligned);
   const held = { step: files.script[0]!, outcome: 'held', ms: 1_234, reason: null, seen: [] } as const;
   const failed = { ...held, step: files.script[1]!, outcome: 'failed', reason: 'it grows' } as const;
@@ -71,20 +73,19 @@ test('a step has its precondition, downtime, host, commands, expectation, remedy
     runbookOf({ ...input, rehearsed: { steps: [held, failed], outcome: 'failed', lines: ['One step failed.'] } }),
   );
   assertOrder(page.slice(page.indexOf('#### Step 1.'), page.indexOf('#### Step 2.')), [
-    '**Only if:** In group broker-a, mqadmin clusterList shows every broker',
+    '**Only if:** online',
     'Downtime begins: writes to broker-a stop',
     '- [ ] **On mq-a-0.example.com**',
     "```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4 | grep 'update broker config success'\n```",
-    '**Expect:** The route of broker-a has "perm":4.',
-    '**If not within 3 minutes:**',
-    '**In the lab, which did not run these commands:** its own action took 1.2 s',
+    '**Expect:** writes forbidden.',
   ]);
+  assert.match(page, /writes forbidden:\*\* The route of the group has "perm":4\. If not: Repeat/);
   assertOrder(page, ['**Do not go ahead: the rehearsal failed.**', 'One step failed.', 'failed after 1.2 s: it grows']);
 });
 
 test('a rollback is suggested only while it is possible, and its entries are named after what they do', async () => {
   const { runbook } = await runbookFor(aligned);
-  const [forward, back] = renderMarkdown(runbook).split('Open this only to roll back') as [string, string];
+  const [forward, back] = renderMarkdown(unshared(runbook)).split('Open this only to roll back') as [string, string];
   assert.match(forward, /Roll back if you cannot fix the cause/);
   assert.doesNotMatch(back, /Roll back if/);
   const start = runbook.steps.find(({ title }) => title.startsWith('Start '))!;
@@ -133,20 +134,18 @@ test('a version 1 steps.json is read without loss, and parts are derived for its
 
 const planSteps = () => planNames().flatMap((name) => readPlan(name).stages.flatMap(({ steps }) => steps));
 
-test('every condition that a plan names has a check', () => {
-  const asked = new Set(
-    planSteps().flatMap(({ before, after, rollback }) => before.concat(after, rollback?.after ?? [])),
-  );
+test('every condition that a plan or a verb can require has a check', () => {
+  // No verb or shipped plan has one of these before or after a step.
   assert.deepEqual(
-    [...asked].filter((condition) => !hasCheck(condition)),
-    [],
+    conditionSchema.options.filter((condition) => !hasCheck(condition)),
+    ['not online', 'not aligned', 'led by it'],
   );
 });
 
 test('every mqadmin command in a plan or check exists and is given valid options', async () => {
-  const parts = planSteps().flatMap(({ hand, rollback }) => [hand, rollback?.hand ?? []].flat());
+  const parts = planSteps().flatMap((step) => [templateOf(step, 'broker'), step.rollback?.hand ?? []].flat());
   const ofPlans = parts.map((part) =>
-    typeof part === 'string' || 'use' in part ? [] : 'run' in part ? part.run : part.read,
+    typeof part === 'string' || 'use' in part || 'shell' in part ? [] : 'run' in part ? part.run : part.read,
   );
   const { files } = await runbookFor(aligned);
   const checks = stepCheckBuilderFor(files)(files.script[0]!, conditionSchema.options);
@@ -177,7 +176,7 @@ test('the conclusion is the boldest line of a dry run, and the page plays down t
   const { runbook } = await runbookFor({ paths, plan: 'cluster-to-controller-mode', to: '5.3.1' });
   const page = renderRunbookHtml({ ...runbook, advice: 'Use another release.' });
   assert.match(page.match(/(?<=class="verdict">).*/g)!.join('\n'), /^Go ahead only after[^\n]*$/);
-  assert.match(page, /<p>broker-a: writes stop at step 9 and resume at step 19\./);
+  assert.match(page, /<li>broker-a: writes stop at step 9 and resume at step 19\./);
   assert.match(page, /<pre><small>JAVA_HOME=[^<]*\/bin\/<\/small><b>mqadmin clusterList /);
   assert.match(page, /In the folder where the host has start-broker\.sh \(\S+ in your files\):/);
 });

@@ -1,20 +1,24 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
+import { groupsOf } from '../../../lab/upgrade/script-builder.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
 import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/conclusion.ts';
+import { type MeasuredOutage, surprisesIn } from '../rehearsal/measured-outages.ts';
+import type { RollbackResult } from '../rehearsal/rollback.ts';
 import { type OperatorCheck, stepCheckBuilderFor } from './checks.ts';
 import type { Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { type Outage, outagesOf, type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
-import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanResult } from '../../../lab/upgrade/plan-result.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
-import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
+import { overviewOf } from './overview.ts';
+import type { ValueKinds } from './shared-procedure.ts';
 import { checksBeforeStop } from './stop-checks.ts';
 import { displayText } from './display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
@@ -22,8 +26,7 @@ import type { RollbackTask } from '../../../lab/upgrade/rollback-task.ts';
 import { skipText } from './task-triggers.ts';
 
 /**
- * The document that an operator follows by hand: a plan's steps with the user's hosts and files, and how long each took
- * in the rehearsal.
+ * The document that an operator follows by hand: a plan's steps with the user's hosts and files.
  */
 export interface Runbook extends Omit<Assessment, 'settlement'> {
   readonly title: string;
@@ -36,8 +39,13 @@ export interface Runbook extends Omit<Assessment, 'settlement'> {
   readonly scope: readonly string[];
   /** The lines of the rehearsal's verdict, overall result first; empty after a dry run. */
   readonly result: readonly string[];
+  /** Those of them that the verdict shows. Default: all. */
+  readonly summary?: readonly string[];
   readonly outages: readonly Outage[];
   readonly hasOneGroup: boolean;
+  readonly valueKinds: ValueKinds;
+  /** The table of what changes, with its headings. */
+  readonly overview: readonly (readonly string[])[];
   readonly steps: readonly RunbookStep[];
 }
 
@@ -46,9 +54,14 @@ export type PrintedCheck = Omit<OperatorCheck, 'commands'> & { readonly commands
 
 export interface RunbookStep {
   readonly number: number;
-  /** The title of the step's stage. */
+  /** The title of the step's stage, with and without its group. */
   readonly stage: string;
+  readonly stageTitle?: string;
   readonly verb: PlanVerb;
+  /** The first step of this pass through the stage. Absent in a per-host runbook, whose passes are not folded. */
+  readonly pass?: number;
+  /** The groups whose writes pause briefly. */
+  readonly pauses?: readonly string[];
   /** The names of its servers. */
   readonly names: string;
   readonly title: string;
@@ -66,7 +79,7 @@ export interface RunbookStep {
   readonly rollbackWaitsFor?: readonly string[];
   readonly noReturn: string | null;
   readonly harm: string | null;
-  /** The step's result in the rehearsal; null if it was not reached. */
+  /** Why the rehearsal ended at this step, or null. */
   readonly rehearsed: string | null;
 }
 
@@ -89,7 +102,10 @@ export interface RunbookInput {
     readonly steps: PlanResult['steps'];
     readonly outcome: RehearsalOutcome;
     readonly lines: readonly string[];
+    readonly summary?: readonly string[];
     readonly scope?: readonly string[];
+    readonly outages?: readonly MeasuredOutage[];
+    readonly wayBack?: RollbackResult | null;
   } | null;
 }
 
@@ -100,16 +116,34 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
   const checks: PrintedChecks = (step, conditions) => build(step, conditions).map(printed);
   const beforeStop = (step: ScriptStep) => checksBeforeStop(step, files.script, masters, build).map(printed);
   const results = new Map(rehearsed?.steps.map((result) => [result.step.number, result]));
+  const outages = outagesOf(files, masters);
   return {
     ...assessment,
     title,
     about,
-    conclusion: conclusionOf(assessment, rehearsed?.outcome ?? 'not run'),
+    conclusion: conclusionOf(
+      { ...assessment, surprises: surprisesIn(rehearsed?.outages ?? []) },
+      rehearsed?.outcome ?? 'not run',
+    ),
     from: `${releaseOf(files.from)}${isReleaseAssumed(files.from) ? t` (assumed)` : ''}`,
     to: releaseOf(files.to),
     scope: rehearsed?.scope ?? [],
     result: rehearsed?.lines ?? [],
-    outages: outagesOf(files, masters),
+    summary: rehearsed?.summary,
+    outages,
+    overview: overviewOf({
+      script: files.script,
+      masters,
+      outages,
+      rehearsed,
+      from: releaseOf(files.from),
+      to: releaseOf(files.to),
+    }),
+    valueKinds: new Map([
+      ...files.members.map(({ name }) => [name, 'server'] as const),
+      ...files.members.map(({ labels }) => [labels.host ?? '', 'host'] as const),
+      ...groupsOf(files.members).map((group) => [group, 'group'] as const),
+    ]),
     hasOneGroup: new Set(files.members.flatMap(({ group }) => group ?? [])).size === 1,
     steps: files.script.map((step) => stepOf(step, checks, beforeStop(step), results.get(step.number))),
   };
@@ -143,6 +177,9 @@ const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
   freeze: t`Freeze the log of`,
   unfreeze: t`Unfreeze the log of`,
   wait: t`Wait for`,
+  pause: t`Pause for`,
+  mqadmin: t`Run mqadmin for`,
+  run: t`Run a command for`,
   keep: t`Back up`,
   'set backup aside': t`Set aside the backup of`,
   copy: t`Copy data to`,
@@ -153,10 +190,7 @@ const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
   unconvert: t`Restore the old store of`,
 });
 
-const outcomes = () =>
-  ({ held: t`its own action took`, failed: t`failed after`, refused: t`not done, stopped after` }) as const;
-
-const isElected = ({ role, settings = {} }: SiteMember) => role === 'broker' && roleModeOf(settings) !== 'fixed';
+const outcomes = () => ({ failed: t`failed after`, refused: t`not done, stopped after` }) as const;
 
 function stepOf(
   step: ScriptStep,
@@ -170,14 +204,7 @@ function stepOf(
     `${verbTitles()[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
   // Omit the commands, because the instruction of a wait step already contains them.
   const awaited = (own: PlanAction, subject = step) =>
-    own.verb === 'wait'
-      ? checks(subject, [own.of]).map(({ expected, remedy, isCauseUnknown }) => ({
-          expected,
-          remedy,
-          isCauseUnknown,
-          commands: [],
-        }))
-      : [];
+    own.verb === 'wait' ? checks(subject, [own.of]).map((check) => Object.assign(check, { commands: [] })) : [];
   const printedTask = (task: RollbackTask): PrintedTask => {
     const { title, place, onlyIf, master } = task;
     const subject = { ...step, members: task.members };
@@ -193,7 +220,10 @@ function stepOf(
   return {
     number,
     stage: stageTitle(step),
+    stageTitle: step.stage,
     verb: action.verb,
+    pass: step.pass,
+    pauses: step.pauses,
     names,
     title: titleOf(action),
     before: [...checks(step, step.before), ...beforeStop],
@@ -202,7 +232,7 @@ function stepOf(
     rollbackTitle: rollback === null ? '' : titleOf(rollback.action),
     // The rollback begins in the state after the step.
     rollbackBefore: checks({ ...step, number: number + 1 }, rollback?.before ?? []),
-    rollbackDowntime: rollbackDowntimeOf(step, members.every(isElected)),
+    rollbackDowntime: rollbackDowntimeOf(step),
     rollback: rollback?.hand ?? [],
     rollbackAfter:
       rollback === null
@@ -212,7 +242,7 @@ function stepOf(
     noReturn,
     harm: harm === null ? null : t`${harm.what} This is safe only if ${conditionMeanings()[harm.unless]}.`,
     rehearsed:
-      result === undefined
+      result === undefined || result.outcome === 'held'
         ? null
         : `${outcomes()[result.outcome]} ${secondsText(result.ms)}${result.reason === null ? '' : `: ${result.reason}`}`,
   };

@@ -5,9 +5,13 @@ import { test } from 'node:test';
 import { onlyInFullRun } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inLanguage, translationsOf } from '../../../base/text/language.ts';
-import { type PlanStep, planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
+import { roles } from '../../../lab/settings/role.ts';
+import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
+import { type PlanStep, planNames, readPlan, parsePlan } from '../../../lab/upgrade/plan-file.ts';
+import { templateOf, verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { rules } from '../../doctor/rules/index.ts';
+import { hasCheck } from '../runbook/checks.ts';
 import { renderMarkdown } from '../runbook/runbook-markdown.ts';
 import { runbookFor } from './cases.fixture.ts';
 import { dryRunOf } from './dry-run.fixture.ts';
@@ -31,12 +35,25 @@ function keyAt(source: string, start: number): string {
 const marked = sources
   .filter((source) => source.includes('/language.ts'))
   .flatMap((source) => Array.from(source.matchAll(/(?<=[\s({[])t`/g), ({ index }) => keyAt(source, index + 2)));
-const proseOf = ({ hand, rollback, noReturn, harm }: PlanStep) => [hand, rollback?.hand, noReturn, harm?.what].flat();
-const ofPlans = planNames()
-  .map(readPlan)
-  .flatMap(({ title, about, stages }) => [title, about, stages.map((stage) => [stage.title, stage.steps.map(proseOf)])])
+const proseOf = (step: PlanStep) =>
+  [roles.map((role) => templateOf(step, role)), step.rollback?.hand, step.noReturn, step.harm?.what].flat(2);
+const examples = Object.values(verbs).map(
+  ({ example }) => parsePlan('x', `steps:\n  - ${example}`).stages[0]!.steps[0]!,
+);
+/** A verb translates a text itself if its argument is part of it. */
+const isUntranslated = (text: unknown): text is string => typeof text === 'string' && !/\p{Script=Han}/u.test(text);
+const ofPlans = inLanguage('zh-CN', () => [
+  ...planNames()
+    .map(readPlan)
+    .flatMap(({ title, about, stages }) => [
+      title,
+      about,
+      stages.map((stage) => [stage.title, stage.steps.map(proseOf)]),
+    ]),
+  ...examples.map(proseOf),
+])
   .flat(4)
-  .filter((text) => typeof text === 'string');
+  .filter(isUntranslated);
 /** A runbook can name any issue, and gives the details of those that lose messages, stop a group or affect a rollback. */
 const ofIssues = knownIssues()
   .flatMap(({ title, usage, trigger, harm, avoid, hits }) => {
@@ -49,7 +66,13 @@ const ofIssues = knownIssues()
   .filter((text) => text !== undefined);
 
 test('every marked text, plan, known issue and rule title has a translation, and every translation is in use', () => {
-  const wanted = new Set([...marked, ...ofPlans, ...ofIssues, ...rules.map(({ title }) => title)]);
+  const wanted = new Set([
+    ...conditionSchema.options.filter(hasCheck),
+    ...marked,
+    ...ofPlans,
+    ...ofIssues,
+    ...rules.map(({ title }) => title),
+  ]);
   assert.deepEqual(
     [...wanted].filter((key) => !chinese.has(key)),
     [],
@@ -80,7 +103,10 @@ test(
   async () => {
     for (const more of [{}, { to: '5.5.1' }, { from: '4.9.7', to: '5.3.3', configure: ['minInSyncReplicas=5'] }]) {
       const { written } = await dryRunOf(nightSite(), { language: 'zh-CN', ...more });
-      const prose = String(written.get('runbook.md')).replaceAll(/^```\w[^]*?^```|"[^"\n]*"|（英文）：.*/gm, '');
+      const prose = ['runbook', 'rollback', 'findings']
+        .map((name) => written.get(`${name}.md`))
+        .join('\n')
+        .replaceAll(/^```\w[^]*?^```|"[^"\n]*"|（英文）：.*/gm, '');
       assert.deepEqual(prose.match(/.{0,20}\b[a-z]+ [a-z]+ [a-z]+\b.{0,40}/gi), null);
       assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
     }
@@ -89,7 +115,12 @@ test(
 
 test('Chinese advice on a release names its settings as settings, and has no English reference', async () => {
   const files = { ...nightSite(), 'rmq-proxy.json': '{"rocketMQClusterName": "DefaultCluster"}' };
-  const { written } = await dryRunOf(files, { language: 'zh-CN', from: '4.9.7', to: '5.3.3' });
+  const { written } = await dryRunOf(files, {
+    language: 'zh-CN',
+    from: '4.9.7',
+    to: '5.3.3',
+    configure: ['flushDiskType=ASYNC_FLUSH'],
+  });
   const advice = /^- \*\*版本.*/m.exec(String(written.get('runbook.md')))![0];
   assert.match(advice, /在 5\.5\.1 上启用 Controller 模式。\S.*请设置 /);
   assert.doesNotMatch(advice, /See /);
