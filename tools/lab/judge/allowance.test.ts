@@ -204,3 +204,7 @@ test('a member of the SyncStateSet has the same duties whether its master is rep
     assert.equal(classOf(95_000, [...fault(second, 'paused', 94_000), ...failure]), 'allowed');
   }
 });
+
+test('a slave may lag at a power loss that closely follows a pause of its master', () => {
+  assert.equal(classOf(93_399, [...fault(first, 'paused', 93_400), ...powerLoss, failover]), 'allowed');
+});

@@ -4,6 +4,8 @@ import { globSync, readFileSync } from 'node:fs';
 import assert from 'node:assert/strict';
 import { type Check, checkClasses } from './checks.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { Judge } from './judge.ts';
+import { probeOf } from './probes.ts';
 
 test('only the judge builds violations of safety checks', () => {
   const exclude = ['tools/lab/judge/**', '**/*.{test,fixture}.ts', '**/fixture/**'];
@@ -19,4 +21,13 @@ test('only the judge builds violations of safety checks', () => {
     named.filter(({ check }) => checkClasses[check] === 'safety'),
     [],
   );
+});
+
+test('evidence of another time does not prove a check that its runner gave up on', () => {
+  const judge = new Judge();
+  judge.next({ type: 'required', atMs: 1, checks: ['held-pull'] });
+  judge.next({ ...probeOf('long-poll', true), atMs: 2 });
+  assert.deepEqual(judge.unproved, []);
+  judge.next({ type: 'required', atMs: 3, checks: ['held-pull'], isAbandoned: true });
+  assert.deepEqual(judge.unproved, ['held-pull']);
 });

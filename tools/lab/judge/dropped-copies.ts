@@ -34,17 +34,16 @@ interface Failover {
 /** The messages of a replaced master that its successor did not have to hold. */
 function truncated({ term, later, history }: Failover, duties: ReplicaDuties, lagMs: number): Allowance[] {
   const [{ broker }, { broker: successor, seenMs: atMs }] = [term, later[0]!];
-  const afterMs = duties.heldUntilMs(successor, { broker, atMs });
+  const failover = { event: 'failover', atMs, broker } as const;
+  const afterMs = duties.heldUntilMs(successor, failover);
   if (afterMs === Infinity) return [];
   // A master that keeps running can acknowledge until it learns of its successor.
-  const causes = duties.causesOf({ broker, atMs });
+  const causes = duties.causesOf(failover);
   const exitMs = Math.min(...causes.map((fault) => fault.exitMs ?? Infinity).filter((ms) => ms >= term.seenMs));
   const learnedMs = Math.max(atMs, ...causes.map(({ untilMs }) => untilMs)) + lagMs;
   const electedAgainMs = later.find((one) => one.broker === broker)?.seenMs ?? Infinity;
   const hasEnded = exitMs !== Infinity && !startedBetween(history, broker, exitMs, atMs);
-  return [
-    { event: 'failover', atMs, broker, afterMs, untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs) },
-  ];
+  return [{ ...failover, afterMs, untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs) }];
 }
 
 export function startedBetween(history: readonly Timed[], name: string, fromMs: number, untilMs: number): boolean {

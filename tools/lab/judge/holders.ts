@@ -7,7 +7,7 @@ import { type FaultPeriod, faultPeriods } from './history/fault-periods.ts';
 import type { LossEvent } from './account.ts';
 import type { LossWindow } from './invariants/checker.ts';
 import { type MasterTerm, masterTerms, recordsOf } from './history/master-terms.ts';
-import type { RecordEvent, Timed } from './history/events.ts';
+import { isProcessFault, type RecordEvent, type Timed } from './history/events.ts';
 import type { SendReceipt } from './history/ledger.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { copiesRequired } from './quorum.ts';
@@ -15,7 +15,7 @@ import { covers, startedBetween } from './dropped-copies.ts';
 import { ReplicaDuties } from './replica-duties.ts';
 
 /** Faults during which a slave copies nothing. */
-const blocking: ReadonlySet<string | null> = new Set(['killed', 'terminated', 'power-loss', 'paused', 'disconnected']);
+const isBlocking = (fault: string | null) => fault !== null && (fault === 'disconnected' || isProcessFault({ fault }));
 
 export class Holders {
   readonly #group: GroupEvidence;
@@ -84,7 +84,7 @@ export class Holders {
       event.event === 'failover' &&
       this.#faults.some(
         ({ servers, fault, fromMs, untilMs }) =>
-          blocking.has(fault) && servers[0] === name && fromMs <= event.atMs && untilMs > event.atMs,
+          isBlocking(fault) && servers[0] === name && fromMs <= event.atMs && untilMs > event.atMs,
       );
     return name === this.masterAfter(event) || (inSync.includes(name) && !isDown);
   }

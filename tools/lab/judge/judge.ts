@@ -36,6 +36,8 @@ export type Reading =
 interface RequiredChecks extends BaseReading {
   readonly type: 'required';
   readonly checks: readonly Check[];
+  /** The runner gave up waiting for their evidence, and that of another time cannot replace it. */
+  readonly isAbandoned?: true;
 }
 
 export interface History {
@@ -51,6 +53,7 @@ export class Judge {
   readonly #foundMs = new Map<string, number>();
   readonly #places = new Map<string, QueueEntry>();
   readonly #required = new Set<Check>();
+  readonly #abandoned = new Set<Check>();
   readonly #checked = new Set<Check>();
   #hasLoss = false;
 
@@ -61,7 +64,7 @@ export class Judge {
 
   /** The required checks that have had none. */
   get unproved(): Check[] {
-    return [...this.#required.difference(this.#checked)];
+    return [...this.#required.difference(this.#checked).union(this.#abandoned)];
   }
 
   /** The keys that the readings so far have reported, or accepted as lost. */
@@ -89,7 +92,8 @@ export class Judge {
   next(reading: Reading): Judgement {
     const judgement = this.preview(reading);
     this.#hasLoss ||= judgement.violations.some(isLoss);
-    for (const check of reading.type === 'required' ? reading.checks : []) this.#required.add(check);
+    if (reading.type === 'required')
+      for (const check of reading.checks) (reading.isAbandoned ? this.#abandoned : this.#required).add(check);
     for (const check of [...judgement.checked, ...judgement.violations.map((one) => one.check)])
       this.#checked.add(check);
     const confirmedMs = confirmedMsOf(reading);

@@ -8,9 +8,6 @@ import { recordsOf } from './history/master-terms.ts';
 import type { Durability } from './history/reading.ts';
 import { allowsUncleanElections } from './quorum.ts';
 
-/** The master, and the time at which it was replaced or its process ended. */
-type MasterFailure = Pick<LossEvent, 'broker' | 'atMs'>;
-
 export class ReplicaDuties {
   readonly #history: readonly Timed[];
   readonly #durability: Durability;
@@ -24,8 +21,8 @@ export class ReplicaDuties {
   }
 
   /** @param replica one that was elected, or could have been */
-  heldUntilMs(replica: string, failure: MasterFailure): number {
-    const key = `${replica} ${failure.broker} ${failure.atMs}`;
+  heldUntilMs(replica: string, failure: LossEvent): number {
+    const key = `${replica} ${failure.event} ${failure.broker} ${failure.atMs}`;
     if (!this.#known.has(key)) {
       const leftMs = this.outsiderSinceMs(replica, failure.atMs);
       const copiedMs = Math.min(leftMs, this.#undisturbedUntilMs(replica, failure)) - this.#durability.lagMs;
@@ -47,7 +44,7 @@ export class ReplicaDuties {
   }
 
   /** The faults that may have caused a master's failure. The lab observes a failover with a delay, so they may have ended shortly before. */
-  causesOf({ broker, atMs }: MasterFailure): FaultPeriod[] {
+  causesOf({ broker, atMs }: LossEvent): FaultPeriod[] {
     return this.#faults.filter(
       ({ servers, fromMs, untilMs }) =>
         servers.includes(broker) && fromMs <= atMs && untilMs + this.#durability.lagMs > atMs,
@@ -55,10 +52,12 @@ export class ReplicaDuties {
   }
 
   /** A master can remove a lagging slave from the SyncStateSet only through the controllers, so their faults count too. */
-  #undisturbedUntilMs(replica: string, failure: MasterFailure): number {
+  #undisturbedUntilMs(replica: string, failure: LossEvent): number {
     const { brokers, lagMs } = this.#durability;
     const failedMs = Math.min(failure.atMs, ...this.causesOf(failure).map(({ fromMs }) => fromMs));
-    const isInvolved = (name: string) => name === replica || (!brokers.has(name) && !/^namesrv-\d+$/.test(name));
+    // A master that has only just recovered from another fault has had no time to remove anybody before its crash.
+    const involved = failure.event === 'failover' ? [replica] : [replica, failure.broker];
+    const isInvolved = (name: string) => involved.includes(name) || (!brokers.has(name) && !/^namesrv-\d+$/.test(name));
     const hindering = this.#faults.filter(
       ({ servers, untilMs }) => servers.some(isInvolved) && untilMs + lagMs > failedMs,
     );
@@ -66,7 +65,7 @@ export class ReplicaDuties {
   }
 
   /** A slave joins a master that is alone only with its whole log, and so has what was acknowledged before the slave came back. */
-  #caughtUpMs(replica: string, { broker, atMs: failedMs }: MasterFailure): number {
+  #caughtUpMs(replica: string, { broker, atMs: failedMs }: LossEvent): number {
     const { atMs: joinedMs = -Infinity } =
       this.#records.findLast(
         ({ atMs, master, inSync }, i) =>

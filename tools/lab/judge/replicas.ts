@@ -22,7 +22,7 @@ export interface SlaveReading {
   readonly queues?: readonly [own: readonly ServedQueue[], master: readonly ServedQueue[]];
   /** It serves no consumers, so only the ends of its queues are known. */
   readonly isUnreadable?: boolean;
-  /** Its epoch list and the master's, in controller mode, and the offset up to which their logs were compared. */
+  /** Its epoch list and the master's, in controller mode. */
   readonly epochs?: EpochLists;
 }
 

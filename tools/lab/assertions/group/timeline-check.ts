@@ -60,6 +60,9 @@ export class TimelineCheck {
         const owed = obligationsOf({ ...reading, atMs }).filter(
           ({ period, subject }) => period.untilMs === atMs && !isIdle(subject),
         );
+        const checks = owed.filter(({ state }) => state === 'open').map(({ check }) => check);
+        if (violations.length === 0 && checks.length > 0)
+          group.history.record({ type: 'required', checks, isAbandoned: true });
         return group.history.require(...new Set(owed.map(({ check }) => check)));
       }
       this.#options.onAwaited?.(awaited);

@@ -161,9 +161,9 @@ class ReplicaComparison {
         ...(difference === null && (await this.#queuesBeside(slave, master))),
         ...(difference === null && this.readsEpochs && { epochs: await this.#epochsBeside(slave, master) }),
       });
-      // The master's own file may have been read before its last bytes were written.
-      if (difference?.id === 'differs') this.#wanted = null;
     }
+    // The master's own file may have been read before its last bytes were written.
+    if (read.some((one) => logDifference(one.log, one.laterEnd, expiredBelow)?.id === 'differs')) this.#wanted = null;
     if ((await this.#roles()).term !== term) throw new NotYet('The master changed during the comparison.');
     return { type: 'replicas', after: this.#after, expiredBelow, master: { name: master.name, queues }, slaves: read };
   }
@@ -205,7 +205,8 @@ class ReplicaComparison {
   async #epochsBeside(slave: WatchedServer, master: WatchedServer): Promise<EpochLists> {
     const listOf = async ({ name }: WatchedServer) =>
       (await this.#group.observer.epochs(name)).epochList.map(({ epoch, startOffset }) => ({ epoch, startOffset }));
-    return { own: await listOf(slave), master: await listOf(master), logEnd: this.logEnd };
+    const logStart = this.#wanted!.log.segments[0]?.startOffset ?? 0;
+    return { own: await listOf(slave), master: await listOf(master), logStart, logEnd: this.logEnd };
   }
 
   async #queuesOf(server: WatchedServer): Promise<readonly ServedQueue[]> {

@@ -96,10 +96,11 @@ const epochsFrom = (starts: (number | null)[]) =>
 test('epoch lists differ if they assign a byte of the log to different epochs', () => {
   const master = epochsFrom([0, 100, 100, 200]);
   const differs = (own: (number | null)[], expiredBelow = 0) =>
-    epochDifferences({ own: epochsFrom(own), master, logEnd: 200 }, expiredBelow)[0]?.text;
+    epochDifferences({ own: epochsFrom(own), master, logStart: 0, logEnd: 200 }, expiredBelow)[0]?.text;
   assert.equal(differs([0, null, 100]), undefined);
   assert.equal(differs([null, null, 100], 150), undefined);
   assert.equal(differs([0, 100]), 'it has epoch 2 at offset 100, where its master has 3');
   assert.equal(differs([0, null, 90]), 'it has epoch 3 at offset 90, where its master has 1');
+  assert.equal(epochDifferences({ own: master, master: master.slice(2), logStart: 0, logEnd: 200 }, 0).length, 1);
   assert.equal(differs([]), 'it has epoch none at offset 0, where its master has 1');
 });

@@ -153,14 +153,19 @@ function servedEnd({ messages, minOffset }: ServedQueue): number {
 export interface EpochLists {
   readonly own: ReplicaEpochs['epochs'];
   readonly master: ReplicaEpochs['epochs'];
+  /** The part of the master's log that was compared. */
+  readonly logStart: number;
   readonly logEnd: number;
 }
 
 /** Each byte of two equal logs must belong to the same epoch in both, or a later failover truncates one at the wrong offset. */
-export function epochDifferences({ own, master, logEnd }: EpochLists, expiredBelow: number): ReplicaDifference[] {
+export function epochDifferences(
+  { own, master, logStart, logEnd }: EpochLists,
+  expiredBelow: number,
+): ReplicaDifference[] {
   const epochAt = (list: EpochLists['own'], offset: number) =>
     list.findLast(({ startOffset }) => startOffset <= offset)?.epoch;
-  const from = Math.max(expiredBelow, master[0]?.startOffset ?? 0);
+  const from = Math.max(expiredBelow, logStart);
   const at = [from, ...[...own, ...master].map(({ startOffset }) => startOffset)]
     .sort((a, b) => a - b)
     .find((offset) => offset >= from && offset < logEnd && epochAt(own, offset) !== epochAt(master, offset));
