@@ -34,3 +34,7 @@ test(`${schedules} schedules of failovers, crashes and partitions lose no messag
   assert.ok(counts.acknowledged > schedules * 20, JSON.stringify(counts));
   for (const name of names) assert.ok(counts[name] > 0, `no ${name}`);
 });
+
+test('an epoch keeps its start when a master is elected again with unflushed messages, and then loses power', async () => {
+  assert.equal((await runSchedule(1_003_088)).violation, null);
+});

@@ -244,6 +244,12 @@ export class CommitLog {
     return this.#segments.sync(this.segments.filter((segment) => segment.endOffset > from && segment.startOffset < to));
   }
 
+  /** Makes the written log from `from` on durable before it returns. */
+  syncNow(from: number): void {
+    for (const { endOffset, file } of this.segments) if (endOffset > from) file.sync();
+    this.#files.syncDirectories();
+  }
+
   close(): void {
     this.#files.closeAll();
   }

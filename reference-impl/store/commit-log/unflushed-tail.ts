@@ -72,6 +72,11 @@ export class UnflushedTail implements LogTail {
     (this.#options.clock ?? systemClock).after(unmarkDelayMs, () => this.flushed());
   }
 
+  pinEnd(): void {
+    if (this.safeOffset === this.#log.writtenOffset) return;
+    this.#guard.run(() => this.#log.syncNow(this.#flusher.flushedOffset));
+  }
+
   /** Call after each write of the log. */
   written(): void {
     if (this.#flushesEveryWrite) this.#flusher.start();
