@@ -10,12 +10,12 @@ const defectSchedulesMax = 1000;
  * following seeds, and prints the one to store here.
  */
 const firstSeeds: Partial<Record<ReplicaDefectName, number>> = {
-  ACKNOWLEDGES_FOR_FORMER_ROLE: 13,
-  KEEPS_TAIL: 13,
-  SHRINKS_ALONE: 70,
+  ACKNOWLEDGES_FOR_FORMER_ROLE: 14,
+  KEEPS_TAIL: 14,
+  SHRINKS_ALONE: 76,
   DELIVERS_AGAIN: 11,
-  SKIPS_SLOTS: 110,
-  ACKNOWLEDGES_EARLY: 2,
+  SKIPS_SLOTS: 250,
+  ACKNOWLEDGES_EARLY: 4,
   DELIVERS_EARLY: 2,
   SHOWS_HALF_MESSAGES: 2,
   NEVER_ASKS_PRODUCERS: 2,
