@@ -8,6 +8,7 @@ import { assertNoViolations, overloadOf } from '../../run/violations.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import {
+  type EpochLists,
   logDifference,
   type StoredLog,
   type ServedQueue,
@@ -37,6 +38,7 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
   const topics = trial.with(WorkloadCheck).workload.topics.concat(trial.hasTraffic ? trial.traffic.topic : []);
   const comparison = new ReplicaComparison(watchedGroup(trial), topics, after);
   comparison.includesOutsiders = true;
+  comparison.readsEpochs = false;
   const first = comparison.wait();
   let overload = await overloadOf(first);
   if (comparison.reading === null) {
@@ -55,7 +57,7 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
 }
 
 /**
- * Compares the logs and queues of a group in controller mode that has no fault and is in sync. Does nothing for any other group.
+ * Compares the logs, queues and epochs of a group in controller mode that has no fault and is in sync. Does nothing for any other group.
  * @param after the faults that preceded the comparison
  */
 export async function compareReplicas(
@@ -95,6 +97,8 @@ class ReplicaComparison {
   reading: Omit<ReplicasReading, 'atMs'> | null = null;
   /** Also compares learners, and the slaves of a group that has no SyncStateSet. */
   includesOutsiders = false;
+  /** A search leaves this to its final audit, so that it can see the damage that different epoch lists do later. */
+  readsEpochs = true;
   readonly #after: string;
   readonly #group: WatchedGroup;
   readonly #topics: readonly string[];
@@ -104,6 +108,8 @@ class ReplicaComparison {
   #confirmed = 0;
   #lastSeen = '';
   #hasLeft = false;
+  /** Nothing shows when a learner has found its new master, and until then it may keep the former one's messages. */
+  #learners: readonly string[] = [];
 
   constructor(group: WatchedGroup, topics: readonly string[], after: string) {
     [this.#group, this.#topics, this.#after] = [group, topics, after];
@@ -129,12 +135,11 @@ class ReplicaComparison {
     const seen = JSON.stringify(violations.filter(({ check }) => check === 'replica-log'));
     if (this.#hasLeft && seen !== '[]' && seen === this.#lastSeen) return true;
     [this.#lastSeen, this.#hasLeft] = [seen, false];
-    const isDamaged = violations.some(({ id }) => id !== 'behind');
+    const isDamage = ({ id, fields }: Violation) => id !== 'behind' && !this.#learners.includes(fields!.process!);
+    const isDamaged = violations.some(isDamage);
     this.#confirmed = isDamaged ? this.#confirmed + 1 : 0;
-    if (isDamaged) this.#queues.clear();
-    return (
-      violations.length === 0 || (this.#confirmed >= confirmations && violations.every(({ id }) => id !== 'behind'))
-    );
+    if (violations.some(({ id }) => id !== 'behind')) this.#queues.clear();
+    return violations.length === 0 || (this.#confirmed >= confirmations && violations.every(isDamage));
   }
 
   async #compare(): Promise<Omit<ReplicasReading, 'atMs'>> {
@@ -154,10 +159,11 @@ class ReplicaComparison {
         log: compared,
         laterEnd,
         ...(difference === null && (await this.#queuesBeside(slave, master))),
+        ...(difference === null && this.readsEpochs && { epochs: await this.#epochsBeside(slave, master) }),
       });
-      // The master's own file may have been read before its last bytes were written.
-      if (difference?.id === 'differs') this.#wanted = null;
     }
+    // The master's own file may have been read before its last bytes were written.
+    if (read.some((one) => logDifference(one.log, one.laterEnd, expiredBelow)?.id === 'differs')) this.#wanted = null;
     if ((await this.#roles()).term !== term) throw new NotYet('The master changed during the comparison.');
     return { type: 'replicas', after: this.#after, expiredBelow, master: { name: master.name, queues }, slaves: read };
   }
@@ -168,6 +174,7 @@ class ReplicaComparison {
     this.#hasLeft ||= lacks === 'sync-state-set';
     if (missing.length > 0 || master === null || (roles === 'elected' && syncStateSet === null))
       throw new NotYet(missing[0] ?? 'The group has no elected master.');
+    this.#learners = listed.filter((name) => syncStateSet?.includes(name) === false);
     const slaves = servers.filter(
       ({ name }) => name !== master && (this.includesOutsiders ? listed : syncStateSet!).includes(name),
     );
@@ -193,6 +200,13 @@ class ReplicaComparison {
     });
     const own = served ?? (await readQueueEnds(this.#group.observer.operator, this.#addressOf(slave), this.#topics));
     return { queues: [own, await this.#queuesOf(master)], ...(served === null && { isUnreadable: true }) };
+  }
+
+  async #epochsBeside(slave: WatchedServer, master: WatchedServer): Promise<EpochLists> {
+    const listOf = async ({ name }: WatchedServer) =>
+      (await this.#group.observer.epochs(name)).epochList.map(({ epoch, startOffset }) => ({ epoch, startOffset }));
+    const logStart = this.#wanted!.log.segments[0]?.startOffset ?? 0;
+    return { own: await listOf(slave), master: await listOf(master), logStart, logEnd: this.logEnd };
   }
 
   async #queuesOf(server: WatchedServer): Promise<readonly ServedQueue[]> {
