@@ -43,8 +43,6 @@
   "解决每一条关于你的文件或方案的警告。"
 "Fix the errors that your files already have.":
   "修正文件中已有的错误。"
-"Rehearse again, without --no-failover and --no-way-back, until every step and trial has a result. A --profile with short timeouts can leave a trial without one.":
-  "不带 --no-failover 和 --no-way-back 重新演练，直到每个步骤和试验都有结果。超时较短的 --profile 可能使试验没有结果。"
 "Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.":
   "选举试验后写入没有恢复。请确认剩余副本满足 minInSyncReplicas 和 inSyncReplicas，查看服务端日志，然后重新演练。"
 "Prepare for each known issue that failed a check, and for any loss in the trial failover.":
@@ -79,8 +77,6 @@
   "待处理的消息可能被错误投递，或永远不被投递。"
 "Do not begin yet: {0} would start with {1}={2} on data that was written with {3}. {4} Keep the old value, and rehearse again.":
   "暂勿开始：{0} 将以 {1}={2} 启动，而其数据是以 {3} 写入的。{4}请保留原值并重新演练。"
-"Do not begin yet: the plan waits for the consumers of {0}, but not for delayed messages, retries and open transactions, which would be lost with the store. Add the step \"wait: nothing pending\" before \"wait: drained\", and rehearse again.":
-  "暂勿开始：该方案会等待 {0} 的消费者，却不等待延迟消息、重试消息和未决事务，它们会随存储目录一起丢失。请在 \"wait: drained\" 之前加入步骤 \"wait: nothing pending\"，并重新演练。"
 "minInSyncReplicas will equal the number of replicas, so the group refuses writes while any of them is down: after a failover, and during restarts, including those of this runbook. Add a replica (--goal more-replicas), or accept that.":
   "minInSyncReplicas 将等于副本数，因此任一副本停机时副本组都会拒绝写入：主备切换之后如此，重启期间（包括本手册中的重启）也如此。请增加副本（--goal more-replicas），或接受这一点。"
 " (and {0})":
@@ -3263,10 +3259,10 @@
   "为了展示损害，让 {0} 的一个消费者落后。"
 "To show the harm, the slaves of {0} miss a last message, such as a delayed one that falls due.":
   "为了展示损害，让 {0} 的 Slave 缺少最后一条消息，例如一条到期的延迟消息。"
-"Before the first stop, add \"forbid writes: master\", \"freeze: master\" and \"wait: aligned\".":
-  "请在第一次停止之前添加 \"forbid writes: master\"、\"freeze: master\" 和 \"wait: aligned\"。"
-"Before the first stop, add \"forbid writes: master\", \"wait: not written\" and \"wait: aligned\".":
-  "请在第一次停止之前添加 \"forbid writes: master\"、\"wait: not written\" 和 \"wait: aligned\"。"
+"Before the first broker stops, add \"forbid writes: master\", \"freeze: master\" and \"wait: aligned\".":
+  "请在第一个 Broker 停止之前添加 \"forbid writes: master\"、\"freeze: master\" 和 \"wait: aligned\"。"
+"Before the first broker stops, add \"forbid writes: master\", \"wait: not written\" and \"wait: aligned\".":
+  "请在第一个 Broker 停止之前添加 \"forbid writes: master\"、\"wait: not written\" 和 \"wait: aligned\"。"
 "{0} starts on 4.x, which ignores enableControllerMode, so no controller assigns its role.":
   "{0} 以 4.x 启动，该版本会忽略 enableControllerMode，因此没有 Controller 为它分配角色。"
 "{0} does not start with both enableDLegerCommitLog and enableControllerMode.":
@@ -3485,3 +3481,25 @@
   "Controller 不再有 {0} 的记录，因此它无法主备切换。"
 "Keep the controllers' data.":
   "请保留 Controller 的数据。"
+"Stop {0} before this step. {1}":
+  "请在本步骤之前停止 {0}。{1}"
+"{0} starts as master on another folder, to which no step has moved its store. It loses its messages and consumer offsets.":
+  "{0} 作为 Master 在另一个目录上启动，而没有步骤把存储移到那里。它会丢失消息和消费位点。"
+"Keep storePathRootDir and storePathCommitLog.":
+  "请保持 storePathRootDir 和 storePathCommitLog 不变。"
+"After the last step, {0} has only slaves, and accepts no writes.":
+  "最后一步之后，{0} 只有 Slave，不接受写入。"
+"Start one of its brokers with brokerId=0 and the role of a master.":
+  "请以 brokerId=0 和 Master 角色启动其中一个 Broker。"
+"the trial failovers (without --no-failover)":
+  "主备切换试验（不加 --no-failover）"
+"the rollback (without --no-way-back)":
+  "回滚（不加 --no-way-back）"
+"the trial with a killed master (a --profile with short timeouts can prevent one)":
+  "强制结束 Master 的试验（超时较短的 --profile 可能使它没有结果）"
+"the trial with a disconnected master":
+  "断开 Master 的试验"
+"Rehearse again, to get a result for {0}.":
+  "重新演练，以得到以下各项的结果：{0}。"
+"every check":
+  "每项检查"

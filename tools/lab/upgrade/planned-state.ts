@@ -4,7 +4,7 @@ import type { Target } from '../targets/target.ts';
 import type { Condition } from './conditions/condition.ts';
 import type { UpgradePlan } from './plan.ts';
 import type { Masters, Sends } from './script-step.ts';
-import { type Site, type SiteMember, hostsController, roleModeOf } from './site.ts';
+import { type Site, type SiteMember, hostsController, roleModeOf, isConfiguredMaster } from './site.ts';
 import { replicasNeeded, roleOf } from './synchronous-replication.ts';
 
 interface Setup {
@@ -182,7 +182,18 @@ export class PlannedState {
     const { master } = this.group(group);
     const lacksMajority =
       this.modeOf(master) === 'dledger' && this.running(group).length <= this.site.replicas(group).length / 2;
-    return this.runs(master) && !lacksMajority;
+    const isDemoted = this.modeOf(master) === 'fixed' && !this.runsAsFixedMaster(master);
+    return this.runs(master) && !lacksMajority && !isDemoted;
+  }
+
+  /** A frozen master has the role SLAVE, but keeps the id 0. */
+  runsAsFixedMaster(member: SiteMember): boolean {
+    const { settings } = this.#setupOf(member);
+    return (
+      this.runs(member) &&
+      this.modeOf(member) === 'fixed' &&
+      (isConfiguredMaster(settings) || Number(settings.brokerId ?? 0) === 0)
+    );
   }
 
   isReadOnly(member: SiteMember): boolean {

@@ -35,9 +35,16 @@ export function refusedOnPurpose(
   ).length;
 }
 
-export function stopsWrites({ action: { verb }, members, closes = [] }: ScriptStep, masters: Masters): boolean {
+export function stopsWrites(
+  { action: { verb }, members, closes = [], pauses = [], sends }: ScriptStep,
+  masters: Masters,
+): boolean {
   if (verb === 'forbid writes' || closes.length > 0) return true;
-  return verb === 'stop' && members.some((member) => masters.get(member.group ?? '') === member);
+  // The first master may have handed over its role by now.
+  const isAffected = (group: string) => sends?.get(group) !== 'acknowledged' || pauses.includes(group);
+  return (
+    verb === 'stop' && members.some((member) => masters.get(member.group ?? '') === member && isAffected(member.group!))
+  );
 }
 
 /** Whether a group acknowledges messages again after this step. */

@@ -36,6 +36,7 @@ test('a plan reaches no address outside the copy', async () => {
     `mqadmin: updateBrokerConfig -b {address} -k namesrvAddr -v ${foreign}`,
     `{ set: { haMasterAddress: '${foreign}' }, on: master }`,
     `{ set: { pluginServer: '${foreign}' }, on: master }`,
+    `mqadmin: queryMsgById -t T -i 7F000001${Number(foreign.split(':')[1]).toString(16).padStart(8, '0')}${'0'.repeat(16)}`,
     `{ pause: 1s, rollback: { mqadmin: 'clusterList -n ${foreign}' } }`,
   ]) {
     const expand = () =>

@@ -6,6 +6,8 @@ import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
 import { type OptionValues, commonOptions, parseOptions } from '../../../../reference-impl/admin/options.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
+import { hostText } from '../../../../reference-impl/message/host.ts';
+import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
 import { ConditionFailure, SetupError } from '../../../base/errors.ts';
 import { type PlaceholderValues, fillPlaceholders } from '../instructions/placeholders.ts';
 import type { Site, SiteMember } from '../site.ts';
@@ -51,6 +53,11 @@ export function localCallOf(args: readonly string[], site: Site, values: Placeho
       throw new SetupError(
         `The cluster has no group "${value}". Use {group}, or one of ${site.groups(false).join(', ')}.`,
       );
+    // An offset message id contains the address of its broker.
+    for (const id of long === 'msgId' ? value.split(',') : []) {
+      const host = parseOffsetMsgId(id.trim())?.storeHost;
+      if (host !== undefined) localAddresses(hostText(host), site);
+    }
     if (long === 'value') return [short, localSetting(options.get('k')?.trim() ?? '', written, site, values)];
     return [
       short,
@@ -77,7 +84,7 @@ export async function runAdminCall({ command, options }: AdminCall, site: Site):
   const release = command.releases.at(-1)!;
   const client = site.client(release);
   const namesrvAddrs = options.get('n')?.split(';') ?? client.namesrvAddrs;
-  // An address can also come from a response or a message id, so every connection is checked.
+  // An address can also come from a response, so every connection is checked.
   const addressBook = { dial: (address: string) => site.addressBook.dial(localAddresses(address, site)) };
   await using operator = createOperator({ ...client, namesrvAddrs, addressBook });
   const errors: unknown[] = [];

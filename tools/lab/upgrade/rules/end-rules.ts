@@ -30,6 +30,21 @@ export const endRules: readonly EndRule[] = [
     },
   },
   {
+    id: 'left-without-master',
+    about: 'All brokers of a group with fixed roles end as slaves.',
+    verbs: () => ['start'],
+    check(member, { state, number }) {
+      const { group } = member;
+      if (group === null || state.group(group).master !== member || state.modeOf(member) !== 'fixed') return null;
+      if (!state.runs(member) || state.hasMaster(group)) return null;
+      return {
+        harm: t`After the last step, ${group} has only slaves, and accepts no writes.`,
+        remedy: t`Start one of its brokers with brokerId=0 and the role of a master.`,
+        proof: { condition: 'online', members: [member], step: number },
+      };
+    },
+  },
+  {
     id: 'left-closed',
     about: 'A broker still refuses writes after the last step.',
     verbs: ({ process }) =>

@@ -55,6 +55,13 @@ const drain = [
 ];
 const slavesFirst = move.toSpliced(9, 3, 'start: slaves', 'start: master', 'allow writes: master');
 const unaligned = move.toSpliced(2, 2);
+const swap = [
+  'upgrade: replicas',
+  'set: { brokerId: 0, brokerRole: ASYNC_MASTER }, on: slaves',
+  'set: { brokerId: 1, brokerRole: SLAVE }, on: master',
+  'start: master',
+  'start: slaves',
+];
 const copy = 'copy: { from: master }, on: slaves';
 
 test('correct procedures get no warning', async () => {
@@ -63,7 +70,15 @@ test('correct procedures get no warning', async () => {
     .with(2, 'wait: not written')
     .with(10, 'mqadmin: addWritePerm -b broker-a');
   const editsFirst = [...move.slice(6, 8), ...move.toSpliced(6, 2)];
-  for (const steps of [move, drain, slavesFirst, byCommand, editsFirst, unaligned.toSpliced(4, 0, copy)])
+  for (const steps of [
+    move,
+    drain,
+    slavesFirst,
+    byCommand,
+    editsFirst,
+    [...move.slice(1, 6), ...swap, 'allow writes: master'],
+    unaligned.toSpliced(4, 0, copy),
+  ])
     assert.deepEqual(await warningsFor(steps), [], steps.join('\n'));
 });
 
@@ -95,6 +110,12 @@ const mistakes: readonly (readonly [expected: string, steps: readonly string[], 
   ['2 no-successor', ['stop: controllers', 'stop: master', 'upgrade: controllers', 'start: controllers'], '5.3.3'],
   ['2 left-unknown', ['stop: controllers', 'clear: { except: [] }, on: controllers', 'start: controllers'], '5.5.1'],
   ['14 epochs-in-use', [...move, 'stop: slaves', 'delete: [epochFile*], on: slaves', 'start: slaves']],
+  ['6 slave-first', ['stop: replicas', ...swap]],
+  ['4 left-without-master', ['stop: replicas', ...swap.toSpliced(1, 1)]],
+  [
+    '4 moved-store',
+    ['stop: replicas', 'upgrade: replicas', 'set: { storePathRootDir: /new }, on: master', 'start: replicas'],
+  ],
   ['3 old-records', ['stop: controllers', 'upgrade: controllers', 'start: controllers'], '5.1.0'],
 ];
 

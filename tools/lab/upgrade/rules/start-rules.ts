@@ -1,6 +1,8 @@
-import { isOn } from '../../../base/input/settings-file.ts';
+import path from 'node:path';
+import { isOn, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
+import { fillPlaceholders, storePaths } from '../instructions/placeholders.ts';
 import { isInVersionRange } from '../plan-requirements.ts';
 import { type MemberState, type PlannedState, writesOldRecords } from '../planned-state.ts';
 import { type SiteMember, isConfiguredMaster, roleModeOf } from '../site.ts';
@@ -40,8 +42,16 @@ const rule = (id: string, about: string, check: BrokerCheck): OrderRule => ({
 
 const alignment = (state: PlannedState, group: string) =>
   state.initialOf(state.group(group).master).target.release === 'old'
-    ? t`Before the first stop, add "forbid writes: master", "freeze: master" and "wait: aligned".`
-    : t`Before the first stop, add "forbid writes: master", "wait: not written" and "wait: aligned".`;
+    ? t`Before the first broker stops, add "forbid writes: master", "freeze: master" and "wait: aligned".`
+    : t`Before the first broker stops, add "forbid writes: master", "wait: not written" and "wait: aligned".`;
+
+function foldersOf({ labels, storeFolder, settings: given }: SiteMember, settings: Settings): string[] {
+  const store = labels.store ?? storeFolder ?? '';
+  const root = String(settings.storePathRootDir ?? (given?.storePathRootDir === undefined ? store : '~/store')).trim();
+  return [root, ...storePaths(root, settings).commitLog!.split(',')].map((folder) =>
+    path.join(fillPlaceholders(folder, { store }), '.'),
+  );
+}
 
 export const startRules: readonly OrderRule[] = [
   rule(
@@ -100,7 +110,10 @@ export const startRules: readonly OrderRule[] = [
       return (
         other !== undefined && {
           harm: t`${name} and ${other.name} both run as the master of ${group}, so their logs diverge.`,
-          remedy: t`Set enableControllerMode before they start, or keep brokerRole and brokerId.`,
+          remedy:
+            settings.brokerRole !== undefined
+              ? t`Stop ${other.name} before this step. ${alignment(state, group)}`
+              : t`Set enableControllerMode before they start, or keep brokerRole and brokerId.`,
         }
       );
     },
@@ -150,9 +163,28 @@ export const startRules: readonly OrderRule[] = [
         !state.isAligned(member) &&
         state.of(master).store !== 'empty' && {
           harm: t`${name} can become master here, and no step has shown that its log equals that of ${master.name}. The messages that it lacks are lost.`,
-          remedy: t`Start ${master.name} first, in a step of its own. ${alignment(state, group)}`,
+          remedy:
+            state.modeOf(member) === 'fixed'
+              ? alignment(state, group)
+              : t`Start ${master.name} first, in a step of its own. ${alignment(state, group)}`,
           provocation: { kind: 'late message', group, step: lastAppend },
           proof: { condition: 'aligned', members: [member], step: number },
+        }
+      );
+    },
+  ),
+  rule(
+    'moved-store',
+    'A master starts with another folder for its store or commit log.',
+    ({ name, group, settings, store }, { state }, member) => {
+      const isMaster = takesOver(member, state) || state.group(group).master === member;
+      const [before, now] = [state.initialOf(member).settings, settings].map((own) => foldersOf(member, own));
+      return (
+        isMaster &&
+        store !== 'empty' &&
+        before!.some((folder) => !now!.includes(folder)) && {
+          harm: t`${name} starts as master on another folder, to which no step has moved its store. It loses its messages and consumer offsets.`,
+          remedy: t`Keep storePathRootDir and storePathCommitLog.`,
         }
       );
     },

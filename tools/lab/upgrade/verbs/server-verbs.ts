@@ -111,8 +111,9 @@ function stop(member: SiteMember, { state, members }: StepContext): void {
   state.change(member, { process: null });
   if (member.group === null) return;
   const { master, isRecorded } = state.group(member.group);
-  const successor = state.running(member.group).find((one) => !members.includes(one) && state.modeOf(one) === mode);
-  const failsOver = mode === 'dledger' || (mode === 'elected' && isRecorded && state.canElect);
+  const canLead = (one: SiteMember) => (mode === 'fixed' ? state.runsAsFixedMaster(one) : state.modeOf(one) === mode);
+  const successor = state.running(member.group).find((one) => !members.includes(one) && canLead(one));
+  const failsOver = mode !== 'elected' || (isRecorded && state.canElect);
   if (master === member && failsOver && successor !== undefined)
     state.changeGroup(member.group, { master: successor, isUnrouted: false });
 }

@@ -1,4 +1,4 @@
-// Finds the settings and steps of a plan that would damage the data in a store.
+// Finds the settings of a plan that would damage the data in a store.
 import {
   type StoreHazard,
   type UnsafeStoreChange,
@@ -6,7 +6,6 @@ import {
 } from '../../../../reference-impl/config/keys/store-changes.ts';
 import { t } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import type { Condition } from '../../../lab/upgrade/conditions/condition.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type ConfLines, confLinesAtLastStart, type PlannedFiles } from './new-files.ts';
 import { stepsOn } from './steps-on.ts';
@@ -53,20 +52,4 @@ export function storeChangeDangers({
     const names = [...new Set(same.map(({ name }) => name))].join(', ');
     return t`Do not begin yet: ${names} would start with ${key}=${value} on data that was written with ${from}. ${hazardTexts()[hazard]} Keep the old value, and rehearse again.`;
   });
-}
-
-/** A plan drains a store to discard it. Users' plans can be copies from before `nothing pending` existed. */
-export function pendingMessageDangers({ script }: PlannedFiles): string[] {
-  const groupsAwaiting = (condition: Condition) =>
-    new Set(
-      script.flatMap(({ action, before, after, groups }) =>
-        [action.of, ...before, ...after].includes(condition) ? groups : [],
-      ),
-    );
-  const checked = groupsAwaiting('nothing pending');
-  const groups = [...groupsAwaiting('drained')].filter((group) => !checked.has(group));
-  if (groups.length === 0) return [];
-  return [
-    t`Do not begin yet: the plan waits for the consumers of ${groups.join(', ')}, but not for delayed messages, retries and open transactions, which would be lost with the store. Add the step "wait: nothing pending" before "wait: drained", and rehearse again.`,
-  ];
 }

@@ -106,11 +106,15 @@ test("a new replica must be able to read its master's log, but may index it diff
 
 test("a user's plan may not change the layout of a store, or drop pending messages unannounced", async () => {
   await using folder = await temporaryFolder();
-  const printedWith = async (step: string) => {
+  const printedWith = async (step: string, instead = 'start') => {
     const text = readFileSync(path.join(projectRoot, 'matrix/plans/elected-roles.yaml'), 'utf8');
-    writeFiles(folder.path, { 'own.yaml': text.replaceAll('keep synchronous', step) });
+    writeFiles(folder.path, {
+      'own.yaml': text.replaceAll('keep synchronous', step).replace(/- start$/m, `- ${instead}`),
+    });
     return (await dryRunOf(group(3), { ...upgrade, plan: path.join(folder.path, 'own.yaml') })).printed;
   };
   assert.match(await printedWith('{ set: { maxIndexNum: 5 } }'), /Do not begin yet: .*maxIndexNum=5/);
-  assert.match(await printedWith('{ wait: drained }'), /Do not begin yet: .*delayed messages/);
+  assert.doesNotMatch(await printedWith('{ wait: drained }'), /lost with (the|its) store/);
+  const emptied = await printedWith('{ stop: replicas, rollback: none }', '{ clear: { except: [] }, on: replicas }');
+  assert.match(emptied, /own\.yaml:\d+ .*delayed messages/);
 });

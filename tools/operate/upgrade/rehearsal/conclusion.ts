@@ -22,6 +22,7 @@ type Facts = Pick<
   Partial<Pick<Assessment, 'mistakes'>> & {
     /** The measured outages that the runbook does not announce. */
     readonly surprises?: readonly string[];
+    readonly unfinished?: readonly string[];
   };
 
 export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusion {
@@ -55,7 +56,7 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
     outcome === 'stalled' &&
       t`Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.`,
     outcome === 'unfinished' &&
-      t`Rehearse again, without --no-failover and --no-way-back, until every step and trial has a result. A --profile with short timeouts can leave a trial without one.`,
+      t`Rehearse again, to get a result for ${facts.unfinished?.join(t` and `) || t`every check`}.`,
     isUnproven && t`Rehearse all steps on Apache RocketMQ.`,
   ].filter((change) => change !== false);
   return changes.length === 0

@@ -31,7 +31,7 @@ import { writeRunbooks } from '../runbook/write-runbooks.ts';
 import { writeSteps } from '../runbook/steps-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
-import { rehearsalOutcomeOf, rehearsalVerdictOf, type RehearsalVerdict } from './verdict.ts';
+import { rehearsalOutcomeOf, rehearsalVerdictOf, type RehearsalVerdict, unfinishedParts } from './verdict.ts';
 
 export interface RehearsalDialogue {
   readonly say: (text: string) => void;
@@ -138,6 +138,7 @@ async function runRehearsal(
       scope: rehearsalScopeOf(settings, result),
       outages: measuredOutages(result),
       wayBack: result.wayBack,
+      unfinished: unfinishedParts(result),
     };
     const masters = result?.masters ?? rehearsal.expectedMasters;
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
@@ -160,6 +161,7 @@ async function runRehearsal(
   if (options.dryRun) {
     await rehearsal.check();
     const script = rehearsal.script();
+    if (mistakes.length > 0) say(`${mistakeLines(script).join('\n')}\n`);
     detail(
       `The runbook begins with the preparation: ${assessment.preparation.map(({ title }) => title.toLowerCase()).join('; ')}.`,
     );

@@ -55,7 +55,7 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
       : [t`Pending messages from your stores were not delivered: ${missing.map(({ group }) => group).join(', ')}.`]),
     ...(broken.length === 0 ? [] : [t`${translatedCount(broken.length, 'check', 'checks')} failed: see below.`]),
   ];
-  const nothingLost = disconnected.every(({ lost }) => lost === 0)
+  const nothingLost = [...disconnected, ...(failover?.groups ?? [])].every(({ lost }) => lost === 0)
     ? t`No acknowledged message was lost.`
     : t`The steps lost no acknowledged message.`;
   const unharmed = messageCheck === null ? [] : [nothingLost];
@@ -125,7 +125,7 @@ function unreported(
 }
 
 export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
-  const { script, run, failover, wayBack } = result;
+  const { run, failover } = result;
   const isStopped = run.outcome === 'stopped';
   // Stopping is no failure, even while writes are stopped, but a loss up to that point is one.
   const judged = isStopped ? { ...result, run: { ...run, outcome: 'completed' as const, downtimes: [] } } : result;
@@ -136,12 +136,21 @@ export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
   const replaced = [...elections, ...disconnected.filter((one) => one.lost !== null)];
   if (replaced.some(({ stoppedMs }) => stoppedMs === null)) return 'stalled';
   const trials = [...frozen, ...disconnected];
-  const isPartial =
-    isStopped || failover === null || (wayBack === null && script.every(({ noReturn }) => noReturn === null));
-  if (isPartial || exitCode === 2 || trials.some(({ lost }) => lost === null) || frozen.some(({ sent }) => sent === 0))
-    return 'unfinished';
+  if (exitCode === 2 || unfinishedParts(result).length > 0) return 'unfinished';
   if ((result.shownIssues ?? []).length > 0) return 'deviates';
   return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
+}
+
+/** The parts of a rehearsal that have no result, each with the option that can be the cause. */
+export function unfinishedParts({ script, run, failover, wayBack }: RehearsalResult): string[] {
+  if (run.outcome === 'stopped') return [t`the steps from ${run.steps.length + 1} on`];
+  return [
+    failover === null && t`the trial failovers (without --no-failover)`,
+    wayBack === null && script.every(({ noReturn }) => noReturn === null) && t`the rollback (without --no-way-back)`,
+    failover?.groups.some(({ lost, sent }) => lost === null || sent === 0) &&
+      t`the trial with a killed master (a --profile with short timeouts can prevent one)`,
+    failover?.disconnected?.some(({ lost }) => lost === null) && t`the trial with a disconnected master`,
+  ].filter((part) => typeof part === 'string');
 }
 
 /** The messages are not compared between the election and the rollback, so either can have lost them. */

@@ -12,7 +12,7 @@ import { addedIssuesOf, addedIssueTexts, addedLossDangers } from './added-issues
 import { applicationRequirements } from './applications.ts';
 import { backupInstructions, dataLossDangers, storeQuestions } from './kept-data.ts';
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
-import { pendingMessageDangers, storeChangeDangers } from '../plan/store-changes.ts';
+import { storeChangeDangers } from '../plan/store-changes.ts';
 import { spareReplicaDecisions } from '../guarantees/spare-replicas.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
@@ -132,7 +132,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...new Set(ofPlatforms),
       ...dataLossDangers(files),
       ...storeChangeDangers(files),
-      ...pendingMessageDangers(files),
+
       ...sharedSettingDangers(files),
       ...unprotectedProxyDangers(files, files.proxies ?? []),
       ...announced.dangers,

@@ -6,6 +6,7 @@ import { secondsText } from '../../../base/text/units.ts';
 import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import { distinct } from '../../../lab/upgrade/instructions/instruction.ts';
 import { enteringControllerMode } from '../../../lab/upgrade/leaving-controller-mode.ts';
+import { actionText } from '../../../lab/upgrade/plan-runner.ts';
 import { groupsOf } from '../../../lab/upgrade/script-builder.ts';
 import type { Masters } from '../../../lab/upgrade/script-step.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
@@ -57,9 +58,9 @@ function serversText(steps: readonly ScriptStep[], { masters }: OverviewInput): 
   if (members.length === 1)
     return group === null ? name : masters.get(group) === members[0] ? t`${name}, master` : t`${name}, slave`;
   const groups = groupsOf(members);
-  if (groups.length === 1) return t`group ${groups[0]}`;
+  if (groups.length === 1 && members.every(({ role }) => role === 'broker')) return t`group ${groups[0]}`;
   return [...Map.groupBy(members, ({ role }) => role)]
-    .map(([role, own]) => `${own.length} ${pluralRoleNames[role]}`)
+    .map(([role, own]) => (own.length === 1 ? own[0]!.name : `${own.length} ${pluralRoleNames[role]}`))
     .join(', ');
 }
 
@@ -75,7 +76,14 @@ function changeText(steps: readonly ScriptStep[], { to }: OverviewInput): string
     keys.size > 0 && translatedCount(keys.size, 'setting'),
     has('clear', 'convert') && t`new store`,
   ].filter((text) => text !== false);
-  return changes.join(', ') || (has('stop') ? (has('start') ? t`restarted` : t`stopped`) : steps[0]!.stage);
+  return (
+    changes.join(', ') ||
+    (has('stop')
+      ? has('start')
+        ? t`restarted`
+        : t`stopped`
+      : distinct(steps.map(({ action }) => actionText(action))).join(', '))
+  );
 }
 
 function sendsText(steps: readonly ScriptStep[], { outages, rehearsed }: OverviewInput): string {

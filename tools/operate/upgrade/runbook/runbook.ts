@@ -106,6 +106,7 @@ export interface RunbookInput {
     readonly scope?: readonly string[];
     readonly outages?: readonly MeasuredOutage[];
     readonly wayBack?: RollbackResult | null;
+    readonly unfinished?: readonly string[];
   } | null;
 }
 
@@ -122,7 +123,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
     title,
     about,
     conclusion: conclusionOf(
-      { ...assessment, surprises: surprisesIn(rehearsed?.outages ?? []) },
+      { ...assessment, unfinished: rehearsed?.unfinished, surprises: surprisesIn(rehearsed?.outages ?? []) },
       rehearsed?.outcome ?? 'not run',
     ),
     from: `${releaseOf(files.from)}${isReleaseAssumed(files.from) ? t` (assumed)` : ''}`,
