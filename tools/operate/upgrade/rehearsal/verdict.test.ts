@@ -204,9 +204,9 @@ test('a loss in the trial failover fails the rehearsal only where the old settin
     'Do not upgrade this way: afterwards a failover of g ',
     /is missing 7\. The old settings allowed no/,
   );
-  expect(trial({ wasSynchronous: false }), 0, 'No', /is missing 7\. The old settings allowed that too/);
+  expect(trial({ wasSynchronous: false }), 0, 'The steps', /is missing 7\. The old settings allowed that too/);
   expect(trial({ acknowledged: 0, lost: 0 }), 0, 'No', /No message was acknowledged while the slaves were frozen/);
-  expect(trial({ lost: null }), 0, 'No', /left the SyncStateSet/);
+  expect(trial({ lost: null }), 0, 'The steps', /left the SyncStateSet/);
   expect(trial({ sent: 0, acknowledged: 0, lost: 0 }), 0, 'No', /inconclusive/);
 });
 

@@ -61,10 +61,13 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const unharmed = messageCheck === null ? [] : [nothingLost];
   const weakened = weakenedGroups(failover);
   const weakening = t`Do not upgrade this way: afterwards a failover of ${weakened.join(', ')} loses acknowledged messages, which the old settings did not allow. During the upgrade itself:`;
+  const failedInTrial = disconnected.flatMap(({ violations = [] }) => violations).length;
+  const isTrialOnly =
+    weakened.length > 0 && losses.length === 1 && failedInTrial > 0 && failedInTrial === broken.length;
   const answer = [
     ...(weakened.length === 0 ? [] : [weakening]),
     ...endOf(run, script.length),
-    ...(losses.length > 0 ? losses : unharmed),
+    ...(losses.length > 0 && !isTrialOnly ? losses : unharmed),
     ...outageOf(run),
     ...disconnected.map(disconnectionText),
   ];
