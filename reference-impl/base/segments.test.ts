@@ -50,3 +50,20 @@ test('synced data survives a power failure, and truncated or deleted data does n
     },
   );
 });
+
+test('a truncation that a killed process did not sync becomes durable when the next process repeats it', async () => {
+  await throughPowerFailures(
+    async ({ disk }) => {
+      disk.makeDirectory(folder);
+      disk.syncDirectory('/machine');
+      disk.syncDirectory('/');
+      const segments = open(disk);
+      segments.write(0, Buffer.alloc(2 * segmentSize, 1));
+      await segments.sync();
+      open({ ...disk, syncDirectory() {} }).cut(10);
+      return 'KEPT';
+    },
+    ({ disk }) => open(disk).cutDurably(10),
+    ({ disk }) => assert.deepEqual([startsOf(open(disk)), open(disk).read(10, 20)], [[0], Buffer.alloc(20)]),
+  );
+});

@@ -50,6 +50,8 @@ export class Segments {
   readonly #all: Segment[];
   /** Segments written since their last sync. */
   readonly #unsynced = new Set<Segment>();
+  /** A killed process may have truncated only in the page cache, so that nothing seems left to do. */
+  #mayHaveUnsyncedCut = true;
 
   /** Loads the existing segments. Throws STORE_CORRUPT for a wrong name or size, or a gap. */
   constructor({ files, folders, segmentSize, zerosEnough = 65536, ignoresOthers = false }: SegmentsOptions) {
@@ -121,7 +123,14 @@ export class Segments {
 
   /** Truncates and syncs, so that old data cannot reappear among later writes after a power failure. */
   cutDurably(position: number): void {
-    if (this.cut(position)) this.last!.file.sync();
+    const isCut = this.cut(position);
+    const { last } = this;
+    if (last !== undefined && (isCut || this.#mayHaveUnsyncedCut)) last.file.sync();
+    if (last !== undefined && this.#mayHaveUnsyncedCut) {
+      this.#files.markDirectoryUnsynced(dirname(last.path));
+      this.#files.syncDirectories();
+    }
+    this.#mayHaveUnsyncedCut = false;
   }
 
   /** Deletes the oldest segment. On an I/O error, throws and keeps it in the list. */
