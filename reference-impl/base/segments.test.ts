@@ -61,7 +61,7 @@ test('a truncation that a killed process did not sync becomes durable when the n
       segments.write(0, Buffer.alloc(2 * segmentSize, 1));
       await segments.sync();
       open({ ...disk, syncDirectory() {} }).cut(10);
-      return 'KEPT';
+      return 'KEPT' as const;
     },
     ({ disk }) => open(disk).cutDurably(10),
     ({ disk }) => assert.deepEqual([startsOf(open(disk)), open(disk).read(10, 20)], [[0], Buffer.alloc(20)]),

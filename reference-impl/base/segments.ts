@@ -51,7 +51,7 @@ export class Segments {
   /** Segments written since their last sync. */
   readonly #unsynced = new Set<Segment>();
   /** A killed process may have truncated only in the page cache, so that nothing seems left to do. */
-  #mayHaveUnsyncedCut = true;
+  #mayHaveUnsyncedCut: boolean;
 
   /** Loads the existing segments. Throws STORE_CORRUPT for a wrong name or size, or a gap. */
   constructor({ files, folders, segmentSize, zerosEnough = 65536, ignoresOthers = false }: SegmentsOptions) {
@@ -61,6 +61,7 @@ export class Segments {
     this.#zerosEnough = zerosEnough;
     const found = findSegments(files.disk, folders, segmentSize, ignoresOthers);
     this.#all = found.map((path) => new Segment(files, path, startOf(path), segmentSize));
+    this.#mayHaveUnsyncedCut = this.#all.length > 0;
   }
 
   /** All segments, in ascending order of offset. */

@@ -176,7 +176,7 @@ export class SearchedGroup implements AsyncDisposable {
       // The audit's checks of routes and lookups are not in the history.
       const { violations: unrecorded, message: text } = failureDetails(thrown);
       if (this.#violations.length === 0 && unrecorded !== undefined)
-        return unrecorded.map((one) => ({ ...one, text, rows: [] }) as Violation);
+        return unrecorded.map((one) => Object.assign({ text, rows: [] }, one) as Violation);
       if (this.#violations.length === 0) this.trial.history.record(await unrecovered(this.trial, thrown));
     }
     return this.#violations.splice(0);
