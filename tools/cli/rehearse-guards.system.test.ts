@@ -127,11 +127,11 @@ test(
 );
 
 test("--dry-run --json prints the plan's steps", async (t) => {
-  const says = [/^\[1\/12\] /m, /^runbook: /m];
+  const says = [/^\[1\/13\] /m, /^runbook: /m];
   const stdout = await guarded(t, { plan: 'master-slave-aligned', more: ['--dry-run', '--json'], exitCode: 0, says });
   const { plan, steps } = JSON.parse(stdout) as Verdict;
   assert.equal(plan, 'master-slave-aligned');
-  assert.equal(steps.length, 12);
+  assert.equal(steps.length, 13);
   assert.ok(steps.every(({ action, hand }) => action !== '' && hand.length > 0));
 });
 

@@ -6,7 +6,7 @@ import type { StepContexts } from './delivered-settings.ts';
 import { type Instruction, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-context.ts';
 
-/** Keys that the new release needs to keep the old release's guarantees, and that are safe to leave set on the old release. */
+/** Keys that the new release needs or is advised to have, and that are safe to leave set on the old release. */
 const safeOnOldRelease = new Set([
   'inSyncReplicas',
   'totalReplicas',
@@ -14,6 +14,7 @@ const safeOnOldRelease = new Set([
   'allAckInSyncStateSet',
   'slaveReadEnable',
   'timerEnableRetryUntilSuccess',
+  'flushDiskType',
 ]);
 
 interface Step {
