@@ -37,7 +37,19 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
     });
     return { ...stage, steps };
   };
-  return { ...plan, stages: plan.stages.map(withSteps) };
+  const stages = plan.stages.map(withSteps);
+  // The members of a DLedger group need a file each, but often share an image, which the first upgrade switches for all.
+  const first =
+    plan.start.roles === 'dledger' ? stages.findIndex((stage) => /^each (slave|master)$/.test(stage.for)) : -1;
+  if (first === -1) return { ...plan, stages };
+  const early = Object.fromEntries(Object.entries(others).filter(([key]) => !Object.hasOwn(chosen, key)));
+  if (Object.keys(early).length === 0) return { ...plan, stages };
+  const step: PlanStep = {
+    do: { verb: 'configure', of: { recommended: {}, chosen: early } },
+    on: 'replicas',
+    place: stages[first]!.steps[0]!.place,
+  };
+  return { ...plan, stages: stages.toSpliced(first, 0, { title: 'Configure', for: 'each group', steps: [step] }) };
 }
 
 /** The steps before which a stage can configure its brokers. `keep synchronous` is preferred, because it keeps existing values. */
