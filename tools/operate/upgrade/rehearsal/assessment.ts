@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { isGrave, type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
+import { isGrave } from '../../../model/known-issues/known-issue.ts';
 import { caseOf } from '../../doctor/rules/D19-versions/issues.ts';
 import { addedIssuesOf } from '../runbook/added-issues.ts';
 import { t } from '../../../base/text/language.ts';
