@@ -72,7 +72,18 @@ export function judgePending(reading: Omit<PendingEvidence, 'type' | 'atMs'>): J
   const open = promised.kind === 'transaction' ? openTransactions(promised.steps, log) : [];
   return {
     ...judgement,
-    checked: [...judgement.checked, ...checksIf(judgement.checked.length > 0, ...checksOfKind[history.kind])],
+    checked: [
+      ...judgement.checked,
+      ...checksIf(judgement.checked.length > 0, ...checksOfKind[history.kind]),
+      ...checksIf(
+        read !== null && history.kind === 'timer' && progress.some(({ isWithdrawn }) => isWithdrawn),
+        'recalled-never',
+      ),
+      ...checksIf(
+        history.steps.some(({ what, key }) => what === 'asked' && stored.has(key)),
+        'asked-in-time',
+      ),
+    ],
     duplicates: keysOf(repeatedRows(log)),
     violations: [...judgement.violations, ...checkPending(promised, log), ...early],
     awaited: [...new Set([...judgement.awaited!, ...late, ...open])],
