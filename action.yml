@@ -20,7 +20,7 @@ inputs:
     description: "new: fail only for what the baseline does not have. loss: also fail for any lost message. Or new,loss. Empty to fail for every unexplained failure."
     default: ''
   baseline:
-    description: Absolute path of a run's folder or report.json to compare with; empty for the nearest release with published results.
+    description: Absolute path of a run's folder or report.json to compare with, or a release; a simulation also needs that run's build. Leave it empty for the nearest release with published results.
     default: ''
   known-failing:
     description: File that lists the known issues that the build still has, absolute or relative to the workspace; empty for those of its release.
@@ -74,7 +74,7 @@ runs:
         npm run conformance -- "${common[@]}" "${args[@]}" "${features[@]}" || status=$?
         if [ -n "$SIMULATE" ]; then
           echo "simulation=$(pwd -P)/test-results/simulated-$name" >> "$GITHUB_OUTPUT"
-          if [ "$FAIL_ON" = new ]; then common+=(--fail-on new); fi
+          if [[ "$FAIL_ON" == *new* ]]; then common+=(--fail-on new ${BASELINE:+--baseline "$BASELINE"}); fi
           npm run campaign -- --simulated "${common[@]}" --for "$SIMULATE" --name "simulated-$name" || status=$((status == 0 ? $? : status))
         fi
         exit "$status"

@@ -20,12 +20,13 @@ export interface CampaignOptions extends FailoverOptions {
   readonly simulated?: true;
   readonly faults?: FaultSet;
   readonly failOn?: 'new';
+  readonly baseline?: string;
   readonly replay?: string;
   readonly knownFailing?: string;
 }
 
 /** The arguments that give these options. */
-export function commandLine({ shard, ...options }: Partial<CampaignOptions>): string {
+export function commandLine({ shard, ...options }: Partial<CampaignOptions> & { readonly ending?: string }): string {
   const asked = { ...options, for: options.for && `${options.for}s`, shard: shard && `${shard.index}/${shard.of}` };
   const words = Object.entries(asked).flatMap(([name, value]) => {
     const flag = `--${name.replace(/[A-Z]/, '-$&').toLowerCase()}`;

@@ -8,14 +8,14 @@ import { temporaryFolder } from '../lab/machine/folders.ts';
 import { buildSimulator } from '../lab/host/simulated/build.ts';
 import { skipWithoutSimulator } from '../lab/host/simulated/simulator.fixture.ts';
 import { parseOneTarget } from '../lab/targets/targets.ts';
-import { type SimulatedIssue, simulatedIssues } from '../model/known-issues/simulated-issues.ts';
+import { simulatedIssues } from '../model/known-issues/simulated-issues.ts';
 import { lastingFaultMs, modeFolders } from '../model/known-issues/simulations.ts';
-import { failsOnBaseline } from '../suite/campaign/simulated/baseline.ts';
 import { isFault } from '../suite/campaign/action.ts';
 import { CampaignJournal } from '../suite/campaign/journal.ts';
 import { Runner } from '../suite/campaign/simulated/runner.ts';
 import { pairWith } from '../suite/campaign/simulated/schedule.fixture.ts';
 import { shrinkFinding } from '../suite/campaign/simulated/shrink-finding.ts';
+import { compareSchedule } from '../suite/campaign/gate/compare-schedule.ts';
 
 const campaign = (output: string, ...args: string[]) =>
   startCommand(['tools/cli/switchlab.ts', 'campaign', '--simulated', '--target', '5.5.1', '--output', output, ...args]);
@@ -92,17 +92,19 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
     assert.equal((await campaign(folder.path, ...own, '--faults', 'ordinary')).exitCode, 3);
   });
 
-  test('a failure is inherited only if the baseline has it too, and it is no issue that was ruled out', async (t) => {
-    await using folder = await temporaryFolder();
-    const runnerOf = async (release: string, ruledOut?: readonly SimulatedIssue[]) =>
-      new Runner({ build: await buildSimulator(parseOneTarget(release)), issues: [], ruledOut, stop: t.signal });
-    await using same = await runnerOf('5.5.1');
+  test('a known loss is new unless the baseline has it too', async (t) => {
+    const runnerOf = async (release: string) =>
+      new Runner({ build: await buildSimulator(parseOneTarget(release)), issues: simulatedIssues(), stop: t.signal });
+    await using build = await runnerOf('5.5.1');
     await using other = await runnerOf('5.3.3');
-    await using fixed = await runnerOf('5.5.1', simulatedIssues());
-    const [failed, journal] = [await same.run(loneMaster), new CampaignJournal(folder.path)];
-    assert.equal(await failsOnBaseline(failed, same, journal), true);
-    assert.equal(await failsOnBaseline(failed, other, journal), false);
-    assert.equal(await failsOnBaseline(await fixed.run(loneMaster), same, journal), false);
+    const known = await build.run({ ...loneMaster, actions: loneMaster.actions.slice(-2) });
+    const worseThan = async (baseline: Runner) =>
+      (await compareSchedule(known, { build, baseline }, { replay: String, confirm: String }, 0.01)).worse.map(
+        ({ symptom }) => symptom,
+      );
+    assert.equal(known.verdict, 'deviates');
+    assert.deepEqual(await worseThan(build), []);
+    assert.ok((await worseThan(other)).includes('no-acknowledged-loss'));
   });
 
   test('a finding shrinks to the fault that causes it, and every rerun is recorded', async (t) => {

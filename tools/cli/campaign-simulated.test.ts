@@ -9,6 +9,8 @@ for (const [args, message] of [
   ['--simulated --target 5.5.1 --replay absent.json', /absent\.json/],
   ['--simulated --target 5.5.1 --known-failing absent.txt', /absent\.txt/],
   ['--simulated --target 5.5.1 --faults single', /with --conf/],
+  ['--simulated --target 5.5.1 --baseline 5.3.3', /needs --fail-on new/],
+  ['--baseline 5.3.3', /need --simulated/],
   ['--faults ordinary', /need --simulated/],
   ['--replay 7', /need --simulated/],
 ] as const)

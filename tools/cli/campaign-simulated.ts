@@ -17,7 +17,7 @@ import { preferMemoryForScratch, tunedFor } from '../lab/host/simulated/simulato
 import { type Build, patchedIssues, ruledOutIssues, seriesOf } from '../lab/targets/build-issues.ts';
 import { selectFixes } from '../lab/targets/fixes.ts';
 import { inheritedRelease, type Target } from '../lab/targets/target.ts';
-import { parseList, parseOneTarget } from '../lab/targets/targets.ts';
+import { absoluteTargets, parseList } from '../lab/targets/targets.ts';
 import { readKnownFailing } from '../model/known-issues/known-failing.ts';
 import { CampaignJournal } from '../suite/campaign/journal.ts';
 import { type Commands, readStory, writeEvidence } from '../suite/campaign/simulated/evidence.ts';
@@ -35,6 +35,10 @@ import { hardwareText, switchlabCommit } from '../suite/conformance/provenance.t
 import { screenOf } from '../suite/conformance/screen.ts';
 import { type CampaignOptions, commandLine } from './campaign-options.ts';
 import { replayExitCodes } from '../suite/campaign/simulated/verdict.ts';
+import { type GatedBuild, levelOf, runGate } from '../suite/campaign/gate/gate.ts';
+import type { ScenarioOptions } from '../suite/campaign/gate/scenario-runs.ts';
+import { gateExitCode, renderGateSummary } from '../suite/campaign/gate/summary.ts';
+import { baselineBuild, findBaseline } from '../suite/conformance/named-baseline.ts';
 
 export function withSimulationOptions(program: Command): void {
   program
@@ -58,9 +62,13 @@ export function withSimulationOptions(program: Command): void {
       ).choices(faultSets),
     )
     .addOption(
-      new Option('--fail-on <what>', 'with --simulated: fail only for what the unchanged release does not have')
+      new Option('--fail-on <what>', 'with --simulated: fail only if the build is worse than the baseline')
         .choices(['new'])
         .conflicts('replay'),
+    )
+    .option(
+      '--baseline <build>',
+      'with --fail-on new: a release, a dist:<folder>, or a run whose build to use (default: the nearest release)',
     )
     .option('--known-failing <file>', 'with --simulated: only the known issues in this file explain failures');
 }
@@ -77,7 +85,7 @@ export async function runSimulated(
     replay,
     seed,
     shard = null,
-    parallel: workers = Math.min(availableParallelism(), memoryForWorkers()),
+    parallel: workers = Math.min(availableParallelism(), memoryForWorkers(options.failOn ? 2 : 1)),
   } = options;
   const { target, changes } = buildUnderTest(options);
   const user = conf === undefined ? undefined : readUserCluster(conf);
@@ -88,14 +96,15 @@ export async function runSimulated(
     throw new SetupError(`${replay} has its own faults, settings and profile: remove --faults, --conf and --profile.`);
   if (faults === 'single' && user === undefined)
     throw new SetupError('--faults single measures one configuration. Name its folder with --conf.');
+  if (options.baseline !== undefined && options.failOn === undefined)
+    throw new SetupError('--baseline needs --fail-on new.');
   const folder = runFolderOf(options.name);
   await using _held = await holdCampaign(folder);
   preferMemoryForScratch();
   await using _scratch = await watchedScratch();
   // This comes first, because the patches replace the release's jars.
   const baseline =
-    options.failOn &&
-    (await untilAborted(buildSimulator(parseOneTarget(`apache:${inheritedRelease(target)}`)), interrupted));
+    options.failOn && (await untilAborted(prepareBaseline(options, target, changes, interrupted), interrupted));
   await untilAborted(prepareRules([target], { ...changes, labDefect: null }), interrupted);
   const build = await untilAborted(buildSimulator(target), interrupted);
   // With ordinary faults, a stock release gets the patched build's settings, so that a seed gives both the same schedule.
@@ -106,16 +115,43 @@ export async function runSimulated(
   for (const note of [...(user?.notes ?? []), ...build.notes]) screen.say(note);
   if (replay !== undefined)
     return await replayOne(stored ?? generateSchedule(Number(replay), space), setup, folder, commands);
-  const identity = hash('sha1', JSON.stringify([build.digest, baseline?.digest, given, setup.issues, faults]));
+  const identity = hash(
+    'sha1',
+    JSON.stringify([build.digest, baseline?.setup.build.digest, given, setup.issues, faults]),
+  );
   if (journal.entries.some(({ simulated }) => simulated?.build !== identity))
     throw new SetupError(
       `The campaign ${options.name} ran on real processes, or with another build, configuration, --faults or list of known issues. Choose another --name.`,
     );
   const stop = withTimeLimit(interrupted, options.for * 1000);
+  const own = {
+    setup: { ...setup, build: tunedFor(options.for, build) },
+    requested: requestedBuild(options.target, changes),
+  };
+  const command: ScenarioOptions['command'] = (id, more) =>
+    switchlabCommand(
+      'conformance',
+      `${id} ${commandLine({ target: options.target, fixes: options.fixes, knownFailing: options.knownFailing, ...more })}`,
+    );
+  // The grid and the scenarios have clusters and faults of their own.
+  const gate =
+    baseline && (conf ?? options.faults ?? profile) === undefined
+      ? await runGate({
+          builds: { build: own, baseline },
+          campaign: options.name,
+          shard,
+          workers,
+          commands,
+          command,
+          screen,
+          stop,
+          interrupted,
+        })
+      : undefined;
+  const ofGate = gate === undefined ? 0 : gateExitCode(gate);
   await searchInSimulation({
-    ...setup,
-    build: tunedFor(options.for, build),
-    stop,
+    ...own.setup,
+    stop: ofGate === 1 ? AbortSignal.abort() : stop,
     journal,
     identity,
     origin: {
@@ -128,29 +164,65 @@ export async function runSimulated(
       hardware: hardwareText(),
       commit: switchlabCommit() ?? undefined,
     },
-    baseline,
+    baseline: baseline && { ...baseline.setup, level: levelOf(shard) },
     schedules: schedulesOf(seed, shard, space),
     workers,
     commands,
     screen,
   });
   screen.end();
-  const outcome = `${renderSimulatedSummary(journal, commands)}\n\nTo resume:\n  ${switchlabCommand('campaign', commandLine(options))}\n`;
-  writeFileSync(path.join(folder, 'outcome.txt'), outcome);
-  console.log(`\n${outcome}`);
-  return simulatedExitCode(journal);
+  const hasSearch = gate === undefined || journal.entries.length > 0;
+  const outcome = (isWhole: boolean) =>
+    [
+      ...(gate === undefined ? [] : [renderGateSummary(gate, isWhole)]),
+      ...(hasSearch
+        ? [`${gate === undefined ? '' : 'Random search: '}${renderSimulatedSummary(journal, commands)}`]
+        : []),
+      `To resume:\n  ${switchlabCommand('campaign', commandLine(options))}\n`,
+    ].join('\n\n');
+  writeFileSync(path.join(folder, 'outcome.txt'), outcome(true));
+  console.log(`\n${outcome(false)}`);
+  const exitCodes = [ofGate, hasSearch ? simulatedExitCode(journal) : 0];
+  return exitCodes.includes(1) ? 1 : Math.max(...exitCodes);
 }
 
 function buildUnderTest(options: CampaignOptions) {
-  // The gate's list also names an old release, which no simulated cluster needs.
-  const named = parseList(options.target);
-  const target = named.find(({ release }) => release === 'new') ?? named[0]!;
-  assertSimulatable(target);
+  const target = simulatedAmong(options.target);
   const fixes = options.fixes === undefined ? [] : selectFixes(options.fixes, [target]);
   assertSimulatable(target, fixes);
   const knownFailing =
     options.knownFailing === undefined ? undefined : readKnownFailing(path.resolve(userFolder(), options.knownFailing));
   return { target, changes: { fixes, knownFailing } };
+}
+
+/** The gate's list also names an old release, which no simulated cluster needs. */
+function simulatedAmong(list: string): Target {
+  const named = parseList(list);
+  const target = named.find(({ release }) => release === 'new') ?? named[0]!;
+  assertSimulatable(target);
+  return target;
+}
+
+function requestedBuild(list: string, { fixes = [], knownFailing }: Build): GatedBuild['requested'] {
+  return { target: absoluteTargets(list), knownFailing, ...(fixes.length > 0 && { fixes }) };
+}
+
+/** @param changes of the tested build. Its list of known issues decides the faults of a scenario's ending, so the baseline gets it too. */
+async function prepareBaseline(
+  options: CampaignOptions,
+  tested: Target,
+  { knownFailing }: Build,
+  interrupted: AbortSignal,
+): Promise<GatedBuild> {
+  const { target: list, fixes } = baselineBuild(options.baseline && findBaseline(options.baseline), tested);
+  const target = simulatedAmong(list);
+  assertSimulatable(target, fixes);
+  await prepareRules([target], { fixes, labDefect: null });
+  const build = tunedFor(options.for, await buildSimulator(target));
+  return {
+    setup: { build, issues: issuesOf(target, {}).issues, stop: interrupted, interrupted },
+    requested: requestedBuild(list, { fixes, knownFailing }),
+  };
 }
 
 function issuesOf(target: Target, changes: Build): Pick<SimulatedSetup, 'issues' | 'ruledOut'> {
@@ -165,8 +237,8 @@ function simulatedProfile(name: string): string {
 }
 
 /** A simulator needs up to 2.2 GiB in a long search. */
-function memoryForWorkers(): number {
-  return Math.max(1, Math.floor(process.availableMemory() / 2.5e9));
+function memoryForWorkers(builds: number): number {
+  return Math.max(1, Math.floor(process.availableMemory() / 2.5e9 / builds));
 }
 
 function commandsFor({ target, fixes, faults, conf, profile, knownFailing }: CampaignOptions): Commands {

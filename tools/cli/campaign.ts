@@ -75,8 +75,8 @@ async function campaign(options: CampaignOptions): Promise<number> {
   const name = options.name ?? campaignName(new Date());
   if (options.simulated)
     return await runSimulated({ ...options, name, target: await resolveTargets(options.target) }, interrupted);
-  if ((options.replay ?? options.knownFailing ?? options.failOn ?? options.faults) !== undefined)
-    throw new SetupError('--replay, --faults, --fail-on and --known-failing need --simulated.');
+  if ((options.replay ?? options.knownFailing ?? options.failOn ?? options.baseline ?? options.faults) !== undefined)
+    throw new SetupError('--replay, --faults, --fail-on, --baseline and --known-failing need --simulated.');
   const variants = variantsOf([conf, against].filter((typed) => typed !== undefined));
   const target = await resolveTargets(options.target);
   const targets = parseTargets(target);

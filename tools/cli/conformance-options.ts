@@ -145,7 +145,10 @@ export const program = createProgram('conformance')
     'new: exit with 1 only for failures that the baseline does not have. loss: also for any lost message. Or new,loss',
     parseGateConditions,
   )
-  .option('--baseline <run>', 'compare with this run of yours (default: the nearest release with published results)')
+  .option(
+    '--baseline <run>',
+    'compare with this run of yours, or this release (default: the nearest release with published results)',
+  )
   .option(
     '--known-failing <file>',
     'only the known issues in this file explain failures (default: those of the release)',

@@ -77,7 +77,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/planted': [...wholeLab, ...suite('report conformance')],
   'tools/suite/track-record': [...wholeLab, ...suite('report conformance published')],
   'tools/suite/bisect': [...wholeLab, ...suite('report matrix conformance')],
-  'tools/suite/campaign': [...wholeLab, ...model('deployment'), ...suite('report conformance published')],
+  'tools/suite/campaign': [...wholeLab, ...model('deployment'), ...suite('report matrix conformance published')],
 
   'tools/operate/convert': [...base, ...server('config message raft dledger store ha'), ...lab('machine')],
   'tools/operate/doctor': [

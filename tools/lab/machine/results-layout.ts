@@ -127,7 +127,7 @@ export function isUnmarkedResultFolder(folder: string): boolean {
 export function isCampaignFolder(folder: string): boolean {
   const names = readdirSync(folder);
   const isOfCampaign = (name: string) =>
-    /^(?:(?:played|failovers)\.ndjson|outcome\.txt|run-\w+\.feature|replay-\w+)$/.test(name);
+    /^(?:(?:played|failovers)\.ndjson|outcome\.txt|run-\w+(?:\.feature)?|violation-0|replay-\w+)$/.test(name);
   return names.some(isOfCampaign) || names.every((name) => name === 'lock' || name === markerFile || isMetadata(name));
 }
 

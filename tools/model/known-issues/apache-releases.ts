@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { rcompare } from 'semver';
+import { lte, rcompare } from 'semver';
 import { z } from 'zod';
 import { version } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
@@ -15,4 +15,12 @@ export function listedReleases(): readonly string[] {
 
 export function newestFirst(versions: readonly string[]): string[] {
   return [...versions].sort(rcompare);
+}
+
+/** The candidate that is closest to `own` in the list of releases. A tie goes to the older one. */
+export function nearestRelease(own: string, candidates = listedReleases()): string | undefined {
+  const order = newestFirst([...new Set([own, ...listedReleases(), ...candidates])]);
+  const distance = (release: string) =>
+    Math.abs(order.indexOf(release) - order.indexOf(own)) + (lte(release, own) ? 0 : 0.5);
+  return candidates.toSorted((a, b) => distance(a) - distance(b))[0];
 }

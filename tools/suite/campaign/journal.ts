@@ -56,7 +56,7 @@ export interface JournalEntry extends Partial<TimedProgress> {
     readonly digest?: string;
     /** The acknowledged messages that a failure left without a verdict. */
     readonly unchecked?: number;
-    /** The unchanged release fails in the same way. */
+    /** The build was not found worse than its baseline with this schedule. */
     readonly isInherited?: true;
     readonly origin?: SimulatedOrigin;
     readonly stops?: readonly WriteStop[];
@@ -69,7 +69,7 @@ export interface JournalEntry extends Partial<TimedProgress> {
 export interface Rerun
   extends Pick<JournalEntry, 'schedule' | 'verdict' | 'cause' | 'error'>,
     Pick<TimedProgress, 'startedMs' | 'endedMs'> {
-  /** The folder of a finding, `baseline` for the unchanged release, or `replay` for a test of the simulator's determinism. */
+  /** The folder of a finding, or `replay` for a test of the simulator's determinism. Older files also have `baseline`. */
   readonly of: string;
   readonly isSame: boolean;
 }
@@ -105,6 +105,8 @@ export interface CampaignFinding {
   readonly shown: number;
   readonly plays: number;
   readonly isExamined: boolean;
+  /** With `--fail-on new`: the counts of both builds, as printed. Such a finding is not shrunk, because that would forget the baseline. */
+  readonly comparison?: readonly string[];
   /** For a flaky finding: the schedules that were rerun and did not reproduce it in most runs. */
   readonly unsteady?: readonly Schedule[];
   /** The evidence of the first run, relative to the campaign's folder. */

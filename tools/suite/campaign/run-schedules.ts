@@ -37,6 +37,12 @@ export interface ScheduleRun {
 
 let lastRunNumber = 0;
 
+/** Runs that start in the same millisecond must not share a folder. */
+export function nextRunId(): string {
+  lastRunNumber = Math.max(Date.now(), lastRunNumber + 1);
+  return `run-${lastRunNumber.toString(36)}`;
+}
+
 /**
  * Runs schedules as the scenarios of one feature, in a separate conformance run. Schedules that were stopped early are
  * omitted.
@@ -67,9 +73,7 @@ export async function runScenarios(
   options: Omit<ScheduleRunOptions, 'must'> & Pick<ConformanceRequest, 'skipsEndings'>,
 ): Promise<{ readonly report: RunReport; readonly runFolder: string; readonly runId: string }> {
   const { campaign, cutOffMs, stop, screen, ...stage } = options;
-  // Runs that start in the same millisecond must not share a folder.
-  lastRunNumber = Math.max(Date.now(), lastRunNumber + 1);
-  const runId = `run-${lastRunNumber.toString(36)}`;
+  const runId = nextRunId();
   const name = `${campaign}/${runId}`;
   const runFolder = runFolderOf(name);
   const file = `${runFolder}.feature`;

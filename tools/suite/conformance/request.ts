@@ -39,7 +39,7 @@ export interface ConformanceRequest {
   /** Replaces the planned ending of every scenario. */
   readonly ending?: EndingChoice;
   readonly failOn?: readonly GateCondition[];
-  /** The absolute path of the run to compare with. Default: the nearest published release. */
+  /** The absolute path of the run to compare with, or the name of a target. Default: the nearest published release. */
   readonly baseline?: string;
   /** The features were generated for this run, and are in its folder. */
   readonly isGenerated?: true;

@@ -27,10 +27,9 @@ import { appendToJournal } from './resume/journal.ts';
 import { LiveReport } from './resume/live-report.ts';
 import { hashOfTargets, reopenRun } from './resume/resume.ts';
 import { RunResults } from './resume/run-results.ts';
-import { type Baseline, baselineOfRun, compared, publishedBaseline } from '../published/compare.ts';
+import { compared } from '../published/compare.ts';
 import { gateTag, plannedFaultsOf } from '../report/gate-faults.ts';
 import { lossOf } from '../report/loss.ts';
-import { readReport } from '../report/outputs/write.ts';
 import { described } from './describe.ts';
 import { endingChoiceOf, locationKey } from '../../lab/settings/endings.ts';
 import { assertValidRequest, type ConformanceRequest, tagsOf, targetListsOf } from './request.ts';
@@ -48,6 +47,7 @@ import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { assertSimulatable, buildSimulator } from '../../lab/host/simulated/build.ts';
+import { baselineResults, isRun } from './named-baseline.ts';
 
 interface Surroundings {
   readonly stop: AbortSignal;
@@ -60,6 +60,8 @@ interface Surroundings {
   /** The caller has activated the request's rules. They apply to the whole process, so concurrent runs must not change them. */
   readonly hasRules?: boolean;
   readonly cutOffMs?: RunSettings['cutOffMs'];
+  /** Runs only these scenarios, with the endings that they have in the whole selection with another seed. */
+  readonly sample?: { readonly ids: readonly string[]; readonly endingSeed: number };
   /** Continue the run that the request names, instead of replacing it. */
   readonly resumes?: boolean;
   /** Called now and then with the report of the run in progress. */
@@ -72,7 +74,7 @@ interface Surroundings {
  * files. Throws `SetupError` if the request cannot be carried out.
  */
 export async function runConformance(request: ConformanceRequest, surroundings: Surroundings): Promise<RunReport> {
-  const { stop, screen, verbose, held, resumes = false, onProgress } = surroundings;
+  const { stop, screen, verbose, held, resumes = false, sample, onProgress } = surroundings;
   const startedMs = Date.now();
   const { features, target, guest, roles, client, seed, shard, labDefect, fixes } = request;
   const targets = parseTargets(target, guest ?? undefined, roles);
@@ -89,7 +91,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const assess = assessorOf(targets, request);
   const [patches, buildIssues] = [patchedIssues(targets.all, request), buildIssuesOf(targets, request)];
   const [series, { distributionOf }] = [seriesOf(targets.new, request), targets.new];
-  const baseline = baselineOf(request, targets);
+  const baseline = baselineResults(request, targets);
   const targetHash = hashOfTargets(request, targets);
   const inputs = inputsOf(request);
   const { parallel, computing } = parallelismOf(request, targets);
@@ -115,12 +117,16 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
   const endings = request.ending
     ? chosenEndings(selection, request.ending)
-    : planEndings(eligibleForEndings(selection, request.tags), seed, intervals);
+    : planEndings(eligibleForEndings(selection, request.tags), sample?.endingSeed ?? seed, intervals);
   // A resumed shard keeps its scenarios, even if the selection would now be split differently.
   const scenarios =
     shard !== null && had !== null
       ? planScenarios(selection.filter(had), null, profile)
-      : planScenarios(selection, shard, profile);
+      : planScenarios(
+          selection.filter(({ id }) => sample?.ids.includes(id!) ?? true),
+          shard,
+          profile,
+        );
   const identities = scenarios.map(identityOf);
   // A new run starts with an empty folder, so that results of the previous run are not mistaken for its own.
   const folder =
@@ -275,20 +281,6 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   }
 }
 
-/** Throws `SetupError` if `--fail-on new` has nothing to compare with. */
-function baselineOf(
-  { baseline, failOn, target, isSimulated }: ConformanceRequest,
-  targets: Targets,
-): Baseline | undefined {
-  const earlier = baseline === undefined ? undefined : readReport(baseline).report;
-  if (earlier?.simulated && !isSimulated)
-    throw new SetupError(`--baseline: ${earlier.run} was simulated. Name a run on real processes, or add --simulated.`);
-  const found = earlier === undefined ? publishedBaseline(targets) : baselineOfRun(earlier);
-  if (found === undefined && failOn?.includes('new'))
-    throw new SetupError(`--fail-on new: ${target} has no published results. Name an earlier run with --baseline.`);
-  return found;
-}
-
 function resumingText(kept: number, outdated: number): string {
   const changed =
     outdated === 0
@@ -303,7 +295,7 @@ export function inputsOf(request: ConformanceRequest): string[] {
   return [
     ...features.map((one) => path.resolve(projectRoot, one.replace(lineNumbers, ''))),
     ...targetListsOf(request).flatMap(pathsOfTargets),
-    ...(request.baseline === undefined ? [] : [request.baseline]),
+    ...(isRun(request.baseline) ? [request.baseline] : []),
     ...(request.knownFailing === undefined ? [] : [request.knownFailing.file]),
   ];
 }

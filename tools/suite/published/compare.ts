@@ -1,7 +1,6 @@
-import { lte } from 'semver';
 import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
-import { listedReleases, newestFirst } from '../../model/known-issues/apache-releases.ts';
+import { nearestRelease } from '../../model/known-issues/apache-releases.ts';
 import type { RecordedResult } from '../../model/known-issues/recorded-results.ts';
 import { withoutPlace } from '../report/findings.ts';
 import { isLossAmong, type LossPart } from '../report/loss.ts';
@@ -31,7 +30,13 @@ export interface Baseline extends Pick<PublishedRelease, 'release' | 'standings'
 /** The published release nearest to the tested brokers. Undefined if they are not derived from an Apache release. */
 export function publishedBaseline(targets: Targets, published = publishedReleases()): Baseline | undefined {
   const version = inheritedRelease(targets.of('broker', 'new'));
-  return version === null ? undefined : nearestTo(version, published);
+  const nearest =
+    version &&
+    nearestRelease(
+      version,
+      published.map(({ release }) => release),
+    );
+  return published.find(({ release }) => release === nearest);
 }
 
 export function baselineOfRun(report: RunReport): Baseline {
@@ -59,14 +64,6 @@ export function compared(
     const published = { release, ...(run === undefined ? {} : { run }), verdict: decided?.verdict ?? null, change };
     return Object.assign({}, result, { published });
   });
-}
-
-/** Returns the published release that is closest to `version` in the list of releases. A tie goes to the older one. */
-function nearestTo(version: string, published: readonly PublishedRelease[]): PublishedRelease | undefined {
-  const order = newestFirst([...new Set([version, ...listedReleases(), ...published.map(({ release }) => release)])]);
-  const distance = ({ release }: PublishedRelease) =>
-    Math.abs(order.indexOf(release) - order.indexOf(version)) + (lte(release, version) ? 0 : 0.5);
-  return published.toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
 export function changeOf(

@@ -16,6 +16,7 @@ import { fixFilesFor } from '../../targets/fixes.ts';
 export interface SimulatorBuild {
   readonly release: string;
   readonly java: string;
+  readonly jars: readonly string[];
   /** The options that load the rewritten classes. */
   readonly options: readonly string[];
   /** The failpoints that this build has. */
@@ -81,6 +82,7 @@ export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
   return {
     release: inheritedRelease(target)!,
     java: path.join(jdk, 'bin/java'),
+    jars,
     options: [
       ...withKernel(base, `${base}/jdk.jar`),
       '-cp',

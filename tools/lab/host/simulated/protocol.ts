@@ -97,6 +97,7 @@ export type Command =
   | { readonly do: 'end' }
   | { readonly do: 'connect'; readonly namesrv: string }
   | { readonly do: 'rule'; readonly name: string; readonly rule: LinkRule | null }
+  | { readonly do: 'limit-buffers'; readonly between: readonly string[]; readonly bytes: number }
   | { readonly do: 'listen'; readonly port: number; readonly isOpen: boolean }
   | (SocketCommand & { readonly socket: number })
   | ({ readonly do: 'cut' } & Links)

@@ -19,8 +19,8 @@ const files = { story: 'story.txt', schedule: 'schedule.json', feature: 'scenari
 const serverFiles = '{{namesrv,controller,broker-a}-[0-9].{log,conf},clients.log}';
 const logLinesShown = 8;
 
-/** Replaces the evidence of an earlier run in the folder. */
-export function writeEvidence(folder: string, run: SimulatedRun, commands: Commands): void {
+/** Replaces the evidence of an earlier run in the folder. Returns the lines that say where it is, and how to repeat the run. */
+export function writeEvidence(folder: string, run: SimulatedRun, commands: Commands): string[] {
   const place = (name: string) => path.join(folder, name);
   const lines = (rows: readonly object[]) => rows.map((row) => `${JSON.stringify(row)}\n`).join('');
   const schedule = playedPart(run);
@@ -33,17 +33,26 @@ export function writeEvidence(folder: string, run: SimulatedRun, commands: Comma
   writeFileSync(place('timeline.ndjson'), lines(run.timeline));
   writeFileSync(place(files.schedule), `${JSON.stringify(schedule, null, 1)}\n`);
   if (missing.length === 0) writeFileSync(place(files.feature), featureOf({ ...run, schedule }));
-  const story = [
-    clusterText(schedule),
-    ...storyOf(run),
+  const pointers = [
     `Logs and history: ${displayPath(folder)}`,
-    ...lastErrors(run),
     `To replay it: ${commands.replay(displayPath(place(files.schedule)))}`,
     missing.length === 0
       ? `To try it on real processes: ${commands.confirm(displayPath(place(files.feature)), schedule.profile)}`
       : `There is no scenario for real processes, which lack a step for: ${missing.join('; ')}.`,
   ];
+  const promises = Object.entries(run.brokenPromises).flatMap(([what, count]) =>
+    count > 0 ? `${what}: ${count}` : [],
+  );
+  const story = [
+    clusterText(schedule),
+    ...storyOf(run),
+    ...promises,
+    pointers[0],
+    ...lastErrors(run),
+    ...pointers.slice(1),
+  ];
   writeFileSync(place(files.story), `${story.join('\n')}\n`);
+  return pointers;
 }
 
 export function readStory(folder: string): string[] {

@@ -86,6 +86,11 @@ const file = z.strictObject({
   group: z.enum(Object.keys(layouts)),
   hasLearner: z.literal(true).optional(),
   outlastsDamage: z.literal(true).optional(),
+  socketBufferBytes: z
+    .int()
+    .min(1_024)
+    .max(4 << 20)
+    .optional(),
   hasOwnHosts: z.literal(true).optional(),
   profile: z.enum(profiles),
   settings: settingsOf('broker'),

@@ -4,27 +4,29 @@ import { counted } from '../../../base/text/units.ts';
 import { isDivergence, isLoss } from '../../../lab/judge/checks.ts';
 import type { Screen } from '../../conformance/screen.ts';
 import type { CampaignFinding, CampaignJournal, SimulatedOrigin } from '../journal.ts';
-import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
-import { failsOnBaseline } from './baseline.ts';
 import { type Commands, writeEvidence } from './evidence.ts';
 import { type JudgedRun, Runner, type SimulatedSetup } from './runner.ts';
 import { shouldShrink, shrinkFinding } from './shrink-finding.ts';
 import { injectedIn, playedPart } from './simulate.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
 import { writeStopsOf } from './write-stops.ts';
+import { compareSchedule } from '../gate/compare-schedule.ts';
+import { differenceLines } from '../gate/finding.ts';
 
 interface SearchOptions extends SimulatedSetup {
   readonly journal: CampaignJournal;
   readonly schedules: Iterator<SimulatedSchedule, never>;
   /** A digest of all that decides a seed's result. */
   readonly identity: string;
-  /** With it, a failure is a finding only if this build does not have it too. */
-  readonly baseline?: SimulatorBuild;
+  /** With it, only the comparison with this build makes a finding. `level` is the greatest probability of a false alarm. */
+  readonly baseline?: SimulatedSetup & { readonly level: number };
   readonly origin: SimulatedOrigin;
   readonly workers: number;
   readonly commands: Commands;
   readonly screen: Screen;
 }
+
+type ComparedRun = JudgedRun & Pick<CampaignFinding, 'comparison'> & { readonly isInherited?: true };
 
 /** One schedule in this many runs again after the next, starting with the first of each JVM. */
 const replayedEvery = 40;
@@ -38,7 +40,7 @@ export async function searchInSimulation(options: SearchOptions): Promise<void> 
   const search = new Search({ ...options, stop });
   const work = (_: unknown, i: number) =>
     search
-      .work(i === 0 && shouldShrink(options.origin))
+      .work(i === 0 && options.baseline === undefined && shouldShrink(options.origin))
       .catch(
         (thrown: unknown) =>
           (stop.aborted && [stop.reason, options.interrupted?.reason].includes(thrown)) || broken.abort(thrown),
@@ -50,20 +52,25 @@ export async function searchInSimulation(options: SearchOptions): Promise<void> 
 class Search {
   readonly #options: SearchOptions;
   readonly #seedsDone: Set<number | undefined>;
+  #comparisons: number;
 
   constructor(options: SearchOptions) {
     this.#options = options;
+    this.#comparisons = options.journal.entries.length;
     this.#seedsDone = new Set(options.journal.entries.map(({ schedule }) => schedule.seed));
   }
 
   async work(shrinks: boolean): Promise<never> {
-    const { journal, commands } = this.#options;
-    await using runner = new Runner(this.#options);
+    const { journal, commands, baseline, stop } = this.#options;
+    // The time limit must not end a comparison, which has seen a symptom already.
+    await using runner = new Runner({ ...this.#options, stop: baseline?.stop ?? stop });
+    await using ofBaseline = baseline && new Runner(baseline);
     const beganMs = Date.now();
     let shrinkingMs = 0;
     let previous: JudgedRun | undefined;
     for (let count = 0; ; count++) {
-      const latest = await this.#runNext(runner);
+      stop.throwIfAborted();
+      const latest = await this.#runNext(runner, ofBaseline);
       if (count % replayedEvery === 1) await this.#replay(runner, previous!);
       previous = latest;
       const [finding, nowMs] = [journal.next, Date.now()];
@@ -73,16 +80,16 @@ class Search {
     }
   }
 
-  async #runNext(runner: Runner): Promise<JudgedRun> {
+  async #runNext(runner: Runner, ofBaseline?: Runner): Promise<JudgedRun> {
     const { journal, schedules, identity, origin, screen } = this.#options;
     let schedule = schedules.next().value;
     while (this.#seedsDone.has(schedule.seed)) schedule = schedules.next().value;
     const startedMs = Date.now();
-    const judged = await runner.run(schedule);
-    const { run, ...verdict } = judged;
+    const own = await runner.run(schedule);
+    const judged: ComparedRun = ofBaseline === undefined ? own : await this.#compared(own, runner, ofBaseline);
+    const { run, isInherited, comparison: _lines, ...verdict } = judged;
     const { violations = [], played = [], sends = [], digest, unchecked, allowed, allowedAfter } = run ?? {};
     const injected = injectedIn(played);
-    const isInherited = verdict.verdict === 'fail' && (await this.#isInherited(judged));
     const finding = verdict.verdict === 'fail' && !isInherited ? this.#findingFor(judged) : undefined;
     journal.append({
       // The seed gives the actions again, and a long search would fill the memory with them.
@@ -113,19 +120,35 @@ class Search {
     return judged;
   }
 
-  async #isInherited(judged: JudgedRun): Promise<boolean> {
-    const { baseline: build, journal, interrupted, stop } = this.#options;
-    if (build === undefined) return false;
-    // Neither the time limit nor a signal may discard a failure that has been seen.
-    await using runner = new Runner({ ...this.#options, build, stop: interrupted ?? stop });
-    return await failsOnBaseline(judged, runner, journal).catch((thrown: unknown) => {
-      if (interrupted?.aborted) return false;
-      throw thrown;
-    });
+  async #compared(judged: JudgedRun, build: Runner, baseline: Runner): Promise<ComparedRun> {
+    const { run, verdict, cause } = judged;
+    // An issue that the build should no longer have is new, although the baseline has it.
+    if (run === undefined || verdict === 'inconclusive' || cause?.key?.fields?.like !== undefined) return judged;
+    // The shares 1/2, 1/6, 1/12 and so on add up to 1, however long the search runs.
+    const number = ++this.#comparisons;
+    const level = this.#options.baseline!.level / number / (number + 1);
+    const {
+      worse: [worst],
+      undecided: [open],
+    } = await compareSchedule(judged, { build, baseline }, this.#options.commands, level);
+    if (worst === undefined)
+      return {
+        ...judged,
+        ...(verdict === 'fail' && { isInherited: true }),
+        ...(open && { error: `Possibly worse than the baseline: ${differenceLines(open)[0]}` }),
+      };
+    const key = { kind: 'violation', check: worst.symptom } as const;
+    return {
+      // The comparison has replaced the files of the run.
+      ...(await build.run(run.schedule)),
+      verdict: 'fail',
+      cause: { text: `worse than the baseline: ${worst.symptom}`, isKnown: false, key },
+      comparison: differenceLines(worst),
+    };
   }
 
   /** Records a finding with its evidence, unless the journal has one with the same key. */
-  #findingFor({ cause, run }: JudgedRun): CampaignFinding {
+  #findingFor({ cause, run, comparison }: ComparedRun): CampaignFinding {
     const { journal, screen, commands } = this.#options;
     const known = journal.findings.find(({ key }) => isDeepStrictEqual(key, cause!.key));
     if (known !== undefined) return known;
@@ -134,11 +157,12 @@ class Search {
     const finding = {
       cause: `${cause!.text}, at seed ${schedule.seed}`,
       key: cause!.key,
-      check: cause!.check!,
+      check: cause!.check ?? null,
       schedule,
       shown: 0,
       plays: 0,
       isExamined: false,
+      ...(comparison && { comparison }),
       evidence: folder,
       folder,
     };

@@ -1,6 +1,6 @@
 import { isLoss } from '../../../lab/judge/checks.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
-import type { Violation } from '../../../lab/judge/history/ledger.ts';
+import { repeatedRows, type Violation } from '../../../lab/judge/history/ledger.ts';
 import type { WorkloadSend } from '../../../lab/judge/workload.ts';
 import { type Simulator, SimulatorError } from '../../../lab/host/simulated/simulator.ts';
 import { type Action, faultKind, isFault } from '../action.ts';
@@ -18,6 +18,8 @@ export interface PlayedAction {
   readonly atMs: number;
   /** False if the cluster's state did not allow it. */
   readonly isDone: boolean;
+  /** Of each replica, just before the action. */
+  readonly logEnds?: Readonly<Record<string, number>>;
 }
 
 export interface SimulatedRun {
@@ -36,6 +38,9 @@ export interface SimulatedRun {
   /** The number of messages that were lost as the settings allow. */
   readonly allowed: number;
   readonly allowedAfter: AllowedCounts;
+  /** The number of deliveries of messages that had been processed already. */
+  readonly repeated: number;
+  readonly brokenPromises: Readonly<Record<string, number>>;
   readonly endMs: number;
   readonly digest: string;
   /** Has the servers' files and logs, and the history, until the simulator's next run. */
@@ -72,7 +77,13 @@ async function runOn(
   } catch (thrown) {
     ignoreUnlessLabBug(thrown);
     const nothing = { violations: [], played: [], timeline: [], sends: [], unchecked: 0, allowed: 0, allowedAfter: {} };
-    return { ...nothing, startFailure: errorText(thrown).split('\n')[0], endMs: Date.now() };
+    return {
+      ...nothing,
+      repeated: 0,
+      brokenPromises: {},
+      startFailure: errorText(thrown).split('\n')[0],
+      endMs: Date.now(),
+    };
   }
   const played: PlayedAction[] = [];
   const violations = await playAll(group, schedule, played);
@@ -87,6 +98,8 @@ async function runOn(
     unproved: trial.history.unproved,
     allowed: allowed.length,
     allowedAfter: allowedCounts(allowed),
+    repeated: repeatedRows(group.workload.deliveries).length,
+    brokenPromises: group.brokenPromises,
     endMs: Date.now(),
   };
 }
@@ -103,6 +116,7 @@ async function playAll(
     played.push({
       action,
       atMs: Date.now(),
+      logEnds: group.logEnds,
       isDone: action.kind === 'check' || (await player.play(action)),
     });
     const violations = action.kind === 'check' ? await group.recover() : [];

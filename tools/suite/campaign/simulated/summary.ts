@@ -42,7 +42,7 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
       findings.flatMap((finding, i) => findingLines(finding, i + 1, results)),
     ),
     ...section(
-      'Unexplained, but the unchanged release fails in the same way:',
+      'Unexplained, but not shown to be more frequent than on the baseline:',
       entries
         .filter(({ simulated }) => simulated?.isInherited)
         .map(({ cause, schedule }) => `- ${cause!.text}, at seed ${schedule.seed}`),
@@ -75,7 +75,7 @@ function stopLines({ stops }: SimulatedFigures): string[] {
 }
 
 function findingLines(
-  { cause, folder, isExamined, shown, plays }: CampaignFinding,
+  { cause, folder, isExamined, shown, plays, comparison }: CampaignFinding,
   number: number,
   results: Results,
 ): string[] {
@@ -85,7 +85,7 @@ function findingLines(
     ? `The shrunk schedule also fails with ${shown} of ${plays} other seeds.`
     : 'Resume the campaign to shrink it further.';
   const lines = [
-    ...(shouldShrink(results.entries[0]?.simulated?.origin) ? [state] : []),
+    ...(comparison ?? (shouldShrink(results.entries[0]?.simulated?.origin) ? [state] : [])),
     cluster,
     ...(story.length > storyLines ? ['…'] : []),
     ...story.slice(-storyLines),

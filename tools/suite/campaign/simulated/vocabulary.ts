@@ -8,6 +8,8 @@ export interface SimulatedSchedule extends Schedule {
   readonly profile: string;
   /** The run continues after replicas have diverged, to see whether messages are then lost. */
   readonly outlastsDamage?: true;
+  /** What a connection between two brokers holds before its writer must wait. Default: 4 MiB. */
+  readonly socketBufferBytes?: number;
   /** Older schedules have it. It has no effect, because every host falls silent when it loses power. */
   readonly hasOwnHosts?: true;
 }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { failureDetails, ignoreUnlessLabBug } from '../../../../base/errors.ts';
@@ -28,6 +29,9 @@ import { topologyOf } from '../layout.ts';
 import { retries, type SimulatedSchedule } from '../vocabulary.ts';
 import { JavaWorkload } from './java-workload.ts';
 import { endsWithinMessage, LogTails, type ReplicaFiles } from './log-tails.ts';
+import { brokenPromises, type MissingCopies } from '../../../../lab/judge/broken-promises.ts';
+import { logEnd, segmentFiles } from '../../../../lab/traffic/commit-log.ts';
+import { monitorCopies } from './copy-monitor.ts';
 
 /** How long an action waits for its trigger, its server or its failpoint. It is longer than a failover. */
 export const patienceMs = 20_000;
@@ -48,6 +52,7 @@ export class SearchedGroup implements AsyncDisposable {
   readonly #violations: Violation[] = [];
   readonly #tails = new LogTails();
   #holdsRandomly = false;
+  #missingCopies: readonly MissingCopies[] = [];
 
   private constructor(host: SimulatedHost, trial: Trial) {
     [this.host, this.trial, this.#deadlines] = [host, trial, trial.options.profile.deadlines];
@@ -100,13 +105,32 @@ export class SearchedGroup implements AsyncDisposable {
     return cluster.server(names.at(-1)!);
   }
 
-  async startWorkload({ workload, pending, actions }: SimulatedSchedule): Promise<void> {
+  get logEnds(): Record<string, number> {
+    const { trial } = this;
+    const endOf = (folder: string) => (existsSync(folder) ? logEnd(segmentFiles(folder)) : 0);
+    return Object.fromEntries(trial.replicas.map((server) => [server.name, endOf(logFolder(trial, server))]));
+  }
+
+  get brokenPromises(): Record<string, number> {
+    const { group: name, cluster, replicas } = this.trial;
+    const group = {
+      name,
+      history: cluster.timeline.events,
+      size: replicas.length,
+      settings: cluster.configOf(replicas[0]!),
+    };
+    return brokenPromises(this.#missingCopies, group);
+  }
+
+  async startWorkload({ workload, pending, actions, socketBufferBytes: bytes }: SimulatedSchedule): Promise<void> {
     const { trial, host } = this;
     await awaitGroupOnline(trial);
     // An empty slave with a fixed role copies only from the last file, so it must connect before the first is full.
     if (trial.options.topology.brokers[0]!.roles === 'fixed') await delay(fixedSlaveMs);
     host.proxies.setRule('clients', toClients);
     host.machine('clients').tell({ do: 'log-to', file: 'clients.log' });
+    if (bytes !== undefined)
+      host.simulation.tell({ do: 'limit-buffers', between: trial.replicas.map(({ process }) => process), bytes });
     this.#watchLogs();
     const java = { simulation: host.simulation, brokerName: trial.group, hasRetries: pending === retries };
     await trial.with(WorkloadCheck).start(workload?.without ?? [], (options) => new JavaWorkload(options, java));
@@ -204,6 +228,7 @@ export class SearchedGroup implements AsyncDisposable {
         dLegerSelfId === undefined ? undefined : path.join(String(storePathRootDir), `dledger-${dLegerSelfId}/data`);
       return { name: server.name, logFolder: logFolder(trial, server), dledgerFolder };
     };
+    if (trial.isElected) this.#missingCopies = monitorCopies(host.simulation, trial.replicas.map(filesOf));
     trial.with(WorkloadCheck).readLogs = (master, sends) => tails.compareWith(filesOf(master), sends);
     trial.with(StoreDamages).onDamage = (server, damages) => {
       this.tell(server, { do: 'sync-disk', sparesLogs: false });

@@ -98,7 +98,10 @@ final class Connection {
    * gets the error.
    */
   int room() {
-    return isReset ? WINDOW : Math.max(0, WINDOW - unread);
+    if (isReset) return WINDOW;
+    boolean isLimited = network.bufferBytes.containsKey(peerMachine);
+    int window = isLimited ? network.bufferBytes.getOrDefault(machine, WINDOW) : WINDOW;
+    return Math.max(0, window - unread);
   }
 
   int write(ByteBuffer from, int most) throws SocketException {

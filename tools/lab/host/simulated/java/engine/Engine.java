@@ -72,6 +72,10 @@ public final class Engine {
           world.network.setRule(
               command.getString("name"),
               command.get("rule") instanceof JSONObject rule ? LinkRule.of(rule) : null);
+      case "limit-buffers" -> {
+        for (String name : command.getList("between", String.class))
+          world.network.bufferBytes.put(name, command.getIntValue("bytes"));
+      }
       case "cut" -> world.network.cut(LinkRule.of(command));
       case "listen" ->
           world.sockets.listen(command.getIntValue("port"), command.getBooleanValue("isOpen"));

@@ -33,6 +33,9 @@ final class Network {
   }
 
   /** A closed listener stays here, because rules need the machine to which a port belongs. */
+  /** The machines whose connections to each other have smaller buffers. */
+  final Map<String, Integer> bufferBytes = new HashMap<>();
+
   final Map<Integer, Listener> listeners = new HashMap<>();
 
   final List<Connection> connections = new ArrayList<>();

@@ -1,0 +1,36 @@
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
+
+/** An entry of a ZIP file's directory has the CRC-32 at byte 16, and the name at byte 46. */
+const directoryEntry = /PK\cA\cB[^]{12}([^]{4})[^]{26}([\w/$]+)\.class/g;
+
+/** The classes of RocketMQ and DLedger whose bytes are not the baseline's. Another compiler changes them all. */
+export function changedClasses(build: Pick<SimulatorBuild, 'jars'>, baseline: Pick<SimulatorBuild, 'jars'>): string[] {
+  const before = checksumsIn(baseline.jars);
+  const changed = [...checksumsIn(build.jars)].filter(([name, checksum]) => before.get(name) !== checksum);
+  return [...new Set(changed.map(([name]) => name.replace(/\$.*/, '').replaceAll('/', '.')))].sort();
+}
+
+/** Makes each simulator of a build list the classes that it loads in a file of this folder. */
+export function loggingClasses(build: SimulatorBuild, folder: string): SimulatorBuild {
+  return { ...build, options: [...build.options, `-Xlog:class+load:file="${folder}/%p.log":none:filecount=0`] };
+}
+
+export function loadedAmong(classes: readonly string[], folder: string): string[] {
+  const logs = globSync('*.log', { cwd: folder }).map((file) => readFileSync(path.join(folder, file), 'latin1'));
+  const loaded = new Set(logs.flatMap((log) => log.match(/^[\w.]+/gm) ?? []));
+  return classes.filter((name) => loaded.has(name));
+}
+
+function checksumsIn(jars: readonly string[]): Map<string, string> {
+  const own = jars.filter((jar) => /^(rocketmq|dledger)/.test(path.basename(jar)));
+  return new Map(
+    own.flatMap((jar) =>
+      Array.from(
+        readFileSync(jar, 'latin1').matchAll(directoryEntry),
+        ([, checksum, name]) => [name!, checksum!] as const,
+      ),
+    ),
+  );
+}

@@ -1,0 +1,29 @@
+import type { Commands } from '../simulated/evidence.ts';
+import type { JudgedRun, Runner } from '../simulated/runner.ts';
+import { playedPart } from '../simulated/simulate.ts';
+import { CellRuns } from './cell-runs.ts';
+import { type Builds, compareBuilds, type Comparison } from './compare.ts';
+import { seedOf } from './grid.ts';
+import { RunCache } from './run-cache.ts';
+import { observationOfRun } from './symptoms.ts';
+
+/** Compares a schedule of the random search, up to the action at which it ended, like a cell of the grid. */
+export async function compareSchedule(
+  judged: JudgedRun,
+  runners: Builds<Runner>,
+  commands: Commands,
+  level: number,
+): Promise<Comparison> {
+  const schedule = playedPart(judged.run!);
+  const name = `seed ${schedule.seed}`;
+  const scheduleFor = (attempt: number) => (attempt === 0 ? schedule : { ...schedule, seed: seedOf(name, attempt) });
+  const [cells, cache] = [new Map([[name, { scheduleFor }]]), new RunCache()];
+  cache.set(name, 0, observationOfRun(judged));
+  const baseline = new CellRuns({ cells, commands, runners: [runners.baseline], cache: new RunCache() });
+  await baseline.observe([name], [0]);
+  return await compareBuilds(
+    [name],
+    { build: new CellRuns({ cells, commands, runners: [runners.build], cache }), baseline },
+    level,
+  );
+}

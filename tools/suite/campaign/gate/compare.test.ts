@@ -1,0 +1,64 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
+import { compareBuilds, type ObservedBuild } from './compare.ts';
+import { chanceOfRanks } from './rank-test.ts';
+import { RunCache } from './run-cache.ts';
+
+type Behavior = (cell: number, random: Random) => Record<string, number>;
+
+const cells = Array.from({ length: 60 }, (_, i) => String(i));
+const outage = 'seconds without writes';
+/** A known race loses messages in up to half of a cell's runs. */
+const stock: Behavior = (cell, random) => ({
+  [outage]: 3 + random.int(4),
+  lost: random.next() < (cell % 6) / 10 ? 1 + random.int(20) : 0,
+});
+
+async function buildOf(behavior: Behavior, seed: number): Promise<ObservedBuild> {
+  const [cache, random] = [new RunCache(), seededRandom(seed)];
+  const observe: ObservedBuild['observe'] = async (names, attempts) => {
+    for (const name of names)
+      for (const attempt of attempts)
+        if (!cache.get(name, attempt))
+          cache.set(name, attempt, { symptoms: behavior(Number(name), random), resembles: ['known'] });
+  };
+  await observe(cells, [0]);
+  return { observe, observed: (name, attempt) => cache.get(name, attempt) };
+}
+
+/** In how many of 30 comparisons a change raises an alarm. */
+async function alarmsFor(change: Behavior): Promise<number> {
+  let alarms = 0;
+  for (let seed = 1; seed <= 30; seed++) {
+    const build = await buildOf((cell, random) => ({ ...stock(cell, random), ...change(cell, random) }), seed);
+    const { worse } = await compareBuilds(cells, { build, baseline: await buildOf(stock, 1_000 + seed) }, 0.01);
+    alarms += Math.sign(worse.length);
+  }
+  return alarms;
+}
+
+test("the rank test gives the exact values of Mann and Whitney's test, Fisher's test and the sign test", () => {
+  const pair = (build: number) => ({ build: [build], baseline: [1] });
+  for (const [cases, chance] of [
+    [[{ build: [3, 5, 7, 8], baseline: [1, 2, 4, 6] }], 7 / 70],
+    [[{ build: [1, 1, 1, 0], baseline: [1, 0, 0, 0] }], 17 / 70],
+    [[2, 2, 2, 2, 0, 1].map(pair), 6 / 32],
+  ] as const)
+    assert.ok(Math.abs(chanceOfRanks(cases) - chance) < 1e-12);
+});
+
+test('an equal build, a slightly slower one and a better one raise no alarm', async () => {
+  assert.equal(await alarmsFor(() => ({})), 0);
+  assert.equal(await alarmsFor((_, random) => ({ [outage]: 5 + random.int(4) })), 0);
+  assert.equal(await alarmsFor(() => ({ lost: 0 })), 0);
+});
+
+test('a loss or an outage that grows in one cell is found, although it resembles a known issue', async () => {
+  assert.equal(await alarmsFor((cell) => ({ ...(cell === 5 && { lost: 50 }) })), 30);
+  assert.equal(await alarmsFor((cell) => ({ ...(cell === 5 && { [outage]: 30 }) })), 30);
+});
+
+test('a symptom that is rare in each cell is found in their pooled counts', async () => {
+  assert.ok((await alarmsFor((_, random) => ({ diverged: Number(random.next() < 0.15) }))) >= 24);
+});

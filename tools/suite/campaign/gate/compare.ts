@@ -1,0 +1,115 @@
+// Decides whether a build is worse than its baseline. It reads no log, and knows no issue.
+//
+// Attempt 0 of each case only chooses the suspects. They are tested on later attempts, whose seeds are new, so that the choice does not bias
+// the test. Its level is divided among the suspects and the looks at them (Bonferroni's correction).
+import { chanceOfRanks, type Samples } from './rank-test.ts';
+import { isFarWorse, type Observation } from './symptoms.ts';
+
+export interface ObservedBuild {
+  /** Runs each of these attempts of each case, unless it has run before. After `stop`, it begins no further one. */
+  observe(cases: readonly string[], attempts: readonly number[], stop?: AbortSignal): Promise<void>;
+  observed(name: string, attempt: number): Observation | undefined;
+}
+
+export type Builds<One = ObservedBuild> = Readonly<Record<keyof Samples, One>>;
+
+/** A symptom in one case, or pooled over several. */
+interface Suspect {
+  readonly symptom: string;
+  readonly cases: readonly string[];
+}
+
+export interface Difference extends Suspect {
+  readonly attempts: readonly number[];
+  /** For each case. */
+  readonly samples: readonly Samples[];
+  /** Of such a difference between equal builds. */
+  readonly chance: number;
+}
+
+export interface Comparison {
+  /** The strongest evidence first. */
+  readonly worse: readonly Difference[];
+  /** Still far worse after the last seed, but within what chance allows. */
+  readonly undecided: readonly Difference[];
+  readonly suspects: number;
+}
+
+/** The numbers of seeds after which the suspects are tested. */
+const looks = [2, 4, 8, 12, 16, 24];
+/** Further runs of the baseline clear most accidents, and cost nothing once they are cached. */
+const screeningAttempts = [0, -1, -2];
+
+/**
+ * Compares cases whose attempt 0 has run on both builds. It ends at the first look that confirms a suspect.
+ * @param level the greatest probability of a false alarm
+ */
+export async function compareBuilds(cases: readonly string[], builds: Builds, level: number): Promise<Comparison> {
+  const symptomsOf = (name: string) => Object.keys(builds.build.observed(name, 0)!.symptoms);
+  // A symptom that is rare in each case shows only in the whole, which nobody has chosen.
+  const overall = [...new Set(cases.flatMap(symptomsOf))].map((symptom) =>
+    differenceOf({ symptom, cases }, [0], builds),
+  );
+  let worse = overall.filter((one) => matters(one) && one.chance <= level / 2 / overall.length);
+  if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects: 0 };
+  let open: readonly Difference[] = await suspectsIn(cases, builds);
+  const suspects = open.length;
+  for (const seeds of looks) {
+    const attempts = Array.from({ length: seeds }, (_, i) => i + 1);
+    await builds.build.observe(casesOf(open), attempts);
+    open = open.filter((one) =>
+      one.cases.some((name) => countsOf(builds.build, name, one.symptom, attempts).some(Boolean)),
+    );
+    await builds.baseline.observe(casesOf(open), attempts);
+    // Giving up on a suspect cannot cause a false alarm.
+    open = open
+      .map((one) => differenceOf(one, attempts, builds))
+      .filter((one) => matters(one) && one.chance <= promisingChance(seeds));
+    worse = open.filter(({ chance }) => chance <= level / 2 / suspects / looks.length);
+    if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects };
+  }
+  return { worse: [], undecided: open, suspects };
+}
+
+/** A symptom that the build alone has in every third run stays below this. */
+const promisingChance = (seeds: number) => 0.8 ** seeds * 1.3;
+
+async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Difference[]> {
+  const first = cases
+    .flatMap((name) =>
+      Object.keys(builds.build.observed(name, 0)!.symptoms).map((symptom) =>
+        differenceOf({ symptom, cases: [name] }, [0], builds),
+      ),
+    )
+    .filter(matters);
+  await builds.baseline.observe(casesOf(first), screeningAttempts);
+  const single = first.filter(({ symptom, cases: [name], samples: [own] }) =>
+    countsOf(builds.baseline, name!, symptom, screeningAttempts).every((count) =>
+      isFarWorse(symptom, [{ ...own!, baseline: [count] }]),
+    ),
+  );
+  const pooled = [...Map.groupBy(single, ({ symptom }) => symptom)].flatMap(([symptom, same]) =>
+    same.length > 1 ? differenceOf({ symptom, cases: casesOf(same) }, [0], builds) : [],
+  );
+  return [...single, ...pooled];
+}
+
+function differenceOf(
+  { symptom, cases }: Suspect,
+  attempts: readonly number[],
+  { build, baseline }: Builds,
+): Difference {
+  const samples = cases.map((name) => ({
+    build: countsOf(build, name, symptom, attempts),
+    baseline: countsOf(baseline, name, symptom, attempts),
+  }));
+  return { symptom, cases, attempts, samples, chance: chanceOfRanks(samples) };
+}
+
+function countsOf(build: ObservedBuild, name: string, symptom: string, attempts: readonly number[]): number[] {
+  return attempts.map((attempt) => build.observed(name, attempt)!.symptoms[symptom] ?? 0);
+}
+
+const matters = ({ symptom, samples }: Difference) => isFarWorse(symptom, samples);
+const casesOf = (suspects: readonly Suspect[]) => [...new Set(suspects.flatMap(({ cases }) => cases))];
+const byChance = (a: Difference, b: Difference) => a.chance - b.chance;

@@ -1,0 +1,91 @@
+// Every layout, in every state, meets every event. Each cell is a short schedule for a new cluster.
+import { hash } from 'node:crypto';
+import { lastingFaultsStep } from '../../../lab/actions/faults/recovery-check.ts';
+import { faultOf, type Operation, plannedSwitch } from '../action.ts';
+import type { SimulatedRun } from '../simulated/simulate.ts';
+import { outsiderElection, retries, type SimulatedSchedule } from '../simulated/vocabulary.ts';
+import { command, housekeepingMs, type Moment, recovery, states, wait } from './states.ts';
+
+/** A schedule that can run with any number of seeds. */
+export interface Cell {
+  scheduleFor(attempt: number): SimulatedSchedule;
+  /** Why a run does not test the cell. */
+  missedBy?(run: SimulatedRun): string | undefined;
+}
+
+type Layout = Pick<SimulatedSchedule, 'group' | 'hasLearner' | 'settings'>;
+
+const layouts: Readonly<Record<string, Layout>> = {
+  'all-ack pair': { group: 'a group under one controller', settings: { allAckInSyncStateSet: 'true' } },
+  'two of three': {
+    group: '3 replicas under three controllers',
+    settings: { inSyncReplicas: '2', flushDiskType: 'SYNC_FLUSH' },
+  },
+  'pair with a learner': {
+    group: '3 replicas under an embedded controller',
+    hasLearner: true,
+    settings: { minInSyncReplicas: '2', haTransferBatchSize: '2000' },
+  },
+};
+
+const commonSettings = {
+  timerEnableRetryUntilSuccess: 'true',
+  reviveQueueNum: '1',
+  haHousekeepingInterval: String(housekeepingMs),
+};
+
+const events: Readonly<Record<string, (hasOutsider: boolean) => Operation[]>> = {
+  'the master is killed': () => [faultOf(['the master'], 'killed'), wait(5), command(lastingFaultsStep)],
+  'the master loses power': () => [faultOf(['the master'], 'power-loss'), wait(5)],
+  'an operator elects': (hasOutsider) => [
+    ...(hasOutsider ? [command(outsiderElection)] : []),
+    command(plannedSwitch),
+    wait(4),
+  ],
+  'all replicas are killed': () => [faultOf(['every replica'], 'killed'), wait(3), recovery],
+};
+
+/** The cells by name. Their order mixes the layouts, states and events, so that any part has some of each. */
+export function gridCells(): Map<string, Cell> {
+  const cells = Object.keys(layouts).flatMap((layout) =>
+    Object.keys(states).flatMap((state) => Object.keys(events).map((event) => cellOf(layout, state, event))),
+  );
+  return new Map(cells.sort(([a], [b]) => seedOf(a, 0) - seedOf(b, 0)));
+}
+
+export function seedOf(name: string, attempt: number): number {
+  return hash('sha1', `${name} ${attempt}`, 'buffer').readUInt32BE();
+}
+
+function cellOf(layout: string, state: string, event: string): [string, Cell] {
+  const [name, { actions, isReached, hasOutsider = false }] = [[layout, state, event].join(' / '), states[state]!];
+  const scheduleFor = (attempt: number): SimulatedSchedule => {
+    const seed = seedOf(name, attempt);
+    // Otherwise each fault would always meet the servers' periodic tasks in one phase, which a harmless change can shift.
+    const lead: Operation = { kind: 'wait', ms: 2_000 + (seed % 5_000) };
+    return {
+      ...layouts[layout]!,
+      seed,
+      profile: 'tuned',
+      settings: { ...commonSettings, ...layouts[layout]!.settings },
+      // The workload fills it within a second, as that of production fills a real one.
+      socketBufferBytes: 8_192,
+      workload: { without: ['typed-topics'], isAlone: true },
+      pending: retries,
+      outlastsDamage: true,
+      actions: [lead, ...actions, ...events[event]!(hasOutsider)].map((one) => Object.assign({ at: null }, one)),
+    };
+  };
+  const missedBy = (run: SimulatedRun) =>
+    run.played.length > 0 && isReached(momentOf(run, 1 + actions.length))
+      ? undefined
+      : 'The group did not reach the state.';
+  return [name, { scheduleFor, missedBy }];
+}
+
+function momentOf({ played, timeline }: SimulatedRun, eventIndex: number): Moment {
+  const [fromMs, { atMs: untilMs, logEnds = {} }] = [played[1]!.atMs, played[eventIndex]!];
+  const before = timeline.filter((one) => one.kind === 'record').findLast(({ atMs }) => atMs < fromMs)!;
+  const since = timeline.filter(({ atMs }) => atMs >= fromMs && atMs < untilMs);
+  return { records: [before, ...since.filter((one) => one.kind === 'record')], events: since, logEnds };
+}

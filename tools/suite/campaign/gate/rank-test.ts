@@ -1,0 +1,45 @@
+/** The counts of one symptom in one case, with an entry for each seed. */
+export interface Samples {
+  readonly build: readonly number[];
+  readonly baseline: readonly number[];
+}
+
+/**
+ * The probability that equal builds give the tested one such high ranks: the exact one-sided rank-sum test, with ties. Counts are ranked
+ * within their own case, and the sums of the cases are added, as in van Elteren's test.
+ */
+export function chanceOfRanks(cases: readonly Samples[]): number {
+  let [chances, observed] = [[1], 0];
+  for (const { build, baseline } of cases) {
+    const all = [...build, ...baseline];
+    // Twice the mean rank of equal counts, which is an integer.
+    const ranks = all.map((own) => all.reduce((sum, other) => sum + Math.sign(own - other) + 1, 0));
+    observed += sumOf(ranks.slice(0, build.length));
+    chances = convolved(chances, chancesOfSums(ranks, build.length));
+  }
+  return Math.min(1, sumOf(chances.slice(observed)));
+}
+
+export function sumOf(values: readonly number[]): number {
+  return values.reduce((a, b) => a + b, 0);
+}
+
+/** The distribution of the sum of `count` ranks that are drawn without replacement. */
+function chancesOfSums(ranks: readonly number[], count: number): number[] {
+  const ways = Array.from({ length: count + 1 }, () => zeros(sumOf(ranks) + 1));
+  ways[0]![0] = 1;
+  for (const rank of ranks)
+    for (let drawn = count; drawn > 0; drawn--)
+      for (let sum = rank; sum < ways[drawn]!.length; sum++) ways[drawn]![sum]! += ways[drawn - 1]![sum - rank]!;
+  const total = sumOf(ways[count]!);
+  return ways[count]!.map((some) => some / total);
+}
+
+function convolved(first: readonly number[], second: readonly number[]): number[] {
+  const result = zeros(first.length + second.length - 1);
+  for (const [j, chance] of second.entries())
+    if (chance > 0) for (let i = 0; i < first.length; i++) result[i + j]! += first[i]! * chance;
+  return result;
+}
+
+const zeros = (length: number) => Array.from({ length }, () => 0);

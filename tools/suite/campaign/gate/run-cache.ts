@@ -1,0 +1,47 @@
+// <cache>/gate/<key>.ndjson has one line for each run of a build: [case, attempt, observation]. A seed decides a simulated run, so it stands
+// until the build or Switchlab changes.
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { cacheFolder } from '../../../lab/machine/folders.ts';
+import { hashOf, hashOfSuite, sourceContents } from '../../matrix/content-hash.ts';
+import type { Observation } from './symptoms.ts';
+
+export interface CachedRun extends Observation {
+  /** For a scenario: the value of `--ending` that repeats it. */
+  readonly ending?: string;
+  /** For a cell: the build's changed classes that its simulator had loaded by then. */
+  readonly loaded?: readonly string[];
+}
+
+export class RunCache {
+  readonly #file: string | undefined;
+  readonly #runs = new Map<string, CachedRun>();
+
+  /** Without a file, the runs stay in memory. */
+  constructor(file?: string) {
+    this.#file = file;
+    for (const line of file !== undefined && existsSync(file) ? readFileSync(file, 'utf8').split('\n') : []) {
+      // A process that was killed may have left a part of a line.
+      if (!line.endsWith('}]')) continue;
+      const [name, attempt, run] = JSON.parse(line) as [string, number, CachedRun];
+      this.#runs.set(`${attempt} ${name}`, run);
+    }
+  }
+
+  /** @param build all that decides its runs, besides Switchlab's own files */
+  static async open(build: unknown): Promise<RunCache> {
+    const own = [hashOfSuite(), ...sourceContents(['tools/suite/campaign/**', 'features/**'])];
+    return new RunCache(path.join(await cacheFolder('gate'), `${hashOf([JSON.stringify(build), ...own])}.ndjson`));
+  }
+
+  get(name: string, attempt: number): CachedRun | undefined {
+    return this.#runs.get(`${attempt} ${name}`);
+  }
+
+  /** @param isRepeatable false after an error of the simulator, which the machine may have caused */
+  set(name: string, attempt: number, run: CachedRun, isRepeatable = true): void {
+    this.#runs.set(`${attempt} ${name}`, run);
+    if (this.#file !== undefined && isRepeatable)
+      appendFileSync(this.#file, `\n${JSON.stringify([name, attempt, run])}`);
+  }
+}

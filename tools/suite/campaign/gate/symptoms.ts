@@ -1,0 +1,85 @@
+// Reduces a run to counts that two builds can be compared by. Known issues take nothing away from them.
+import { auditNotes } from '../../../lab/audit/notes.ts';
+import { masterObservations } from '../../../lab/assertions/roles/lost-masters.ts';
+import { recoveryMs } from '../../../lab/judge/recovery.ts';
+import { failureParts } from '../../../model/known-issues/signature.ts';
+import { failedSteps } from '../../report/decide.ts';
+import { detailsOfStep } from '../../report/failure-details.ts';
+import type { ScenarioResult } from '../../report/types.ts';
+import { reasonOf } from '../../report/verdict.ts';
+import type { JudgedRun } from '../simulated/runner.ts';
+import { writeStopsOf } from '../simulated/write-stops.ts';
+import { type Samples, sumOf } from './rank-test.ts';
+
+export interface Observation {
+  readonly symptoms: Readonly<Record<string, number>>;
+  /** The known issues that the symptoms resemble. */
+  readonly resembles: readonly string[];
+  /** Why the run does not test its case. */
+  readonly untested?: string;
+}
+
+type Count = readonly [symptom: string, count: number];
+
+const allowedLoss = 'messages lost as the settings allow';
+const outage = 'seconds without writes';
+const repeats = 'repeated messages';
+
+/** Timing alone changes these counts of a run by about this much. */
+const margins: Readonly<Record<string, number>> = { [allowedLoss]: 5, [outage]: 3, [repeats]: 50 };
+/** A harmless change of timing can make a known race somewhat more frequent. */
+const factor = 2;
+
+/** Whether a difference is large enough to matter, if it is no accident. */
+export function isFarWorse(symptom: string, cases: readonly Samples[]): boolean {
+  const [build, baseline] = [cases.flatMap((one) => one.build), cases.flatMap((one) => one.baseline)];
+  return sumOf(build) > factor * sumOf(baseline) + (margins[symptom] ?? 0) * build.length;
+}
+
+/** @param missed why a run with a verdict does not test its case */
+export function observationOfRun({ run, error, cause, knownIssues = [] }: JudgedRun, missed?: string): Observation {
+  if (run === undefined) return observationOf([], [], error);
+  const { violations, allowed, repeated, brokenPromises, schedule, played, sends } = run;
+  const stopsMs = writeStopsOf(schedule.actions, played, sends).map(([, ms]) => ms ?? recoveryMs);
+  const returned = cause?.key?.fields?.like;
+  const counts: Count[] = [
+    ...violations.map(({ check, count }): Count => [check, count ?? 1]),
+    ...Object.entries(brokenPromises),
+    [allowedLoss, allowed],
+    [repeats, repeated],
+    [outage, Math.round(Math.max(0, ...stopsMs) / 1000)],
+    ...(returned === undefined ? [] : [[`failures like ${returned}, which the build should not have`, 1] as const]),
+  ];
+  return observationOf(counts, knownIssues, error ?? missed);
+}
+
+export function observationOfScenario(result: ScenarioResult): Observation {
+  const { verdict, steps, messages, observations, knownIssues = [] } = result;
+  const valuesOf = (note: string) => observations.flatMap(({ what, value }) => (what === note ? [value] : []));
+  const awayMs = valuesOf(masterObservations.away).filter((ms) => typeof ms === 'number');
+  const failures = failedSteps(steps).flatMap((step) =>
+    failureParts(detailsOfStep(step)).map(
+      ({ check, id, count }): Count => [check ?? `failures of ${id ?? `"${step.text}"`}`, count ?? 1],
+    ),
+  );
+  const counts: Count[] = [
+    ...failures,
+    // The audit reports these violations only by the name of an issue.
+    ...valuesOf(auditNotes.knownIssue).map((id): Count => [`violations like ${id}`, 1]),
+    [allowedLoss, messages?.allowed ?? 0],
+    [repeats, messages?.duplicated ?? 0],
+    [outage, Math.round(Math.max(0, ...awayMs) / 1000)],
+  ];
+  return observationOf(
+    counts,
+    knownIssues,
+    ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined,
+  );
+}
+
+/** A build that keeps a case from being tested is worse than one that does not. */
+function observationOf(counts: readonly Count[], resembles: readonly string[], untested?: string): Observation {
+  const symptoms: Record<string, number> = untested === undefined ? {} : { 'runs without a result': 1 };
+  for (const [symptom, count] of counts) if (count > 0) symptoms[symptom] = (symptoms[symptom] ?? 0) + count;
+  return { symptoms, resembles, ...(untested !== undefined && { untested: untested.split('\n')[0] }) };
+}
