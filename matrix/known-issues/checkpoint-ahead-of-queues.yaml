@@ -38,3 +38,6 @@ note: >-
   which shortens the window. The failovers recorded in 2026 ignored that, and overstate the frequency.
 audit:
   leavesDamage: true
+signs:
+  - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    log: [The power loss reverts \S+/consumequeue/]

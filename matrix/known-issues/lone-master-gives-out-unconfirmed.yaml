@@ -35,3 +35,6 @@ shows:
       - { kind: violation, check: [given-out-stays, one-value-per-place], undisturbed: true }
 note: >-
   None of these messages was acknowledged. In 5.0.0 and 5.1.0 they could be, which is CTL-REG-05.
+signs:
+  - failure: [{ check: [no-skip], id: [consumer-ahead] }]
+    log: [The log is truncated]

@@ -29,3 +29,7 @@ shows:
     failure:
       - { kind: violation, check: [pop-delivered] }
 note: The other modes have the same code. With popConsumerKVServiceEnable, another service redelivers messages.
+signs:
+  - failure: [{ check: [pop-delivered] }]
+    log: [revive error]
+    loses: { namedBy: 'revive error, msg is:.*' }

@@ -39,3 +39,7 @@ shows:
       - { kind: violation, check: [replica-queues], id: [gap, behind], fields: { after: '.*\blog missing.*' } }
 audit:
   leavesDamage: true
+signs:
+  - failure: [{ check: [replica-queues], id: [gap, behind] }]
+    log: ['Restarts with .*log missing[^]*The commitlog files are deleted']
+    ofDamaged: true

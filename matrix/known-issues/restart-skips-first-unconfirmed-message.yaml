@@ -54,3 +54,6 @@ note: >-
   The range of releases was derived from the source. The log does not name a lost timer message, so the lab reports that case as unexplained.
   Once on 5.5.1, a slave's recovery after a clean stop under traffic skipped an acknowledged message, which the next failover lost. This is
   probably the same cause, but that is not proven, and the workaround would not have prevented it.
+signs:
+  - failure: [{ check: [replica-queues, contents, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    log: ['last shutdown normally(?:(?!last shutdown|The log is truncated)[^])*?(\[BUG\]logic queue order maybe wrong|fill pre blank space)']

@@ -21,3 +21,6 @@ shows:
 note: >-
   The search saw it once, on an earlier patched build. The cause is read from that run's logs, and was not proven by removing it. RocketMQ does not
   promise that the parts of a store can be restored separately. 5.0.0 does not log the lines by which the lab recognizes it.
+signs:
+  - failure: [{ check: [replica-log], id: [differs] }, { check: [recovery], id: [sync-state-set] }]
+    log: ['The log is truncated[^]*Restarts with its log older']

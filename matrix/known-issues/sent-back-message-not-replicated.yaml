@@ -41,3 +41,6 @@ note: >-
   The retry that upgrade-controllers/controllers-out-of-nameservers lost on 5.3.3 fits too: a replaced master accepts retries until it learns
   of the election. With a forced election (heartbeats-skip-returning-controller) and a retry of every delayed message, that plan lost 3 retries,
   and none with the fix (one run each). The published result stays unexplained, because its logs were not kept.
+signs:
+  - failure: [{ check: [retry-delivered], id: [delivery-truncated] }]
+    log: [The log is truncated|The power loss reverts \S+/commitlog/]

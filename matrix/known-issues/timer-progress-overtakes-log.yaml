@@ -38,3 +38,6 @@ shows:
       key: 'workload-(timer|delayed)-\d+'
     failure:
       - { kind: violation, check: [timer-delivered], id: [delivery-truncated] }
+signs:
+  - failure: [{ check: [timer-delivered], id: [delivery-truncated] }]
+    log: [The log is truncated]

@@ -48,3 +48,6 @@ note: >-
   master was killed.
 audit:
   postpones: message-types
+signs:
+  - failure: [{ check: [replica-topics, recovery, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
+    log: ['SyncTopicConfig Exception.*\n.*message\.type']

@@ -49,3 +49,8 @@ shows:
 note: The public issue is about 5.5.0; the first affected release was determined from the source. In 4.x, no slave truncates valid messages.
 audit:
   leavesDamage: true
+signs:
+  # The broker ends before new messages have overwritten the truncated ones.
+  - failure: [{ check: [replica-log], id: [differs, extra] }, { check: [contents] }, { check: [recovery], id: [sync-state-set] }]
+    log: ['The log is truncated[^]*last shutdown']
+    checksBack: 2

@@ -12,7 +12,7 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { unknownScope } from '../procedures/instructions.ts';
 import { procedureReferences } from '../procedures/procedure.ts';
 import { withProcedures } from '../procedures/references.ts';
-import { logPeriod, lossMechanism, signature, violationSignature } from './signature.ts';
+import { logPeriod, lossMechanism, sign, signature, violationSignature } from './signature.ts';
 
 /** The kinds of harm that an issue can cause, most severe first. */
 export const harmLevels = {
@@ -190,6 +190,8 @@ const issueFile = z.strictObject({
   notReproduced: text.optional(),
   /** The issue's signatures. A violation is credited to the issue only if it matches one, and `hits` applies. */
   shows: z.array(shown).optional(),
+  /** Its signs in a simulated search. */
+  signs: z.array(sign).min(1).optional(),
   /** How the final audit of every scenario treats the issue. Only for issues of brokers. */
   audit: z
     .strictObject({

@@ -57,6 +57,22 @@ export const lossMechanism = z
   })
   .refine((given) => Object.keys(given).length > 0, { error: 'needs a condition' });
 
+/** How an issue shows in a simulated search, where no scenario has arranged its trigger. */
+export const sign = z.strictObject({
+  failure: z.array(violationSignature).min(1),
+  /** Regular expressions that the log of one server must all match. They show that the mechanism has run. */
+  log: z.array(text).min(1),
+  /** That server must be the one that the violation names. */
+  ofDamaged: z.literal(true).optional(),
+  /** Only the lines since this many checks before the failed one count. Default: all lines, because damage can stay latent. */
+  checksBack: z.int().positive().optional(),
+  /** Settings of that server. `null` means that the key is not set. */
+  settings: z.record(text, z.union([text, z.null()])).optional(),
+  /** By default, a sign explains only messages that the master's log still has. */
+  loses: lossMechanism.default({ traits: ['in-log'] }),
+});
+
+export type SimulatedSign = z.output<typeof sign>;
 export type LogPeriod = z.output<typeof logPeriod>;
 export type LossMechanism = z.output<typeof lossMechanism>;
 

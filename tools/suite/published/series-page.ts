@@ -26,7 +26,7 @@ export function seriesPage(): string {
 *Generated from \`matrix/fixes\`.*
 
 These [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. Causes that link to
-\`matrix/simulated-issues\` are unconfirmed in a real cluster.
+\`matrix/known-issues/unconfirmed\` are unconfirmed in a real cluster.
 
 ${markdownTable(['Patch', 'Subject', 'Causes', 'Limits'], rows).join('\n')}
 `;

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { type SimulatedSign, simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
+import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
 import { type Check, checkClasses } from '../checks.ts';
 import type { Violation } from '../history/ledger.ts';
 import { creditSimulated, passedCheckLine } from './simulated.ts';
+import type { SimulatedSign } from '../../../model/known-issues/signature.ts';
 
 const server = (name: string, log: string) => ({
   name,

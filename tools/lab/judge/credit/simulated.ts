@@ -1,6 +1,6 @@
 // Attributes the violations of a simulation to issues. No scenario has arranged their triggers, so each needs proof from a log.
-import { matchesViolation } from '../../../model/known-issues/signature.ts';
-import type { SimulatedIssue, SimulatedSign } from '../../../model/known-issues/simulated-issues.ts';
+import { matchesViolation, type SimulatedSign } from '../../../model/known-issues/signature.ts';
+import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
 import { isLoss } from '../checks.ts';
 import type { Violation } from '../history/ledger.ts';
 import type { ProcessEvidence } from './issue-evidence.ts';
@@ -17,7 +17,7 @@ export interface SimulatedCredit {
 
 export function creditSimulated(
   violations: readonly Violation[],
-  issues: readonly SimulatedIssue[],
+  issues: readonly Pick<SimulatedIssue, 'id' | 'signs'>[],
   processes: readonly ProcessEvidence[],
 ): SimulatedCredit {
   const signs = issues.flatMap(({ id, signs: own }) => own.map((sign) => ({ id, sign })));

@@ -1,3 +1,0 @@
-signs:
-  - failure: [{ check: [replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: [The power loss reverts \S+/consumequeue/]

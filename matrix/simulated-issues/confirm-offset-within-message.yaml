@@ -1,7 +1,0 @@
-unconfirmed:
-  title: A former master whose slave had acknowledged half a message can fail in its truncation, and then dispatches no more messages.
-  affected: 5.5.1
-signs:
-  - failure: [{ check: [recovery, replica-queues, order-within-queue, one-value-per-place, no-acknowledged-loss, no-skip, timer-delivered, committed-delivered, pop-delivered, retry-delivered] }]
-    log: ['Exception[^]{0,1500}ConsumeQueueStore\.compensateForHA']
-    checksBack: 1

@@ -1,3 +1,0 @@
-signs:
-  - failure: [{ check: [no-skip], id: [consumer-ahead] }]
-    log: [The log is truncated]

@@ -1,3 +1,0 @@
-signs:
-  - failure: [{ check: [pop-delivered], id: [delivery-truncated] }]
-    log: [The log is truncated]

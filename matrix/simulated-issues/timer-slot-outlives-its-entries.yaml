@@ -1,7 +1,0 @@
-unconfirmed:
-  title: After a power loss, a slot of the timer wheel can point beyond the timer log, and the timer then loops in that slot.
-  affected: 5.5.1
-signs:
-  - failure: [{ check: [timer-delivered, pop-delivered], id: [stalled] }]
-    log: ['The power loss reverts \S+/timerlog']
-    checksBack: 3
