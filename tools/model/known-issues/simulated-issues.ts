@@ -20,7 +20,9 @@ let issues: readonly SimulatedIssue[] | undefined;
 
 export function simulatedIssues(): readonly SimulatedIssue[] {
   return (issues ??= [
-    ...knownIssues().flatMap(({ id, affected, fixed, signs }) => (signs === undefined ? [] : { id, affected, fixed, signs })),
+    ...knownIssues().flatMap(({ id, affected, fixed, signs }) =>
+      signs === undefined ? [] : { id, affected, fixed, signs },
+    ),
     ...globSync('*.yaml', { cwd: folder }).map(readUnconfirmed),
   ].sort((a, b) => (a.id < b.id ? -1 : 1)));
 }
