@@ -103,8 +103,7 @@ export async function runSimulated(
   preferMemoryForScratch();
   await using _scratch = await watchedScratch();
   // This comes first, because the patches replace the release's jars.
-  const baseline =
-    options.failOn && (await untilAborted(prepareBaseline(options, target, changes, interrupted), interrupted));
+  const baseline = options.failOn && (await untilAborted(prepareBaseline(options, target, interrupted), interrupted));
   await untilAborted(prepareRules([target], { ...changes, labDefect: null }), interrupted);
   const build = await untilAborted(buildSimulator(target), interrupted);
   // With ordinary faults, a stock release gets the patched build's settings, so that a seed gives both the same schedule.
@@ -207,11 +206,9 @@ function requestedBuild(list: string, { fixes = [], knownFailing }: Build): Gate
   return { target: absoluteTargets(list), knownFailing, ...(fixes.length > 0 && { fixes }) };
 }
 
-/** @param changes of the tested build. Its list of known issues decides the faults of a scenario's ending, so the baseline gets it too. */
 async function prepareBaseline(
   options: CampaignOptions,
   tested: Target,
-  { knownFailing }: Build,
   interrupted: AbortSignal,
 ): Promise<GatedBuild> {
   const { target: list, fixes } = baselineBuild(options.baseline && findBaseline(options.baseline), tested);
@@ -221,7 +218,7 @@ async function prepareBaseline(
   const build = tunedFor(options.for, await buildSimulator(target));
   return {
     setup: { build, issues: issuesOf(target, {}).issues, stop: interrupted, interrupted },
-    requested: requestedBuild(list, { fixes, knownFailing }),
+    requested: requestedBuild(list, { fixes }),
   };
 }
 

@@ -13,7 +13,7 @@ export async function compareSchedule(
   runners: Builds<Runner>,
   commands: Commands,
   level: number,
-): Promise<Comparison> {
+): Promise<Comparison & { readonly untested?: string }> {
   const schedule = playedPart(judged.run!);
   const name = `seed ${schedule.seed}`;
   const scheduleFor = (attempt: number) => (attempt === 0 ? schedule : { ...schedule, seed: seedOf(name, attempt) });
@@ -21,6 +21,8 @@ export async function compareSchedule(
   cache.set(name, 0, observationOfRun(judged));
   const baseline = new CellRuns({ cells, commands, runners: [runners.baseline], cache: new RunCache() });
   await baseline.observe([name], [0]);
+  const { untested } = baseline.observed(name, 0)!;
+  if (untested !== undefined) return { worse: [], undecided: [], suspects: 0, untested };
   return await compareBuilds(
     [name],
     { build: new CellRuns({ cells, commands, runners: [runners.build], cache }), baseline },

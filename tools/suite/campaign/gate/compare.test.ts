@@ -62,3 +62,9 @@ test('a loss or an outage that grows in one cell is found, although it resembles
 test('a symptom that is rare in each cell is found in their pooled counts', async () => {
   assert.ok((await alarmsFor((_, random) => ({ diverged: Number(random.next() < 0.15) }))) >= 24);
 });
+
+test('a symptom in every second run of one cell is found once the first run has shown it', async () => {
+  const shown = new Set<Random>();
+  const isShown = (random: Random) => (shown.has(random) ? random.next() < 0.5 : shown.add(random).size > 0);
+  assert.ok((await alarmsFor((cell, random) => ({ diverged: Number(cell === 0 && isShown(random)) }))) >= 27);
+});

@@ -35,8 +35,21 @@ export interface Comparison {
   readonly suspects: number;
 }
 
-/** The numbers of seeds after which the suspects are tested. */
-const looks = [2, 4, 8, 12, 16, 24];
+/**
+ * The numbers of seeds after which the suspects are tested, each with the chance above which one is dropped. Dropping cannot cause a false
+ * alarm. A symptom that only the build has, in a fifth of its runs so far, stays below these chances until the last two looks.
+ */
+const looks = [
+  [2, 1],
+  [4, 0.8],
+  [8, 0.5],
+  [12, 0.25],
+  [16, 0.12],
+  [24, 0.02],
+  [36, 0.002],
+] as const;
+/** A symptom that neither build shows again gets this many seeds. */
+const absentSeeds = 8;
 /** Further runs of the baseline clear most accidents, and cost nothing once they are cached. */
 const screeningAttempts = [0, -1, -2];
 
@@ -54,25 +67,17 @@ export async function compareBuilds(cases: readonly string[], builds: Builds, le
   if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects: 0 };
   let open: readonly Difference[] = await suspectsIn(cases, builds);
   const suspects = open.length;
-  for (const seeds of looks) {
+  for (const [seeds, promising] of looks) {
     const attempts = Array.from({ length: seeds }, (_, i) => i + 1);
-    await builds.build.observe(casesOf(open), attempts);
-    open = open.filter((one) =>
-      one.cases.some((name) => countsOf(builds.build, name, one.symptom, attempts).some(Boolean)),
-    );
-    await builds.baseline.observe(casesOf(open), attempts);
-    // Giving up on a suspect cannot cause a false alarm.
+    for (const build of [builds.build, builds.baseline]) await build.observe(casesOf(open), attempts);
     open = open
       .map((one) => differenceOf(one, attempts, builds))
-      .filter((one) => matters(one) && one.chance <= promisingChance(seeds));
+      .filter((one) => (matters(one) && one.chance <= promising + 1e-9) || (seeds < absentSeeds && isAbsent(one)));
     worse = open.filter(({ chance }) => chance <= level / 2 / suspects / looks.length);
     if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects };
   }
   return { worse: [], undecided: open, suspects };
 }
-
-/** A symptom that the build alone has in every third run stays below this. */
-const promisingChance = (seeds: number) => 0.8 ** seeds * 1.3;
 
 async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Difference[]> {
   const first = cases
@@ -84,8 +89,12 @@ async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Dif
     .filter(matters);
   await builds.baseline.observe(casesOf(first), screeningAttempts);
   const single = first.filter(({ symptom, cases: [name], samples: [own] }) =>
-    countsOf(builds.baseline, name!, symptom, screeningAttempts).every((count) =>
-      isFarWorse(symptom, [{ ...own!, baseline: [count] }]),
+    isFarWorse(
+      symptom,
+      countsOf(builds.baseline, name!, symptom, screeningAttempts).map((count) => ({
+        build: own!.build,
+        baseline: [count],
+      })),
     ),
   );
   const pooled = [...Map.groupBy(single, ({ symptom }) => symptom)].flatMap(([symptom, same]) =>
@@ -111,5 +120,7 @@ function countsOf(build: ObservedBuild, name: string, symptom: string, attempts:
 }
 
 const matters = ({ symptom, samples }: Difference) => isFarWorse(symptom, samples);
+const isAbsent = ({ samples }: Difference) =>
+  samples.every(({ build, baseline }) => ![...build, ...baseline].some(Boolean));
 const casesOf = (suspects: readonly Suspect[]) => [...new Set(suspects.flatMap(({ cases }) => cases))];
 const byChance = (a: Difference, b: Difference) => a.chance - b.chance;

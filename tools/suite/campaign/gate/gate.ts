@@ -15,13 +15,15 @@ import { gridCells } from './grid.ts';
 import { RunCache } from './run-cache.ts';
 import { type RequestedBuild, type ScenarioOptions, ScenarioRuns } from './scenario-runs.ts';
 import type { GateResult, PartResult } from './summary.ts';
+import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
+import { parseTargets } from '../../../lab/targets/targets.ts';
 
 export interface GatedBuild {
   readonly setup: SimulatedSetup;
   readonly requested: RequestedBuild;
 }
 
-interface GateOptions extends Omit<ScenarioOptions, 'build' | 'cache'> {
+interface GateOptions extends Omit<ScenarioOptions, 'build' | 'cache' | 'ruledOut'> {
   readonly builds: Builds<GatedBuild>;
   readonly shard: Shard | null;
   readonly commands: Commands;
@@ -37,11 +39,17 @@ export function levelOf(shard: Shard | null): number {
 export async function runGate(options: GateOptions): Promise<GateResult> {
   const { build, baseline } = options.builds;
   const changed = changedClasses(build.setup.build, baseline.setup.build);
-  const caches = { build: await cacheOf(build, changed), baseline: await cacheOf(baseline, []) };
+  const ruledOut = [build, baseline].flatMap(({ requested }) =>
+    ruledOutIssues([parseTargets(requested.target).new], requested),
+  );
+  const caches = {
+    build: await cacheOf(build, [ruledOut, changed]),
+    baseline: await cacheOf(baseline, [ruledOut, []]),
+  };
   const grid = await runGrid(options, caches, changed);
   const loaded = new Set(grid.cases.flatMap((name) => caches.build.get(name, 0)?.loaded ?? []));
   const runs = both(
-    (side) => new ScenarioRuns({ ...options, build: options.builds[side].requested, cache: caches[side] }),
+    (side) => new ScenarioRuns({ ...options, ruledOut, build: options.builds[side].requested, cache: caches[side] }),
   );
   const ofBaseline = await runs.baseline.ids();
   const ids = (await runs.build.ids()).filter((id) => ofBaseline.includes(id));
@@ -111,8 +119,8 @@ async function comparePart(
   };
 }
 
-function cacheOf({ setup: { build, issues }, requested }: GatedBuild, changed: readonly string[]): Promise<RunCache> {
-  return RunCache.open([build.digest, issues.map(({ id }) => id), { ...requested.knownFailing, file: null }, changed]);
+function cacheOf({ setup: { build, issues } }: GatedBuild, conditions: unknown): Promise<RunCache> {
+  return RunCache.open([build.digest, issues.map(({ id }) => id), conditions]);
 }
 
 function both<One>(create: (side: keyof Builds) => One): Builds<One> {

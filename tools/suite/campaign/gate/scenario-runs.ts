@@ -14,11 +14,14 @@ import { nextRunId } from '../run-schedules.ts';
 import type { ShownBuild } from './finding.ts';
 import type { CachedRun, RunCache } from './run-cache.ts';
 import { observationOfScenario } from './symptoms.ts';
+import { setRunRules } from '../../../lab/faults/rule-files.ts';
 
 export type RequestedBuild = Pick<ConformanceRequest, 'target' | 'fixes' | 'knownFailing'>;
 
 export interface ScenarioOptions {
   readonly build: RequestedBuild;
+  /** The issues that either build lacks. Endings avoid the triggers of all others, so that both builds get the same faults. */
+  readonly ruledOut: readonly string[];
   readonly campaign: string;
   readonly workers: number;
   readonly cache: RunCache;
@@ -69,11 +72,12 @@ export class ScenarioRuns implements ShownBuild {
 
   /** A conformance run has one seed, so each attempt is a run of its own. */
   async observe(ids: readonly string[], attempts: readonly number[], stop = this.#options.interrupted): Promise<void> {
-    const { workers, interrupted } = this.#options;
+    const { workers, ruledOut, interrupted } = this.#options;
     const lacking = (attempt: number) => ids.filter((id) => this.observed(id, attempt) === undefined);
     const open = attempts.filter((attempt) => lacking(attempt).length > 0);
     if (open.length === 0 || stop.aborted) return interrupted.throwIfAborted();
     await prepareRules(parseTargets(this.#request.target).all, this.#request);
+    setRunRules({ agent: null, files: {}, fixes: ruledOut });
     const parallel = Math.max(1, Math.floor(workers / open.length));
     await pMap(open, (attempt) => this.#run(lacking(attempt), attempt, parallel, stop), { concurrency: workers });
     interrupted.throwIfAborted();

@@ -43,7 +43,7 @@ export function observationOfRun({ run, error, cause, knownIssues = [] }: Judged
   const stopsMs = writeStopsOf(schedule.actions, played, sends).map(([, ms]) => ms ?? recoveryMs);
   const returned = cause?.key?.fields?.like;
   const counts: Count[] = [
-    ...violations.map(({ check, count }): Count => [check, count ?? 1]),
+    ...violations.map(({ check, id, count }): Count => [nameOf(check, id), count ?? 1]),
     ...Object.entries(brokenPromises),
     [allowedLoss, allowed],
     [repeats, repeated],
@@ -59,7 +59,10 @@ export function observationOfScenario(result: ScenarioResult): Observation {
   const awayMs = valuesOf(masterObservations.away).filter((ms) => typeof ms === 'number');
   const failures = failedSteps(steps).flatMap((step) =>
     failureParts(detailsOfStep(step)).map(
-      ({ check, id, count }): Count => [check ?? `failures of ${id ?? `"${step.text}"`}`, count ?? 1],
+      ({ check, id, count }): Count => [
+        check ? nameOf(check, id) : `failures of ${id ?? `"${step.text}"`}`,
+        count ?? 1,
+      ],
     ),
   );
   const counts: Count[] = [
@@ -76,6 +79,8 @@ export function observationOfScenario(result: ScenarioResult): Observation {
     ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined,
   );
 }
+
+const nameOf = (check: string, id?: string) => (id === undefined ? check : `${check} (${id})`);
 
 /** A build that keeps a case from being tested is worse than one that does not. */
 function observationOf(counts: readonly Count[], resembles: readonly string[], untested?: string): Observation {

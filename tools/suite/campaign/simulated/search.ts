@@ -127,14 +127,19 @@ class Search {
     // The shares 1/2, 1/6, 1/12 and so on add up to 1, however long the search runs.
     const number = ++this.#comparisons;
     const level = this.#options.baseline!.level / number / (number + 1);
-    const {
-      worse: [worst],
-      undecided: [open],
-    } = await compareSchedule(judged, { build, baseline }, this.#options.commands, level);
+    const { commands, interrupted } = this.#options;
+    const comparison = await compareSchedule(judged, { build, baseline }, commands, level).catch((thrown: unknown) => {
+      // A signal must not discard a failure that has been seen.
+      if (interrupted?.aborted && verdict === 'fail')
+        return { worse: [], undecided: [], untested: 'It was interrupted.' };
+      throw thrown;
+    });
+    const [[worst], [open]] = [comparison.worse, comparison.undecided];
     if (worst === undefined)
       return {
         ...judged,
         ...(verdict === 'fail' && { isInherited: true }),
+        ...(comparison.untested && { error: `The baseline has no result. ${comparison.untested}` }),
         ...(open && { error: `Possibly worse than the baseline: ${differenceLines(open)[0]}` }),
       };
     const key = { kind: 'violation', check: worst.symptom } as const;
