@@ -9,14 +9,22 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { defectiveBuild, noFailover } from './defective-build.fixture.ts';
 
 const skip = await skipWithoutSimulator();
-const line = 'tools/cli/switchlab.ts campaign --simulated --fail-on new --for 30m --name gate --shard 7/40'.split(' ');
+const line = 'tools/cli/switchlab.ts campaign --simulated --fail-on new --for 30m --name gate'.split(' ');
 const gate = (target: string, output: string, ...more: string[]) =>
   startCommand([...line, '--target', target, '--output', output, ...more]);
 
 test('the gate fails a build that never fails over, and shows both counts and the steps', { skip }, async () => {
   await using folder = await temporaryFolder();
   const target = await defectiveBuild(folder.path, noFailover);
-  const { exitCode, stdout, all } = await gate(target, `${folder.path}/out`, '--baseline', '5.5.1');
+  // This shard is one cell, in which the master of a healthy pair is killed.
+  const { exitCode, stdout, all } = await gate(
+    target,
+    `${folder.path}/out`,
+    '--baseline',
+    '5.5.1',
+    '--shard',
+    '34/132',
+  );
   assert.equal(exitCode, 1, all);
   assert.match(stdout, /worse than apache:5\.5\.1[^]*against the baseline's[^]*Scenario: [^]*To replay it/);
   assert.doesNotMatch(stdout, /ControllerManager/);
@@ -28,7 +36,12 @@ test('the gate compares a snapshot with the nearest release, and names the chang
 }, async () => {
   await using folder = await temporaryFolder();
   const unused = { jar: 'controller', type: 'controller/impl/JRaftControllerStateMachine', method: 'onShutdown' };
-  const run = gate(await defectiveBuild(folder.path, unused, '5.5.2-SNAPSHOT'), `${folder.path}/out`);
+  const run = gate(
+    await defectiveBuild(folder.path, unused, '5.5.2-SNAPSHOT'),
+    `${folder.path}/out`,
+    '--shard',
+    '7/40',
+  );
   let hasEnded = false;
   void Promise.allSettled([run]).then(() => (hasEnded = true));
   const hasSearched = () => hasEnded || existsSync(`${folder.path}/out/gate/played.ndjson`);
