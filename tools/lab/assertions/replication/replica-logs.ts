@@ -17,6 +17,8 @@ import { describeEnds, describeHistories, describePlaces, epochsText } from './r
 type Servers = readonly PlannedServer[];
 
 const writtenMs = 500;
+/** Outside controller mode, a slave copies topics once a minute, in a task that runs every 10 s. */
+const classicCopyMs = 70_000;
 /** The number of heartbeat intervals to wait, so that at least one heartbeat reports the final log end. */
 const reports = 3;
 
@@ -34,11 +36,13 @@ export function logFolder({ cluster }: Trial, server: PlannedServer): string {
   return String(cluster.configOf(server).storePathCommitLog);
 }
 
-/** Waits until these replicas have the traffic's topic, which slaves copy every few seconds. */
+/** Waits until these replicas have the traffic's topic. */
 export async function awaitTopicOnReplicas(trial: Trial, servers: Servers = trial.running): Promise<void> {
   const poll = () =>
     Promise.all(servers.map((one) => trial.operator.topicStats(trial.cluster.addressOf(one), trial.traffic.topic)));
-  await until('every replica has the topic', poll, () => true, trial.within('online'));
+  const within = trial.within('online');
+  const deadlineMs = within.deadlineMs + (trial.isElected ? 0 : classicCopyMs);
+  await until('every replica has the topic', poll, () => true, { ...within, deadlineMs });
 }
 
 /** Stops the producers, and asserts that the running replicas converge on the same epochs and byte-identical logs. */
