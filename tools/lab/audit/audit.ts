@@ -363,7 +363,9 @@ export class Audit {
   async #compareReplicas(): Promise<void> {
     if (this.#hasFailed || this.#trial.activities.length === 0) return;
     const after = this.#trial.faults.all.map(roleAndFault).join(', ');
-    const { violations, overload } = await compareReplicas(watchedGroup(this.#trial), after);
+    const readsEpochs = !this.#trial.hasDamagedEpochFile;
+    if (!readsEpochs) this.#leavesOut('the epoch lists, because a step has damaged an epoch file');
+    const { violations, overload } = await compareReplicas(watchedGroup(this.#trial), after, { readsEpochs });
     this.#assertNone(violations, undefined, overload);
   }
 

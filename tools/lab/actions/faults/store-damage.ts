@@ -104,6 +104,7 @@ export class StoreDamages {
     for (const { part, how } of damages) await replace(part, store, how === 'older' ? snapshot : null);
     this.onDamage?.(server, damages);
     this.applied.push(...damages);
+    this.#trial.hasDamagedEpochFile ||= damages.some(({ part }) => part === 'epoch file');
     this.#trial.wiped.add(server.name);
     this.#trial.observe('damaged', server.name, `${server.name} starts with ${damageText(damages)}`);
     await this.#trial.cluster.mend(server);

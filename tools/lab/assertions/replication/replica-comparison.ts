@@ -63,6 +63,7 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
 export async function compareReplicas(
   group: WatchedGroup,
   after: string,
+  { readsEpochs = true } = {},
 ): Promise<{ readonly violations: readonly Violation[]; readonly overload?: Inconclusive }> {
   const { name, observer, history, activities } = group;
   if (!(await isComparable(group))) return { violations: [] };
@@ -78,6 +79,7 @@ export async function compareReplicas(
     ),
     after,
   );
+  comparison.readsEpochs = readsEpochs;
   const overload = await overloadOf(comparison.wait());
   return { violations: comparison.reading === null ? [] : history.record(comparison.reading).violations, overload };
 }
