@@ -36,8 +36,8 @@ import { screenOf } from '../suite/conformance/screen.ts';
 import { type CampaignOptions, commandLine } from './campaign-options.ts';
 import { replayExitCodes } from '../suite/campaign/simulated/verdict.ts';
 import { type GatedBuild, levelOf, runGate } from '../suite/campaign/gate/gate.ts';
-import type { ScenarioOptions } from '../suite/campaign/gate/scenario-runs.ts';
-import { gateExitCode, renderGateSummary } from '../suite/campaign/gate/summary.ts';
+import type { ScenarioCommand } from '../suite/campaign/gate/scenario-cases.ts';
+import { gateExitCode, gateVerdict, renderGateSummary } from '../suite/campaign/gate/summary.ts';
 import { baselineBuild, findBaseline } from '../suite/conformance/named-baseline.ts';
 
 export function withSimulationOptions(program: Command): void {
@@ -124,10 +124,10 @@ export async function runSimulated(
     );
   const stop = withTimeLimit(interrupted, options.for * 1000);
   const own = {
-    setup: { ...setup, build: tunedFor(options.for, build) },
+    setup,
     requested: requestedBuild(options.target, changes),
   };
-  const command: ScenarioOptions['command'] = (id, more) =>
+  const command: ScenarioCommand = (id, more) =>
     switchlabCommand(
       'conformance',
       `${id} ${commandLine({ target: options.target, fixes: options.fixes, knownFailing: options.knownFailing, ...more })}`,
@@ -137,7 +137,7 @@ export async function runSimulated(
     baseline && (conf ?? options.faults ?? profile) === undefined
       ? await runGate({
           builds: { build: own, baseline },
-          campaign: options.name,
+          folder: path.join(folder, 'violation-0'),
           shard,
           workers,
           commands,
@@ -148,8 +148,12 @@ export async function runSimulated(
         })
       : undefined;
   const ofGate = gate === undefined ? 0 : gateExitCode(gate);
+  const secondsLeft = options.for - (gate?.durationMs ?? 0) / 1000;
+  if (gate !== undefined && ofGate !== 1 && !stop.aborted)
+    screen.say(`${gateVerdict(gate)} A random search uses the remaining time.`);
   await searchInSimulation({
-    ...own.setup,
+    ...setup,
+    build: tunedFor(secondsLeft, build),
     stop: ofGate === 1 ? AbortSignal.abort() : stop,
     journal,
     identity,
@@ -163,7 +167,11 @@ export async function runSimulated(
       hardware: hardwareText(),
       commit: switchlabCommit() ?? undefined,
     },
-    baseline: baseline && { ...baseline.setup, level: levelOf(shard) },
+    baseline: baseline && {
+      ...baseline.setup,
+      build: tunedFor(secondsLeft / 2, baseline.setup.build),
+      level: levelOf(shard),
+    },
     schedules: schedulesOf(seed, shard, space),
     workers,
     commands,
@@ -215,7 +223,7 @@ async function prepareBaseline(
   const target = simulatedAmong(list);
   assertSimulatable(target, fixes);
   await prepareRules([target], { fixes, labDefect: null });
-  const build = tunedFor(options.for, await buildSimulator(target));
+  const build = await buildSimulator(target);
   return {
     setup: { build, issues: issuesOf(target, {}).issues, stop: interrupted, interrupted },
     requested: requestedBuild(list, { fixes }),

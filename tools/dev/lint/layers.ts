@@ -102,6 +102,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
     ...operate('convert doctor explain watch upgrade'),
   ],
   'tools/dev/ci': [...base, ...lab('machine'), ...suite('report')],
+  'tools/dev/gate': [...base, ...lab('machine targets host'), ...suite('campaign')],
   'tools/dev/golden-logs': [...base, ...lab('judge run targets'), ...suite('report conformance')],
   'tools/dev/verbs': [...base, ...server('admin'), ...lab('upgrade')],
   'tools/dev/keys': [...base, ...server('config'), ...lab('machine targets'), ...operate('doctor')],

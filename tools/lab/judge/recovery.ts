@@ -20,16 +20,18 @@ export interface RecoveryReading extends BaseReading {
   readonly type: 'recovery';
   /** The faults since the last reading. */
   readonly after: string;
+  /** Default: `recoveryMs`. */
+  readonly deadlineMs?: number;
   /** What was missing at the deadline. */
   readonly lacks: keyof typeof needs;
   /** The servers that have exited by themselves. */
   readonly crashed: readonly { readonly server: string; readonly status: number }[];
 }
 
-export function judgeRecovery({ after, lacks, crashed: [first] }: RecoveryReading): Judgement {
+export function judgeRecovery({ after, lacks, deadlineMs = recoveryMs, crashed: [first] }: RecoveryReading): Judgement {
   const found: Pick<Violation, 'id' | 'fields' | 'text'> =
     first === undefined
-      ? { id: lacks, fields: { after }, text: `${needs[lacks]} after ${recoveryMs / 1000} s without faults` }
+      ? { id: lacks, fields: { after }, text: `${needs[lacks]} after ${deadlineMs / 1000} s without faults` }
       : {
           id: 'exit',
           fields: { after, process: first.server },

@@ -39,6 +39,9 @@ export interface RunSettings {
   readonly isRerun?: boolean;
 }
 
+/** Cucumber's world parameters can override these settings, so that one thread runs scenarios with different seeds. */
+export type ScenarioSettings = Pick<RunSettings, 'seed' | 'runFolder' | 'endings'>;
+
 const variable = 'SWITCHLAB_RUN_SETTINGS';
 
 export function settingsToEnv(settings: RunSettings): Record<string, string> {

@@ -102,7 +102,11 @@ function candidateOf(
   return { scenario, ending, rank, isPinned: pinned !== undefined, traits };
 }
 
-function pinnedEnding({ tags, uri, line }: DescribedScenario): Ending | undefined {
+export function pinnedEnding({
+  tags,
+  uri,
+  line,
+}: Pick<DescribedScenario, 'tags' | 'uri' | 'line'>): Ending | undefined {
   const name = tags.findLast((tag) => tag.startsWith(endingTagPrefix))?.slice(endingTagPrefix.length);
   const ending = endingNames.find((one) => one === name);
   if (name !== undefined && ending === undefined)

@@ -60,8 +60,6 @@ interface Surroundings {
   /** The caller has activated the request's rules. They apply to the whole process, so concurrent runs must not change them. */
   readonly hasRules?: boolean;
   readonly cutOffMs?: RunSettings['cutOffMs'];
-  /** Runs only these scenarios, with the endings that they have in the whole selection with another seed. */
-  readonly sample?: { readonly ids: readonly string[]; readonly endingSeed: number };
   /** Continue the run that the request names, instead of replacing it. */
   readonly resumes?: boolean;
   /** Called now and then with the report of the run in progress. */
@@ -74,7 +72,7 @@ interface Surroundings {
  * files. Throws `SetupError` if the request cannot be carried out.
  */
 export async function runConformance(request: ConformanceRequest, surroundings: Surroundings): Promise<RunReport> {
-  const { stop, screen, verbose, held, resumes = false, sample, onProgress } = surroundings;
+  const { stop, screen, verbose, held, resumes = false, onProgress } = surroundings;
   const startedMs = Date.now();
   const { features, target, guest, roles, client, seed, shard, labDefect, fixes } = request;
   const targets = parseTargets(target, guest ?? undefined, roles);
@@ -117,16 +115,12 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
   const endings = request.ending
     ? chosenEndings(selection, request.ending)
-    : planEndings(eligibleForEndings(selection, request.tags), sample?.endingSeed ?? seed, intervals);
+    : planEndings(eligibleForEndings(selection, request.tags), seed, intervals);
   // A resumed shard keeps its scenarios, even if the selection would now be split differently.
   const scenarios =
     shard !== null && had !== null
       ? planScenarios(selection.filter(had), null, profile)
-      : planScenarios(
-          selection.filter(({ id }) => sample?.ids.includes(id!) ?? true),
-          shard,
-          profile,
-        );
+      : planScenarios(selection, shard, profile);
   const identities = scenarios.map(identityOf);
   // A new run starts with an empty folder, so that results of the previous run are not mistaken for its own.
   const folder =

@@ -75,6 +75,9 @@ export function preferMemoryForScratch(): void {
   if (bavail * bsize > 1e9) process.env.TMPDIR = memory;
 }
 
+/** A thread that runs both schedules and scenarios puts its simulator here, because Cucumber passes only data to the steps. */
+export const ofThread: { simulator?: Simulator; failure?: SimulatorError } = {};
+
 /** A JVM that runs one simulation after another. It cannot be used after an error. */
 export class Simulator implements AsyncDisposable {
   readonly build: SimulatorBuild;

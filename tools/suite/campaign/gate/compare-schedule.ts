@@ -1,7 +1,8 @@
 import type { Commands } from '../simulated/evidence.ts';
 import type { JudgedRun, Runner } from '../simulated/runner.ts';
 import { playedPart } from '../simulated/simulate.ts';
-import { CellRuns } from './cell-runs.ts';
+import { BuildRuns } from './build-runs.ts';
+import { cellCase } from './cell-case.ts';
 import { type Builds, compareBuilds, type Comparison } from './compare.ts';
 import { seedOf } from './grid.ts';
 import { RunCache } from './run-cache.ts';
@@ -17,15 +18,15 @@ export async function compareSchedule(
   const schedule = playedPart(judged.run!);
   const name = `seed ${schedule.seed}`;
   const scheduleFor = (attempt: number) => (attempt === 0 ? schedule : { ...schedule, seed: seedOf(name, attempt) });
-  const [cells, cache] = [new Map([[name, { scheduleFor }]]), new RunCache()];
+  const [cases, cache] = [new Map([[name, cellCase(name, { scheduleFor }, commands)]]), new RunCache()];
   cache.set(name, 0, observationOfRun(judged));
-  const baseline = new CellRuns({ cells, commands, runners: [runners.baseline], cache: new RunCache() });
+  const baseline = new BuildRuns({ cases, runners: [runners.baseline], cache: new RunCache() });
   await baseline.observe([name], [0]);
   const { untested } = baseline.observed(name, 0)!;
   if (untested !== undefined) return { worse: [], undecided: [], suspects: 0, untested };
   return await compareBuilds(
     [name],
-    { build: new CellRuns({ cells, commands, runners: [runners.build], cache }), baseline },
+    { build: new BuildRuns({ cases, runners: [runners.build], cache }), baseline },
     level,
   );
 }

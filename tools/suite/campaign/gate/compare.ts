@@ -41,42 +41,72 @@ export interface Comparison {
  */
 const looks = [
   [2, 1],
-  [4, 0.8],
+  [5, 0.8],
   [8, 0.5],
   [12, 0.25],
   [16, 0.12],
   [24, 0.02],
   [36, 0.002],
 ] as const;
-/** A symptom that neither build shows again gets this many seeds. */
-const absentSeeds = 8;
+/** A symptom that the build does not show again gets this many seeds. */
+const absentSeeds = 5;
 /** Further runs of the baseline clear most accidents, and cost nothing once they are cached. */
 const screeningAttempts = [0, -1, -2];
 
 /**
- * Compares cases whose attempt 0 has run on both builds. It ends at the first look that confirms a suspect.
+ * Compares cases whose attempt 0 has run on both builds. It examines the strongest suspects first, and ends once one is confirmed.
  * @param level the greatest probability of a false alarm
+ * @param width how many suspects are examined at a time
  */
-export async function compareBuilds(cases: readonly string[], builds: Builds, level: number): Promise<Comparison> {
+export async function compareBuilds(
+  cases: readonly string[],
+  builds: Builds,
+  level: number,
+  width = 1,
+): Promise<Comparison> {
   const symptomsOf = (name: string) => Object.keys(builds.build.observed(name, 0)!.symptoms);
   // A symptom that is rare in each case shows only in the whole, which nobody has chosen.
   const overall = [...new Set(cases.flatMap(symptomsOf))].map((symptom) =>
     differenceOf({ symptom, cases }, [0], builds),
   );
-  let worse = overall.filter((one) => matters(one) && one.chance <= level / 2 / overall.length);
+  const worse = overall.filter((one) => matters(one) && one.chance <= level / 2 / overall.length);
   if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects: 0 };
-  let open: readonly Difference[] = await suspectsIn(cases, builds);
-  const suspects = open.length;
-  for (const [seeds, promising] of looks) {
-    const attempts = Array.from({ length: seeds }, (_, i) => i + 1);
-    for (const build of [builds.build, builds.baseline]) await build.observe(casesOf(open), attempts);
-    open = open
-      .map((one) => differenceOf(one, attempts, builds))
-      .filter((one) => (matters(one) && one.chance <= promising + 1e-9) || (seeds < absentSeeds && isAbsent(one)));
-    worse = open.filter(({ chance }) => chance <= level / 2 / suspects / looks.length);
-    if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects };
-  }
-  return { worse: [], undecided: open, suspects };
+  const suspects = await suspectsIn(cases, builds);
+  const open = suspects.map((difference) => ({ difference, look: 0 }));
+  const undecided: Difference[] = [];
+  const confirmed = new AbortController();
+  const examine = async () => {
+    while (open.length > 0 && !confirmed.signal.aborted) {
+      const { difference, look } = open.sort((a, b) => byYield(a.difference, b.difference)).shift()!;
+      const next = await lookAt(difference, looks[look]!, builds, confirmed.signal);
+      if (next === undefined) continue;
+      if (next.chance <= level / 2 / suspects.length / looks.length) {
+        worse.push(next);
+        confirmed.abort();
+      } else if (look === looks.length - 1) undecided.push(next);
+      else open.push({ difference: next, look: look + 1 });
+    }
+  };
+  await Promise.all(Array.from({ length: width }, examine));
+  return { worse, undecided, suspects: suspects.length };
+}
+
+/** Returns undefined for a suspect that is dropped. */
+async function lookAt(
+  suspect: Difference,
+  [seeds, promising]: (typeof looks)[number],
+  builds: Builds,
+  stop: AbortSignal,
+): Promise<Difference | undefined> {
+  const [{ cases, symptom }, attempts] = [suspect, Array.from({ length: seeds }, (_, i) => i + 1)];
+  await builds.build.observe(cases, attempts, stop);
+  if (stop.aborted) return undefined;
+  if (!cases.some((name) => countsOf(builds.build, name, symptom, attempts).some(Boolean)))
+    return seeds < absentSeeds ? { ...suspect, chance: 1 } : undefined;
+  await builds.baseline.observe(cases, attempts, stop);
+  if (stop.aborted) return undefined;
+  const difference = differenceOf(suspect, attempts, builds);
+  return matters(difference) && difference.chance <= promising + 1e-9 ? difference : undefined;
 }
 
 async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Difference[]> {
@@ -120,7 +150,9 @@ function countsOf(build: ObservedBuild, name: string, symptom: string, attempts:
 }
 
 const matters = ({ symptom, samples }: Difference) => isFarWorse(symptom, samples);
-const isAbsent = ({ samples }: Difference) =>
-  samples.every(({ build, baseline }) => ![...build, ...baseline].some(Boolean));
 const casesOf = (suspects: readonly Suspect[]) => [...new Set(suspects.flatMap(({ cases }) => cases))];
+/** The evidence that each run has given so far. A pool of one harmed case and many accidents is costly to confirm. */
+const yieldOf = ({ chance, cases, attempts }: Difference) =>
+  Math.round((-10 * Math.log2(chance)) / cases.length / attempts.length);
+const byYield = (a: Difference, b: Difference) => yieldOf(b) - yieldOf(a) || byChance(a, b);
 const byChance = (a: Difference, b: Difference) => a.chance - b.chance;

@@ -1,19 +1,15 @@
 import { tableLines } from '../../../base/text/table.ts';
 import { counted } from '../../../base/text/units.ts';
-import type { Difference, ObservedBuild } from './compare.ts';
+import type { Difference } from './compare.ts';
 import { type Samples, sumOf } from './rank-test.ts';
-
-export interface ShownBuild extends ObservedBuild {
-  /** The Gherkin of a run, and the commands that repeat it. @param folder receives its evidence, if it has any */
-  show(name: string, attempt: number, folder: string): Promise<string[]>;
-}
+import type { BuildRuns } from './build-runs.ts';
 
 const casesShown = 5;
 
 /** The clearest run of the first difference, after both builds' counts. */
 export async function findingLines(
   [first, ...others]: readonly Difference[],
-  build: ShownBuild,
+  build: BuildRuns,
   folder: string,
 ): Promise<string[]> {
   const { symptom, attempts } = first!;

@@ -1,128 +1,128 @@
-// The fixed part of `campaign --simulated --fail-on new`: the grid, and then the gate's scenarios, each on both builds.
-import path from 'node:path';
+// The fixed part of `campaign --simulated --fail-on new`: the grid and the gate's scenarios, each on both builds.
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { counted } from '../../../base/text/units.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { runFolderOf } from '../../conformance/finish.ts';
 import type { Shard } from '../../report/types.ts';
 import type { Commands } from '../simulated/evidence.ts';
 import { Runner, type SimulatedSetup } from '../simulated/runner.ts';
-import { CellRuns } from './cell-runs.ts';
+import { BuildRuns } from './build-runs.ts';
+import { cellCase } from './cell-case.ts';
 import { changedClasses, loadedAmong, loggingClasses } from './changed-classes.ts';
-import { type Builds, compareBuilds } from './compare.ts';
-import { differenceLines, findingLines, type ShownBuild } from './finding.ts';
+import { type Builds, compareBuilds, type Comparison } from './compare.ts';
+import { differenceLines, findingLines } from './finding.ts';
 import { gridCells } from './grid.ts';
 import { RunCache } from './run-cache.ts';
-import { type RequestedBuild, type ScenarioOptions, ScenarioRuns } from './scenario-runs.ts';
+import { type RequestedBuild, type ScenarioCommand, scenarioCases } from './scenario-cases.ts';
 import type { GateResult, PartResult } from './summary.ts';
 import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
+import { setRunRules } from '../../../lab/faults/rule-files.ts';
+import type { Screen } from '../../conformance/screen.ts';
 
 export interface GatedBuild {
   readonly setup: SimulatedSetup;
   readonly requested: RequestedBuild;
 }
 
-interface GateOptions extends Omit<ScenarioOptions, 'build' | 'cache' | 'ruledOut'> {
+interface GateOptions {
   readonly builds: Builds<GatedBuild>;
+  /** Receives the evidence of a finding. */
+  readonly folder: string;
   readonly shard: Shard | null;
+  readonly workers: number;
   readonly commands: Commands;
+  readonly command: ScenarioCommand;
+  readonly screen: Screen;
   /** No new case begins after it. Suspects are still decided, because they have shown a symptom. */
   readonly stop: AbortSignal;
+  readonly interrupted: AbortSignal;
 }
 
-/** The greatest probability of a false alarm in each of the grid, the scenarios and the random search, over all shards. */
+/** The builds are compared after each of so many parts of the cases, so that a plain regression ends the run early. */
+const rounds = 5;
+
+/** The greatest probability of a false alarm over all shards, in the fixed part and again in the random search. */
 export function levelOf(shard: Shard | null): number {
   return 0.01 / (shard?.of ?? 1);
 }
 
 export async function runGate(options: GateOptions): Promise<GateResult> {
-  const { build, baseline } = options.builds;
-  const changed = changedClasses(build.setup.build, baseline.setup.build);
-  const ruledOut = [build, baseline].flatMap(({ requested }) =>
+  const { builds, shard, workers, commands, screen } = options;
+  const startedMs = Date.now();
+  const changed = changedClasses(builds.build.setup.build, builds.baseline.setup.build);
+  // Endings avoid the triggers of known issues. Both builds must get the same faults, so an issue that either lacks counts as fixed.
+  const fixes = Object.values(builds).flatMap(({ requested }) =>
     ruledOutIssues([parseTargets(requested.target).new], requested),
   );
-  const caches = {
-    build: await cacheOf(build, [ruledOut, changed]),
-    baseline: await cacheOf(baseline, [ruledOut, []]),
-  };
-  const grid = await runGrid(options, caches, changed);
-  const loaded = new Set(grid.cases.flatMap((name) => caches.build.get(name, 0)?.loaded ?? []));
-  const runs = both(
-    (side) => new ScenarioRuns({ ...options, ruledOut, build: options.builds[side].requested, cache: caches[side] }),
-  );
-  const ofBaseline = await runs.baseline.ids();
-  const ids = (await runs.build.ids()).filter((id) => ofBaseline.includes(id));
-  const stop = grid.finding.length > 0 ? AbortSignal.abort() : options.stop;
-  // A conformance run takes long to start, so its slices are larger.
-  const scenarios = await comparePart(ids, runs, 25 * options.workers, { ...options, stop });
-  return {
-    baseline: baseline.requested.target,
-    grid,
-    scenarios,
-    unusedClasses: changed.filter((name) => !loaded.has(name)),
-  };
-}
-
-async function runGrid(
-  options: GateOptions,
-  caches: Builds<RunCache>,
-  changed: readonly string[],
-): Promise<PartResult> {
-  const { builds, workers, commands, screen } = options;
+  setRunRules({ agent: null, files: {}, fixes });
   await using classLogs = await temporaryFolder();
   await using resources = new AsyncDisposableStack();
-  const cells = gridCells();
+  const cells = new Map(Array.from(gridCells(), ([name, cell]) => [name, cellCase(name, cell, commands)]));
   let count = 0;
-  const runs = both((side) => {
-    const [{ setup }, logsClasses] = [builds[side], side === 'build' && changed.length > 0];
-    const build = logsClasses ? loggingClasses(setup.build, classLogs.path) : setup.build;
-    return new CellRuns({
-      cells,
-      commands,
-      cache: caches[side],
+  const prepare = async ({ setup, requested }: GatedBuild, watched: readonly string[]) => {
+    const build = watched.length > 0 ? loggingClasses(setup.build, classLogs.path) : setup.build;
+    const scenarios = await scenarioCases(requested, options.command);
+    const runs = new BuildRuns({
+      cases: new Map([...cells, ...scenarios]),
+      cache: await RunCache.open([build.digest, setup.issues.map(({ id }) => id), fixes, watched]),
       runners: Array.from({ length: workers }, () => resources.use(new Runner({ ...setup, build }))),
-      loadedClasses: logsClasses ? () => loadedAmong(changed, classLogs.path) : undefined,
-      onRun: (name) => screen.status(`${counted(++count, 'run')} of the grid`, [name]),
+      loadedClasses: watched.length > 0 ? () => loadedAmong(watched, classLogs.path) : undefined,
+      onRun: (name) => screen.status(`${counted(++count, 'run')} of cells and scenarios`, [name]),
     });
-  });
-  return await comparePart([...cells.keys()], runs, 8 * workers, options);
-}
-
-/** @param slice the builds take turns after this many cases, so that a time limit leaves both with the same ones */
-async function comparePart(
-  all: readonly string[],
-  runs: Builds<ShownBuild>,
-  slice: number,
-  options: GateOptions,
-): Promise<PartResult> {
-  const { shard, stop, campaign } = options;
-  const cases = all.filter((_, i) => shard === null || i % shard.of === shard.index - 1);
-  const done: string[] = [];
-  for (let from = 0; from < cases.length && !stop.aborted; from += slice) {
-    const some = cases.slice(from, from + slice);
-    await runs.build.observe(some, [0], stop);
-    done.push(...some.filter((name) => runs.build.observed(name, 0) !== undefined));
-    await runs.baseline.observe(done, [0]);
-  }
-  const { worse, undecided, suspects } = await compareBuilds(done, runs, levelOf(shard));
-  const reasonOf = (name: string) =>
-    runs.build.observed(name, 0)!.untested ?? runs.baseline.observed(name, 0)!.untested;
+    return { runs, ids: [...scenarios.keys()] };
+  };
+  const [own, other] = [await prepare(builds.build, changed), await prepare(builds.baseline, [])];
+  const runs = { build: own.runs, baseline: other.runs };
+  const ofShard = (all: readonly string[]) => all.filter((_, i) => shard === null || i % shard.of === shard.index - 1);
+  const [grid, scenarios] = [ofShard([...cells.keys()]), ofShard(own.ids.filter((id) => other.ids.includes(id)))];
+  const { done, ...verdict } = await compareInRounds([...grid, ...scenarios], runs, options);
+  const loaded = new Set(done.flatMap((name) => runs.build.observed(name, 0)!.loaded ?? []));
   return {
-    cases,
-    compared: done.filter((name) => reasonOf(name) === undefined),
-    untested: done.flatMap((name) => (reasonOf(name) === undefined ? [] : { name, reason: reasonOf(name)! })),
-    suspects,
-    undecided: undecided.flatMap(differenceLines),
-    finding:
-      worse.length === 0 ? [] : await findingLines(worse, runs.build, path.join(runFolderOf(campaign), 'violation-0')),
+    ...verdict,
+    baseline: builds.baseline.requested.target,
+    grid: partOf(grid, done, runs),
+    scenarios: partOf(scenarios, done, runs),
+    unusedClasses: changed.filter((name) => !loaded.has(name)),
+    durationMs: Date.now() - startedMs,
   };
 }
 
-function cacheOf({ setup: { build, issues } }: GatedBuild, conditions: unknown): Promise<RunCache> {
-  return RunCache.open([build.digest, issues.map(({ id }) => id), conditions]);
+async function compareInRounds(
+  cases: readonly string[],
+  runs: Builds<BuildRuns>,
+  { shard, workers, folder, stop, interrupted }: GateOptions,
+): Promise<Pick<GateResult, 'suspects' | 'undecided' | 'finding'> & { readonly done: readonly string[] }> {
+  let done: readonly string[] = [];
+  let last: Comparison = { worse: [], undecided: [], suspects: 0 };
+  try {
+    for (let round = 0; round < rounds && last.worse.length === 0 && !stop.aborted; round++) {
+      const some = cases.filter((_, i) => i % rounds === round);
+      await runs.build.observe(some, [0], stop);
+      const soFar = done.concat(some.filter((name) => runs.build.observed(name, 0) !== undefined));
+      await runs.baseline.observe(soFar, [0]);
+      last = await compareBuilds(soFar, runs, levelOf(shard) / rounds, workers);
+      done = soFar;
+    }
+  } catch (thrown) {
+    if (!interrupted.aborted) throw thrown;
+    return {
+      done,
+      suspects: last.suspects,
+      finding: [],
+      undecided: ['The run was interrupted before its suspects were decided.'],
+    };
+  }
+  const { worse, undecided, suspects } = last;
+  const finding = worse.length === 0 ? [] : await findingLines(worse, runs.build, folder);
+  return { done, suspects, finding, undecided: undecided.flatMap(differenceLines) };
 }
 
-function both<One>(create: (side: keyof Builds) => One): Builds<One> {
-  return { build: create('build'), baseline: create('baseline') };
+function partOf(cases: readonly string[], done: readonly string[], { build, baseline }: Builds): PartResult {
+  const reasonOf = (name: string) => build.observed(name, 0)!.untested ?? baseline.observed(name, 0)!.untested;
+  const own = cases.filter((name) => done.includes(name));
+  return {
+    cases,
+    compared: own.filter((name) => reasonOf(name) === undefined),
+    untested: own.flatMap((name) => (reasonOf(name) === undefined ? [] : { name, reason: reasonOf(name)! })),
+  };
 }

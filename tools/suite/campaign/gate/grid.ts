@@ -1,4 +1,4 @@
-// Every layout, in every state, meets every event. Each cell is a short schedule for a new cluster.
+// Each cell puts a layout into a state, and then causes an event. It is a short schedule for a new cluster.
 import { hash } from 'node:crypto';
 import { lastingFaultsStep } from '../../../lab/actions/faults/recovery-check.ts';
 import { faultOf, type Operation, plannedSwitch } from '../action.ts';
@@ -17,6 +17,10 @@ type Layout = Pick<SimulatedSchedule, 'group' | 'hasLearner' | 'settings'>;
 
 const layouts: Readonly<Record<string, Layout>> = {
   'all-ack pair': { group: 'a group under one controller', settings: { allAckInSyncStateSet: 'true' } },
+  'all-ack three': {
+    group: '3 replicas under an embedded controller',
+    settings: { allAckInSyncStateSet: 'true', minInSyncReplicas: '2' },
+  },
   'two of three': {
     group: '3 replicas under three controllers',
     settings: { inSyncReplicas: '2', flushDiskType: 'SYNC_FLUSH' },
@@ -45,10 +49,17 @@ const events: Readonly<Record<string, (hasOutsider: boolean) => Operation[]>> = 
   'all replicas are killed': () => [faultOf(['every replica'], 'killed'), wait(3), recovery],
 };
 
-/** The cells by name. Their order mixes the layouts, states and events, so that any part has some of each. */
+/**
+ * The cells by name, in an order that gives any part some of each layout, state and event. The first layout, which is the recommended one,
+ * meets every event in every state. The others cost twice as much, and meet one event in each state.
+ */
 export function gridCells(): Map<string, Cell> {
-  const cells = Object.keys(layouts).flatMap((layout) =>
-    Object.keys(states).flatMap((state) => Object.keys(events).map((event) => cellOf(layout, state, event))),
+  const cells = Object.keys(layouts).flatMap((layout, i) =>
+    Object.keys(states).flatMap((state, j) =>
+      Object.keys(events)
+        .filter((_, k, { length }) => i === 0 || k === (i + j) % length)
+        .map((event) => cellOf(layout, state, event)),
+    ),
   );
   return new Map(cells.sort(([a], [b]) => seedOf(a, 0) - seedOf(b, 0)));
 }
@@ -70,6 +81,8 @@ function cellOf(layout: string, state: string, event: string): [string, Cell] {
       settings: { ...commonSettings, ...layouts[layout]!.settings },
       // The workload fills it within a second, as that of production fills a real one.
       socketBufferBytes: 8_192,
+      // Known issues make a third of the cells wait for this deadline. It is that of the profile on real processes.
+      recoveryMs: 60_000,
       workload: { without: ['typed-topics'], isAlone: true },
       pending: retries,
       outlastsDamage: true,

@@ -7,9 +7,7 @@ import { hashOf, hashOfSuite, sourceContents } from '../../matrix/content-hash.t
 import type { Observation } from './symptoms.ts';
 
 export interface CachedRun extends Observation {
-  /** For a scenario: the value of `--ending` that repeats it. */
-  readonly ending?: string;
-  /** For a cell: the build's changed classes that its simulator had loaded by then. */
+  /** The build's changed classes that its simulator had loaded by then. */
   readonly loaded?: readonly string[];
 }
 

@@ -1,7 +1,9 @@
 // The states in which the grid's events find a group. They follow the protocol's model (reference-impl/specification/group.pml): where a
-// slave stands in relation to the SyncStateSet, whether a proposal is in flight, and what the epoch lists hold.
+// slave stands in relation to the SyncStateSet, whether a proposal is in flight, and what the epoch lists hold. The last three reach
+// branches of Apache's code that the others leave out (tools/dev/gate/coverage.ts).
 import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
 import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
+import { storeParts } from '../../../lab/actions/faults/store-damage.ts';
 
 /** The group at the moment of a cell's event. */
 export interface Moment {
@@ -31,6 +33,9 @@ const [elected, left, joined] = [
   'a replica leaves the SyncStateSet',
   'a replica joins the SyncStateSet',
 ];
+const emptied = storeParts
+  .filter((part) => part !== 'configuration')
+  .map((part) => ({ part, how: 'missing' as const }));
 const lag = [faultOf(['a slave'], 'stalled-replication'), command(burst)];
 
 const isComplete = ({ records }: Moment) => records.at(-1)!.inSync.length === records[0].inSync.length;
@@ -96,5 +101,17 @@ export const states: Readonly<Record<string, State>> = {
   'the leading controller has restarted': {
     actions: [faultOf(['the leading controller'], 'killed'), wait(6), recovery, wait(10)],
     isReached: hasRestarted,
+  },
+  'a silent connection has timed out': {
+    actions: [faultOf(['a slave'], 'stalled-replication'), wait(housekeepingMs / 1000 + 9)],
+    isReached: hasShrunk,
+  },
+  'the former master wakes up': {
+    actions: [faultOf(['the master'], 'paused'), once(elected, 5), recovery, wait(2)],
+    isReached: hasNewMaster,
+  },
+  'a slave has copied the whole log again': {
+    actions: [{ kind: 'damage', who: 'a slave', damages: emptied }, once(joined)],
+    isReached: (moment) => hasRestarted(moment) && isComplete(moment),
   },
 };

@@ -1,16 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { gateExitCode, type PartResult, renderGateSummary } from './summary.ts';
+import { gateExitCode, type GateResult, type PartResult, renderGateSummary } from './summary.ts';
 
 const nothing: PartResult = {
   cases: ['a', 'b', 'c'],
   compared: [],
   untested: [],
-  suspects: 0,
-  undecided: [],
-  finding: [],
 };
-const resultOf = (grid: Partial<PartResult>) => ({
+const resultOf = ({ undecided = [], finding = [], ...grid }: Partial<PartResult & GateResult>) => ({
+  undecided,
+  finding,
+  suspects: 0,
+  durationMs: 0,
   baseline: '5.5.1',
   grid: { ...nothing, ...grid },
   scenarios: { ...nothing, cases: ['s'] },

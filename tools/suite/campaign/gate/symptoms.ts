@@ -37,10 +37,15 @@ export function isFarWorse(symptom: string, cases: readonly Samples[]): boolean 
 }
 
 /** @param missed why a run with a verdict does not test its case */
-export function observationOfRun({ run, error, cause, knownIssues = [] }: JudgedRun, missed?: string): Observation {
+export function observationOfRun(
+  { run, error, cause, knownIssues = [] }: Partial<JudgedRun>,
+  missed?: string,
+): Observation {
   if (run === undefined) return observationOf([], [], error);
   const { violations, allowed, repeated, brokenPromises, schedule, played, sends } = run;
-  const stopsMs = writeStopsOf(schedule.actions, played, sends).map(([, ms]) => ms ?? recoveryMs);
+  const stopsMs = writeStopsOf(schedule.actions, played, sends).map(
+    ([, ms]) => ms ?? schedule.recoveryMs ?? recoveryMs,
+  );
   const returned = cause?.key?.fields?.like;
   const counts: Count[] = [
     ...violations.map(({ check, id, count }): Count => [nameOf(check, id), count ?? 1]),

@@ -1,25 +1,31 @@
-// The worker thread of a `Runner`. It answers each schedule with its run, or with the text of the simulator's error. Null ends it.
+// The worker thread of a `Runner`. It answers each schedule or scenario with its result, or with the text of the simulator's error. Null ends it.
 import { on } from 'node:events';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
 import { Simulator, SimulatorError } from '../../../lab/host/simulated/simulator.ts';
 import { simulate } from './simulate.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
+import type { ScenarioOrder } from './simulate-scenario.ts';
 
 const port = parentPort!;
 const simulator = await Simulator.start(workerData as SimulatorBuild);
 
-async function answer(schedule: SimulatedSchedule): Promise<void> {
-  const result = await simulate(simulator, schedule).catch((thrown: unknown) => {
+async function answer(order: SimulatedSchedule | ScenarioOrder): Promise<void> {
+  // A search runs no scenario, and need not load Cucumber.
+  const run =
+    'place' in order
+      ? (await import('./simulate-scenario.ts')).simulateScenario(simulator, order)
+      : simulate(simulator, order);
+  const result = await run.catch((thrown: unknown) => {
     if (thrown instanceof SimulatorError) return thrown.message;
     throw thrown;
   });
   port.postMessage(result);
 }
 
-for await (const [schedule] of on(port, 'message')) {
-  if (schedule === null) break;
-  void answer(schedule as SimulatedSchedule);
+for await (const [order] of on(port, 'message')) {
+  if (order === null) break;
+  void answer(order as SimulatedSchedule | ScenarioOrder);
 }
 await simulator[Symbol.asyncDispose]();
 process.exit();

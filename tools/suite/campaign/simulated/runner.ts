@@ -7,6 +7,8 @@ import type { SimulatedIssue } from '../../../model/known-issues/simulated-issue
 import type { SimulatedRun } from './simulate.ts';
 import { type SimulatedVerdict, verdictOf } from './verdict.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
+import type { ScenarioOrder } from './simulate-scenario.ts';
+import type { ScenarioResult } from '../../report/types.ts';
 
 export interface SimulatedSetup {
   readonly build: SimulatorBuild;
@@ -36,18 +38,28 @@ export class Runner implements AsyncDisposable {
 
   /** Throws the reason of `stop`. */
   async run(schedule: SimulatedSchedule): Promise<JudgedRun> {
-    const { build, issues, ruledOut, stop, interrupted } = this.#setup;
+    const run = await this.#ask<SimulatedRun>(schedule);
+    if (typeof run === 'string') return { verdict: 'inconclusive', cause: null, error: run };
+    return { ...verdictOf(run, this.#setup.issues, this.#setup.ruledOut), run };
+  }
+
+  /** Returns the result before known issues are applied, or the text of the simulator's error. Throws the reason of `stop`. */
+  runScenario(order: ScenarioOrder): Promise<ScenarioResult | string> {
+    return this.#ask(order);
+  }
+
+  async #ask<Result>(order: SimulatedSchedule | ScenarioOrder): Promise<Result | string> {
+    const { build, stop, interrupted } = this.#setup;
     stop.throwIfAborted();
     this.#thread ??= startThread(build);
     const { worker } = this.#thread;
-    worker.postMessage(schedule, []);
-    const [run] = (await once(worker, 'message', { signal: interrupted }).catch((thrown: unknown) => {
+    worker.postMessage(order, []);
+    const [result] = (await once(worker, 'message', { signal: interrupted }).catch((thrown: unknown) => {
       if (interrupted?.aborted) stop.throwIfAborted();
       throw thrown;
-    })) as [SimulatedRun | string];
-    if (typeof run !== 'string') return { ...verdictOf(run, issues, ruledOut), run };
-    await this[Symbol.asyncDispose]();
-    return { verdict: 'inconclusive', cause: null, error: run };
+    })) as [Result | string];
+    if (typeof result === 'string') await this[Symbol.asyncDispose]();
+    return result;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -91,6 +91,7 @@ const file = z.strictObject({
     .min(1_024)
     .max(4 << 20)
     .optional(),
+  recoveryMs: ms.min(30_000).optional(),
   hasOwnHosts: z.literal(true).optional(),
   profile: z.enum(profiles),
   settings: settingsOf('broker'),

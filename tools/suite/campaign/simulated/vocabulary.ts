@@ -10,6 +10,8 @@ export interface SimulatedSchedule extends Schedule {
   readonly outlastsDamage?: true;
   /** What a connection between two brokers holds before its writer must wait. Default: 4 MiB. */
   readonly socketBufferBytes?: number;
+  /** How long the group may take to recover, or to deliver a message that is due. Default: 3 minutes. */
+  readonly recoveryMs?: number;
   /** Older schedules have it. It has no effect, because every host falls silent when it loses power. */
   readonly hasOwnHosts?: true;
 }

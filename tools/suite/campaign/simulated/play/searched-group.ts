@@ -65,7 +65,7 @@ export class SearchedGroup implements AsyncDisposable {
 
   /** Starts the servers. */
   static async start(host: SimulatedHost, release: string, schedule: SimulatedSchedule): Promise<SearchedGroup> {
-    const profile = readProfile(schedule.profile);
+    const [profile, deadlineMs] = [readProfile(schedule.profile), schedule.recoveryMs ?? recoveryMs];
     const trial = await Trial.start({
       host,
       topology: topologyOf(schedule),
@@ -75,9 +75,9 @@ export class SearchedGroup implements AsyncDisposable {
         deadlines: {
           ...profile.deadlines,
           quiet: patienceMs,
-          ready: recoveryMs,
-          online: recoveryMs,
-          switch: recoveryMs,
+          ready: deadlineMs,
+          online: deadlineMs,
+          switch: deadlineMs,
         },
       },
       seed: schedule.seed,
@@ -270,5 +270,11 @@ async function unrecovered(trial: Trial, thrown: unknown): Promise<Omit<Recovery
     writes: failureDetails(thrown).id === 'workload-acknowledged',
   };
   const lacks = (Object.keys(missing) as (keyof typeof missing)[]).find((what) => missing[what]) ?? 'response';
-  return { type: 'recovery', after: trial.with(RecoveryCheck).after, lacks, crashed };
+  return {
+    type: 'recovery',
+    after: trial.with(RecoveryCheck).after,
+    lacks,
+    crashed,
+    deadlineMs: trial.options.profile.deadlines.ready,
+  };
 }

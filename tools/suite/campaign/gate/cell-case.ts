@@ -1,0 +1,21 @@
+import { scenarioOf } from '../schedule.ts';
+import { type Commands, writeEvidence } from '../simulated/evidence.ts';
+import type { Case } from './build-runs.ts';
+import type { Cell } from './grid.ts';
+import { observationOfRun } from './symptoms.ts';
+
+export function cellCase(name: string, cell: Cell, commands: Commands): Case {
+  return {
+    async run(runner, attempt) {
+      const judged = await runner.run(cell.scheduleFor(attempt));
+      return judged.run === undefined ? judged.error! : observationOfRun(judged, cell.missedBy?.(judged.run));
+    },
+    async show(runner, attempt, folder) {
+      const schedule = cell.scheduleFor(attempt);
+      const { run, error } = await runner.run(schedule);
+      const gherkin = scenarioOf(schedule, name).split('\n').slice(1);
+      if (run === undefined) return [...gherkin, `With seed ${schedule.seed}: ${error}`];
+      return [...gherkin, ...writeEvidence(folder, run, commands)];
+    },
+  };
+}

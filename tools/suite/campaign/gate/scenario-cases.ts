@@ -1,0 +1,64 @@
+import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { locationKey } from '../../../lab/settings/endings.ts';
+import { parseTargets } from '../../../lab/targets/targets.ts';
+import { assessorOf } from '../../conformance/assess-results.ts';
+import { chosenEndings, pinnedEnding } from '../../conformance/ending-plan.ts';
+import { type ConformanceRequest, tagsOf } from '../../conformance/request.ts';
+import { selectScenarios } from '../../conformance/select-scenarios.ts';
+import { gateTag } from '../../report/gate-faults.ts';
+import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
+import type { Case } from './build-runs.ts';
+import { observationOfScenario } from './symptoms.ts';
+
+export type RequestedBuild = Pick<ConformanceRequest, 'target' | 'fixes' | 'knownFailing'>;
+
+/** The `conformance` command that runs one scenario on the tested build. */
+export type ScenarioCommand = (
+  id: string,
+  options: { seed: number; ending: string; profile: string; simulated?: true },
+) => string;
+
+/** Both builds need the same profile, although their targets can have different defaults. */
+const profile = 'tuned';
+const plain = { guest: null, roles: {}, client: null, labDefect: null, isSimulated: true, profile } as const;
+const keywords: Readonly<Record<string, string>> = { Context: 'Given', Action: 'When', Outcome: 'Then' };
+
+/** Attempts can be negative, and seeds cannot. */
+const seedOf = (attempt: number) => 100 + attempt;
+
+/** The gate's scenarios on one build, by id. */
+export async function scenarioCases(build: RequestedBuild, command: ScenarioCommand): Promise<Map<string, Case>> {
+  const targets = parseTargets(build.target);
+  const request = {
+    ...plain,
+    ...build,
+    features: ['features'],
+    tags: gateTag,
+    shard: null,
+    name: null,
+    parallel: null,
+    seed: 0,
+    confirm: false,
+  };
+  const assess = assessorOf(targets, request);
+  const caseOf = (scenario: DefinedScenario, ending = pinnedEnding(scenario) ?? ('none' as const)): Case => ({
+    async run(runner, attempt) {
+      await using folder = await temporaryFolder();
+      const own = { seed: seedOf(attempt), runFolder: folder.path, endings: chosenEndings([scenario], ending) };
+      const settings = { ...plain, ...own, target: build.target, toxiproxyUrl: null, computing: 1 };
+      const result = await runner.runScenario({ place: locationKey(scenario), settings });
+      return typeof result === 'string' ? result : observationOfScenario(assess([result], folder.path)[0]!);
+    },
+    async show(_runner, attempt) {
+      const options = { seed: seedOf(attempt), ending, profile };
+      return [
+        `  Scenario: ${scenario.name}`,
+        ...scenario.steps.map(({ type = '', text }) => `    ${keywords[type] ?? '*'} ${text}`),
+        `To replay it: ${command(scenario.id!, { ...options, simulated: true })}`,
+        `To try it on real processes: ${command(scenario.id!, options)}`,
+      ];
+    },
+  });
+  const scenarios = await selectScenarios(request.features, tagsOf(request, targets));
+  return new Map(scenarios.map((one) => [one.id!, caseOf(one)]));
+}

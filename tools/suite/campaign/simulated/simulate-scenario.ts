@@ -1,0 +1,42 @@
+import { ofThread, type Simulator } from '../../../lab/host/simulated/simulator.ts';
+import { type RunSettings, type ScenarioSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
+import { runCucumber } from '../../conformance/cucumber.ts';
+import { nullStream } from '../../conformance/silent.ts';
+import { cucumberEnvironment, loadSteps, runConfigurationOf } from '../../conformance/step-library.ts';
+import { MessageStream } from '../../report/messages.ts';
+import type { ScenarioResult } from '../../report/types.ts';
+
+export interface ScenarioOrder {
+  /** As `file:line`. */
+  readonly place: string;
+  /** Only the `ScenarioSettings` may differ between the orders of a thread. */
+  readonly settings: RunSettings;
+}
+
+/** Runs one scenario in this thread, which saves the start of a runner and a JVM. Throws `SimulatorError`. */
+export async function simulateScenario(
+  simulator: Simulator,
+  { place, settings }: ScenarioOrder,
+): Promise<ScenarioResult> {
+  Object.assign(process.env, settingsToEnv(settings));
+  ofThread.simulator = simulator;
+  const { seed, runFolder, endings } = settings;
+  const configuration = await runConfigurationOf({ paths: [place] });
+  const worldParameters = {
+    seed,
+    runFolder,
+    endings,
+  } satisfies ScenarioSettings as unknown as typeof configuration.runtime.worldParameters;
+  const stream = new MessageStream();
+  let result: ScenarioResult | undefined;
+  await runCucumber(
+    { ...configuration, runtime: { ...configuration.runtime, worldParameters }, support: await loadSteps() },
+    { ...cucumberEnvironment, stdout: nullStream() },
+    (envelope) => {
+      stream.add(envelope);
+      if (envelope.testCaseFinished) result = stream.resultOf(envelope.testCaseFinished.testCaseStartedId);
+    },
+  );
+  if (ofThread.failure !== undefined) throw ofThread.failure;
+  return { ...result!, savesChecks: true };
+}
