@@ -12,7 +12,8 @@ Usage: sh patch.sh --distribution <folder> <copy> [issue...]   writes a patched 
        sh patch.sh --series [issue...]                         prints the patches and their tests for "git am"
        sh patch.sh <issue> [<jars> <folder>]                   prints one fix for "git apply", and compiles its classes
 
-Without issues, all patches apply. A patch brings those that it relies on. Needs a JDK and mvn. The issues are:
+Without issues, all patches apply. Instead of issues, you can give the numbers of patches, such as 1 2 4.
+A patch brings those that it relies on. Needs a JDK and mvn. The issues are:
 $(sed -n 's/^Fixes: /  /p' "$here"/series/*.edit | sort -u)
 END
 }
@@ -50,15 +51,33 @@ select_patch() (
   [ ! -f "$work/selected/$1" ] || return 0
   cp "$here/series/$1" "$work/selected"
   for needed in $(sed -n "s/^${1%.edit} //p" "$here/needs.txt"); do select_patch "$needed.edit"; done
-  for issue in $(sed -n 's/^Fixes: //p' "$here/series/$1"); do select_issue "$issue"; done
+  [ -n "$by_number" ] || for issue in $(issues_of "$here/series/$1"); do select_issue "$issue"; done
 )
+
+select_number() (
+  cd "$here/series"
+  match=$(printf '%s\n' *.edit | grep "^0*$1-") || fail "There is no patch $1. docs/reference/patch-series.md lists them."
+  select_patch "$match"
+)
+
+issues_of() {
+  sed -n 's/^Fixes: //p' "$@" | sort -u
+}
+
+# An issue counts as fixed only with every patch that names it.
+is_fixed() {
+  [ "$(grep -lxF "Fixes: $1" selected/*.edit | wc -l)" = "$(grep -lxF "Fixes: $1" "$here"/series/*.edit | wc -l)" ]
+}
 
 select_patches() {
   mkdir selected
   if [ $# = 0 ]; then
     cp "$here"/series/*.edit selected
   else
-    for issue; do select_issue "$issue"; done
+    case $* in '' | *[!0-9\ ]*) by_number= ;; *) by_number=yes ;; esac
+    for name; do
+      if [ -n "$by_number" ]; then select_number "$name"; else select_issue "$name"; fi
+    done
   fi
   modules=$({ printf 'broker\nstore\n' && files_of selected/*.edit; } | cut -d / -f 1 | sort -ru)
 }
@@ -117,8 +136,9 @@ print_tests() (
   done
 )
 
+# Follows seriesDigest in tools/model/known-issues/patches.ts.
 series_digest() {
-  cat selected/*.edit | sha256 | cut -c 1-8
+  for patch in selected/*.edit; do sed -n '/^@file /,$p' "$patch"; done | sha256 | cut -c 1-8
 }
 
 print_series() {
@@ -178,7 +198,9 @@ build_jars() {
   mkdir -p patched classes/META-INF/switchlab/fixes classes/META-INF/switchlab/series
   : > "classes/META-INF/switchlab/series/$(series_digest)"
   print_notice > classes/META-INF/switchlab/PATCHES
-  for issue in $(sed -n 's/^Fixes: //p' selected/*.edit); do : > "classes/META-INF/switchlab/fixes/$issue"; done
+  for issue in $(issues_of selected/*.edit); do
+    if is_fixed "$issue"; then : > "classes/META-INF/switchlab/fixes/$issue"; fi
+  done
   for module in $modules; do
     jar=rocketmq-$module-$release.jar
     cat "$1/$jar" > "patched/$jar"

@@ -16,6 +16,8 @@ export interface SourcePatch {
   readonly subject: string;
   /** What the patch makes true: the paragraph after its subject. */
   readonly invariant: string;
+  /** Everything after the message. */
+  readonly code: string;
   /** The modules of RocketMQ that it changes, such as `store`. */
   readonly modules: readonly string[];
   /** The ids of the issues that it removes, together with the other patches that name them. */
@@ -32,11 +34,11 @@ export function sourcePatches(): readonly SourcePatch[] {
 
 let digest: string | undefined;
 
-/** Identifies a build: the start of the SHA-256 of its patches, in order. `patch.sh` writes the same into the jars. */
+/** Identifies a build: the start of the SHA-256 of its patches' code, in order. `patch.sh` writes the same into the jars. */
 export function seriesDigest(patches?: readonly SourcePatch[]): string {
   if (patches === undefined) return (digest ??= seriesDigest(sourcePatches()));
   const hash = createHash('sha256');
-  for (const { file } of patches) hash.update(readFileSync(path.join(projectRoot, file)));
+  for (const { code } of patches) hash.update(code);
   return hash.digest('hex').slice(0, 8);
 }
 
@@ -70,5 +72,6 @@ function readPatch(file: string): SourcePatch {
   const all = (pattern: RegExp) => [...new Set(text.match(pattern))];
   const { name } = path.parse(file);
   const [modules, fixes] = [all(/(?<=^@file )\w+/gm), all(/(?<=^Fixes: ).+/gm)];
-  return { file, name, number: Number.parseInt(name, 10), subject, invariant, modules, fixes };
+  const code = text.slice(text.search(/^@file /m));
+  return { file, name, number: Number.parseInt(name, 10), subject, invariant, code, modules, fixes };
 }

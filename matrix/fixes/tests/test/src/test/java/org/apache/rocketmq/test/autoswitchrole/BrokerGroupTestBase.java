@@ -41,6 +41,7 @@ public abstract class BrokerGroupTestBase {
     @Rule
     public final TemporaryFolder folder = new TemporaryFolder();
     Consumer<MessageStoreConfig> settings = config -> { };
+    Consumer<BrokerConfig> brokerSettings = config -> { };
     ControllerManager controller;
     private final List<BrokerController> brokers = new ArrayList<>();
     private final Map<String, Integer> ports = new HashMap<>();
@@ -97,6 +98,7 @@ public abstract class BrokerGroupTestBase {
         config.setControllerAddr("127.0.0.1:" + controllerPort);
         config.setCheckSyncStateSetPeriod(600_000);
         config.setReviveQueueNum(1);
+        brokerSettings.accept(config);
         NettyServerConfig server = new NettyServerConfig();
         server.setBindAddress("127.0.0.1");
         server.setListenPort(ports.computeIfAbsent(name, unused -> freePort()));

@@ -24,7 +24,7 @@ public class CheckWhenCommittableTest extends ProgressTestBase {
     }
 
     @Test
-    public void asksOnlyAboutAHalfMessageThatHasLeftThePool() throws Exception {
+    public void asksOnlyAboutAHalfMessageThatHasLeftThePoolEvenIfInterrupted() throws Exception {
         settings = config -> {
             config.setTransientStorePoolEnable(true);
             config.setCommitCommitLogThoroughInterval(2000);
@@ -32,12 +32,16 @@ public class CheckWhenCommittableTest extends ProgressTestBase {
         BrokerController master = startMaster();
         prepare(master);
         CompletableFuture<Boolean> wasReadable = new CompletableFuture<>();
+        // A demotion interrupts the check, which must not close the channel of the log.
+        Thread.currentThread().interrupt();
         master.getTransactionalMessageService().check(0, 15, new DefaultTransactionalMessageCheckListener() {
             @Override
             public void resolveHalfMsg(MessageExt half) {
                 wasReadable.complete(logEnd(master) > half.getCommitLogOffset());
             }
         });
+        Thread.interrupted();
+        assertTrue(master.getMessageStore().getCommitLog().getMappedFileQueue().getLastMappedFile().getFileChannel().isOpen());
         assertTrue(wasReadable.getNow(false));
     }
 }

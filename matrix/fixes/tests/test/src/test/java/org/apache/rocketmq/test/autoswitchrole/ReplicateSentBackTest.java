@@ -8,6 +8,8 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.header.ConsumerSendMsgBackRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.SendMessageRequestHeader;
+import org.apache.rocketmq.store.PutMessageStatus;
+import org.apache.rocketmq.store.config.BrokerRole;
 import org.junit.Test;
 
 import static org.junit.Assert.assertEquals;
@@ -16,15 +18,11 @@ public class ReplicateSentBackTest extends BrokerGroupTestBase {
     @Test
     public void acknowledgesOnlyAReplicatedRetry() throws Exception {
         BrokerController master = startMaster();
-        ConsumerSendMsgBackRequestHeader retry = new ConsumerSendMsgBackRequestHeader();
-        retry.setGroup(GROUP);
-        retry.setOffset(0L);
-        retry.setDelayLevel(0);
-        assertEquals(ResponseCode.SUCCESS, call(master, RequestCode.CONSUMER_SEND_MSG_BACK, retry).getCode());
+        assertEquals(ResponseCode.SUCCESS, sendBack(master).getCode());
         stallReplication(master);
         for (boolean isAsync : new boolean[] {true, false}) {
             master.getBrokerConfig().setAsyncSendEnable(isAsync);
-            assertEquals("FLUSH_SLAVE_TIMEOUT", call(master, RequestCode.CONSUMER_SEND_MSG_BACK, retry).getRemark());
+            assertEquals("FLUSH_SLAVE_TIMEOUT", sendBack(master).getRemark());
         }
     }
 
@@ -36,6 +34,46 @@ public class ReplicateSentBackTest extends BrokerGroupTestBase {
         stallReplication(master);
         assertEquals(ResponseCode.SYSTEM_ERROR, sendDelayed(master, MixAll.getRetryTopic(GROUP)));
         assertEquals(ResponseCode.FLUSH_SLAVE_TIMEOUT, sendDelayed(master, TOPIC));
+    }
+
+    @Test
+    public void waitsOnlyForThePresentSyncStateSet() throws Exception {
+        BrokerController master = startMaster();
+        master.getMessageStoreConfig().setMinInSyncReplicas(3);
+        assertEquals(PutMessageStatus.IN_SYNC_REPLICAS_NOT_ENOUGH, master.getMessageStore().putMessage(message(master)).getPutMessageStatus());
+        assertEquals(ResponseCode.SUCCESS, sendBack(master).getCode());
+        stallReplication(master);
+        assertEquals("FLUSH_SLAVE_TIMEOUT", sendBack(master).getRemark());
+    }
+
+    @Test
+    public void refusesNoRetryWhileInSyncReplicasCannotBeMet() throws Exception {
+        BrokerController master = startMaster();
+        master.getMessageStoreConfig().setAllAckInSyncStateSet(false);
+        master.getMessageStoreConfig().setInSyncReplicas(2);
+        assertEquals(ResponseCode.SUCCESS, sendBack(master).getCode());
+        assertEquals(ResponseCode.FLUSH_SLAVE_TIMEOUT, sendDelayed(master, MixAll.getRetryTopic(GROUP)));
+    }
+
+    @Test
+    public void waitsForNoSlaveWithFixedRoles() throws Exception {
+        settings = config -> config.setBrokerRole(BrokerRole.SYNC_MASTER);
+        brokerSettings = config -> {
+            config.setEnableControllerMode(false);
+            config.setBrokerId(MixAll.MASTER_ID);
+        };
+        BrokerController master = start("first");
+        assertEquals(PutMessageStatus.PUT_OK, master.getMessageStore().putMessage(message(master)).getPutMessageStatus());
+        master.getMessageStoreConfig().setInSyncReplicas(2);
+        assertEquals(ResponseCode.SUCCESS, sendBack(master).getCode());
+    }
+
+    private static RemotingCommand sendBack(BrokerController master) throws Exception {
+        ConsumerSendMsgBackRequestHeader retry = new ConsumerSendMsgBackRequestHeader();
+        retry.setGroup(GROUP);
+        retry.setOffset(0L);
+        retry.setDelayLevel(0);
+        return call(master, RequestCode.CONSUMER_SEND_MSG_BACK, retry);
     }
 
     private static int sendDelayed(BrokerController master, String topic) throws Exception {

@@ -3,6 +3,10 @@ package org.apache.rocketmq.test.autoswitchrole;
 import java.io.File;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.common.topic.TopicValidator;
@@ -13,6 +17,8 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 public class RewindProgressTest extends ProgressTestBase {
+    private static final String SAVED_OFFSET = TOPIC + "@" + GROUP + "@0=";
+
     @Test
     public void repeatsTheWorkThatWasTruncated() throws Exception {
         BrokerController master = startMaster();
@@ -66,7 +72,37 @@ public class RewindProgressTest extends ProgressTestBase {
         master.getMessageStoreConfig().setHaMaxTimeSlaveNotCatchup(10);
         assertEquals(ResponseCode.SUCCESS, pop(master).get().getCode());
         File file = new File(folder.getRoot(), "first/config/safeProgress");
-        await("the saved offset", () -> Files.readAllLines(file.toPath()).contains(TOPIC + "@" + GROUP + "@0=1"));
+        await("the saved offset", () -> Files.readAllLines(file.toPath()).contains(SAVED_OFFSET + 1));
+    }
+
+    @Test
+    public void appendsOnlyChangesAndIgnoresATornSave() throws Exception {
+        BrokerController master = startMaster();
+        Path file = folder.getRoot().toPath().resolve("first/config/safeProgress");
+        assertEquals(ResponseCode.SUCCESS, pop(master).get().getCode());
+        await("the first offset", () -> Files.readAllLines(file).contains(SAVED_OFFSET + 1));
+        assertTrue(master.getMessageStore().putMessage(message(master)).isOk());
+        assertEquals(ResponseCode.SUCCESS, pop(master).get().getCode());
+        await("the second offset", () -> Files.readAllLines(file).contains(SAVED_OFFSET + 2));
+        stop(master);
+        List<String> lines = Files.readAllLines(file);
+        assertTrue(lines.contains(SAVED_OFFSET + 1));
+        assertEquals(1, Collections.frequency(lines, "delayLevel1=0"));
+        assertEquals(1, offsetAfterCrash(lines.stream().map(line -> line.replace(SAVED_OFFSET + 2, "\0\0")).collect(Collectors.joining("\n"))));
+    }
+
+    @Test
+    public void readsAFileWithoutBlocks() throws Exception {
+        BrokerController master = startMaster();
+        master.getConsumerOffsetManager().commitOffset("test", GROUP, TOPIC, 0, 1);
+        stop(master);
+        assertEquals(0, offsetAfterCrash("savedAt=" + System.currentTimeMillis() + "\n" + SAVED_OFFSET + "0\n"));
+    }
+
+    private long offsetAfterCrash(String safeProgress) throws Exception {
+        Files.write(folder.getRoot().toPath().resolve("first/config/safeProgress"), safeProgress.getBytes("UTF-8"));
+        assertTrue(new File(folder.getRoot(), "first/abort").createNewFile());
+        return start("first").getConsumerOffsetManager().queryOffset(GROUP, TOPIC, 0);
     }
 
     /** Returns the offset at which two deliveries, a transaction check and a POP checkpoint begin. */
