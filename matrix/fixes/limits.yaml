@@ -1,5 +1,5 @@
-# What each patch leaves open or costs, in Markdown. This file is apart from series/, because an edit there makes a new build.
-# A "caution" goes into docs/patches.md, and the other "limits" into docs/reference/patch-series.md.
+# What each patch leaves open or costs, in Markdown. A "caution" goes into docs/patches.md, and the rest into docs/reference/patch-series.md.
+# "otherModes" is for a patch that also acts outside controller mode, and says how its cause arises there.
 01-shrink-after-commit:
   caution: >-
     If a slave is lost while the controllers have no leader, or have lost their data, **sends time out.** Turning off `allAckInSyncStateSet`
@@ -15,12 +15,15 @@
   limits: >-
     It does not repair queues whose old entries have returned. A deleted queue file can return after a power loss. Two brokers that start on
     one store at the same moment both recover it.
+  otherModes: "Only for queues and the store's lock: recovery truncates queues in every mode."
 04-master-term:
   limits: A send that hangs on a stalled disk delays the change to slave.
 05-follow-elected-master:
   limits: A slave still accepts connections from unpatched slaves.
 06-report-own-log:
   limits: A replica that loses its log can be elected before it leaves the SyncStateSet.
+07-reset-confirm-offset:
+  otherModes: Only with `duplicationEnable`, which also dispatches from the confirm offset.
 08-replicated-progress:
   caution: >-
     While a member of the SyncStateSet lags by over 2.5 s, slaves and tools get only the offsets of pull consumers. A failover then repeats
@@ -29,15 +32,21 @@
   limits: >-
     A timer message with the offset and size of a truncated one can be delivered twice if it arrives overdue, or if the old entry rolls
     (worse than unpatched). A restart before the next timer message takes the old entry's queue offset.
+  otherModes: A power loss or DLedger also shortens the log under the timer.
 10-check-second-append:
   limits: Each refused message still uses up log files.
+  otherModes: Fixed roles append in the same way.
+11-stop-transaction-check:
+  otherModes: A DLedger leader also becomes a slave.
 12-drop-empty-queue-file:
   limits: It does not repair batch queues, shifted entries, or a file that has lost only some pages.
+  otherModes: A power loss leaves such a file in every mode.
 13-keep-refused-checkpoint:
   limits: >-
     While the store refuses writes, a clean stop can take 90 s.
     A refused checkpoint delays its revive queue, for up to two hours with a low `timerMaxDelaySec`, and can cause duplicates (worse than
     unpatched). Failed or asynchronous reads, or a restart or failover after a partly stored batch, can still lose a redelivery.
+  otherModes: A full disk refuses a checkpoint in every mode.
 14-record-empty-epochs:
   caution: >-
     **Keep a group mixed only briefly,** and replicate one message before each switch or restart of its master, also in a rollback.
@@ -54,13 +63,14 @@
     epoch.
 16-drop-cut-message:
   limits: It misses a cut message that old bytes follow, and drops a complete last message whose raw properties end in a zero byte.
+  otherModes: A slave with a fixed role also copies parts of messages.
 17-replicate-sent-back:
   caution: >-
-    While a required replica is down, as with synchronous fixed roles or `minInSyncReplicas=2`, **consumers stop** about 2,000 messages after
-    the first one that they send back for a retry.
+    A retry waits for a slave that stops responding, until that slave leaves the SyncStateSet. Meanwhile, **a consumer can pause** 2,000 messages
+    after the one that it sent back. With fixed roles, retries can still be lost.
   limits: >-
-    A stall duplicates retries, also with fixed roles. It can still lose one with fixed roles, or if the message was sent with
-    `waitStoreMsgOK=false` or retried on an unpatched broker.
+    A stall duplicates retries. As on stock, a retry ignores `minInSyncReplicas`, so a lone master has its only copy. One can still be lost if
+    the message was sent with `waitStoreMsgOK=false` or retried on an unpatched broker.
 18-never-elect-learner:
   limits: An unpatched controller can still choose a learner in an unclean election.
 19-truncate-unconfirmed-half:
@@ -73,16 +83,23 @@
   limits: Consumers wait for a proposed slave as producers do.
 24-await-rocksdb-queues:
   limits: While writes to RocksDB fail, promotions and truncations wait.
+  otherModes: Recovery reads the ends of the queues in every mode.
 25-truncate-rocksdb-queues:
   limits: RocksDB queues are not simulated.
+  otherModes: Recovery truncates queues in every mode.
+26-reuse-full-file:
+  otherModes: It runs, but has an effect only after a truncation in controller mode.
 27-exact-flush-position:
-  limits: A truncation waits for the flush in progress, in every mode. Batch queues are not covered.
+  limits: A truncation waits for the flush in progress. Batch queues are not covered.
+  otherModes: "In part: every mode truncates queues in recovery, and must flush on a nearly full disk."
 28-checkpoint-after-flush:
   limits: It covers neither batch nor RocksDB queues. A failed flush of a queue does not hold the checkpoint back.
+  otherModes: "Only for queues: every mode recovers them from this checkpoint."
 29-recover-from-checkpoint:
-  limits: >-
-    Without a checkpoint, crash recovery reads the whole store. With RocksDB queues, the limit of ten log files stays. Stop an older release
-    cleanly, or the first start cuts queues at old damage.
+  caution: >-
+    Crash recovery ignores `commitLogRecoverMaxNum`. Without the store's `checkpoint` file, it **reads the whole store,** and ends the log at the first
+    damaged message, however old.
+  limits: With RocksDB queues, the limit of ten log files stays.
 30-flush-before-report:
   caution: With `SYNC_FLUSH`, sends wait for the slaves' disks too, at an unmeasured cost.
   limits: A slave that joins a busy master can be electable one flush too early. Fixed roles are not covered.
@@ -99,17 +116,21 @@
 35-align-confirm-offset:
   limits: A truncation can still wait 5 s for the dispatch of half a message.
 36-withdraw-proposal:
-  limits: It needs a patched DLedger controller.
+  caution: >-
+    With jRaft or unpatched controllers, a slave that dies while it joins the SyncStateSet **can still stop writes** until it returns.
+  limits: Such controllers refuse the master's request, which is repeated and logged every second. The request uses the broker id -1 as a signal.
 37-repeat-first-election:
   limits: If the heartbeat is over 400 ms late, the broker still waits 5 s.
 38-apply-entries-once:
   limits: It does not repair brokers that have already accepted too high an epoch.
 39-restore-log-end:
   caution: >-
-    With `ASYNC_FLUSH`, **a power loss still loses messages** if their only other replica is unreachable for 10 s, is down and outside the
-    SyncStateSet, or has an unregistered address.
+    With `ASYNC_FLUSH`, a crashed broker **starts up to 10 s later** while another replica is down, also after a mere kill. **A power loss still
+    loses messages** if the replica that has them does not answer in that time, as when both hosts reboot. By a model of the protocol, it
+    also can if it hits a slave that is just joining the SyncStateSet.
   limits: >-
-    Copying takes one request per message, and ends after 60 s. A start after a mere kill waits too. Without a master, each start waits up
+    Only a member of the SyncStateSet restores its log. It does not wait for a replica that is down and outside the set, and cannot reach one
+    whose address has changed. Copying takes one request per message, and ends after 60 s. Without a master, each start waits up
     to 2 s per silent member, and 15 s for one with a longer log. With authentication, copying needs `innerClientAuthenticationCredentials`.
 40-rewind-progress:
   caution: >-
@@ -117,23 +138,26 @@
   limits: >-
     A crash repeats the deliveries since the last replicated save: about a second, or a whole stall. Without `allAckInSyncStateSet`, a
     master that is isolated for over 5 minutes can still skip messages. A slave trusts what it copies, also from an unpatched master or one
-    that then loses power. A master with timers, delays, transactions or POP flushes its log and rewrites its POP offsets every second, at
-    an unmeasured cost.
+    that then loses power. A master with timers, delays, transactions or POP flushes its log every second, compares all POP offsets,
+    and saves those that have changed.
 41-forget-ended-transactions:
   limits: A dropped mark makes the next master check the transaction again, which can deliver it twice.
 42-forget-pending-pops:
   limits: >-
     The affected messages are popped twice. A request that is still reading its messages when the checkpoints are cleared is not covered.
-43-hold-timers-until-promoted:
-  limits: It acts only in controller mode.
+  otherModes: A DLedger follower also clears its checkpoints.
 44-clear-dangling-slots:
-  limits: Each start scans the timer wheel once more, in every mode.
+  limits: Each start scans the timer wheel once more.
+  otherModes: A power loss leaves such slots in every mode.
 45-check-when-committable:
   limits: Checks without a connected producer still count. It waits for replicas only in controller mode.
+  otherModes: Only with `transientStorePoolEnable`, which also delays reads with fixed roles.
 46-flush-whole-timer-log:
-  limits: It acts in every mode. Entries that a killed broker left unflushed still count as flushed after its restart.
+  limits: Entries that a killed broker left unflushed still count as flushed after its restart.
+  otherModes: The timer is flushed in the same way in every mode.
 47-miss-expired-start:
   limits: DLedger mode is not covered.
+  otherModes: Fixed roles read the log in the same way.
 48-await-undispatched-offset:
   limits: A former master that has not heard of its successor still corrects offsets. After a failover with a loss, consumers can skip slightly more (worse than unpatched). Batch queues are not covered.
 49-flush-queues-before-expiry:

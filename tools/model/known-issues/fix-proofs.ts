@@ -1,4 +1,5 @@
 // A cause is proven if its scenario always fails without its fix, and always passes with it.
+import { fullyTestedSeries } from './builds.ts';
 import type { KnownIssue } from './known-issue.ts';
 import { fixedRelease, selectPatches, seriesDigest } from './patches.ts';
 import { allRecordedRuns, type RecordedRun } from './recorded-results.ts';
@@ -32,15 +33,19 @@ export function fixTrials(issue: KnownIssue, runs = allRecordedRuns()): [without
   return [trial(others), trial([...others, issue.id])];
 }
 
-/** Whether a run had the source patches of an issue, in a build whose patches all have today's text. */
+/** Whether a run had the source patches of an issue, in a build whose patches all have today's code. */
 export function hasCurrentPatch({ patches = [], series }: RecordedRun, issue: string): boolean {
   return patches.includes(issue) && series === seriesDigest(selectPatches(patches));
 }
 
-/** The runs of the issue's scenario with its present source patches. */
-export function patchTrial(issue: KnownIssue, runs = allRecordedRuns()): FixTrial {
-  const own = runs.filter((run) => hasCurrentPatch(run, issue.id));
-  return trialOf(issue, [...(issue.proof?.hiddenBy ?? []), issue.id], own);
+/** The runs of the issue's scenario with its present source patches or in the last fully tested series, by the digest of each build. */
+export function patchOutcomes(issue: KnownIssue, runs = allRecordedRuns()): Map<string, readonly ProofOutcome[]> {
+  const own = runs.filter((run) => hasCurrentPatch(run, issue.id) || run.series === fullyTestedSeries);
+  const builds = Array.from(
+    Map.groupBy(own, ({ series }) => series!),
+    ([series, ofBuild]) => [series, proofsOf(issue, ofBuild).map(({ outcome }) => outcome)] as const,
+  );
+  return new Map(builds.filter(([, outcomes]) => outcomes.length > 0));
 }
 
 function trialOf(issue: KnownIssue, fixes: readonly string[], runs: readonly RecordedRun[]): FixTrial {

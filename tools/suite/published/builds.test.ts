@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fixIds } from '../../lab/targets/fixes.ts';
-import { buildName } from '../../model/known-issues/builds.ts';
-import { patchTrial } from '../../model/known-issues/fix-proofs.ts';
+import { buildName, fullyTestedSeries } from '../../model/known-issues/builds.ts';
+import { patchOutcomes } from '../../model/known-issues/fix-proofs.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
@@ -197,13 +197,24 @@ test('no later result hides unexplained missing messages', () => {
     }
 });
 
-test("a patch's runs count only if the build had today's text of its patches", () => {
+test("a patch's runs count only if the build had today's code of its patches", () => {
   const first = sourcePatches()[0]!;
   const issue = knownIssues().find(({ id }) => id === first.fixes[0])!;
-  const countOn = (build: object) =>
-    patchTrial(issue, [runOf(build, { scenario: issue.proof!.scenario })]).outcomes.length;
+  const countOn = (build: object) => patchOutcomes(issue, [runOf(build, { scenario: issue.proof!.scenario })]).size;
   const alone = { patches: first.fixes, series: seriesDigest([first]) };
   assert.deepEqual([patched, alone, { patches }, { patches, series: 'older' }, {}].map(countOn), [1, 1, 0, 0, 0]);
+});
+
+test('a few passes of the present series hide no loss of the last fully tested one', () => {
+  const page = pageOf([runOf({}, {}), runOf({ patches, series: fullyTestedSeries }, lost), runOf(patched, {})]);
+  assert.match(page, new RegExp(`and 5.5.1 with patches ${fullyTestedSeries}.*\\n.*These exceed the worst on stock`));
+  assert.match(page, new RegExp(`and 5.5.1 with patches ${seriesDigest()}.*\\n.*No failure or loss exceeds`));
+});
+
+test('the digest covers the code of a patch, and not its message', () => {
+  const first = sourcePatches()[0]!;
+  assert.ok(first.code.startsWith('@file ') && !first.code.includes(first.subject));
+  assert.notEqual(seriesDigest([{ ...first, code: `${first.code}x` }]), seriesDigest([first]));
 });
 
 test('the search of an earlier series has a row of its own', () => {

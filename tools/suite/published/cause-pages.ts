@@ -7,7 +7,7 @@ import { markdownTable } from '../../base/text/table.ts';
 import { counted } from '../../base/text/units.ts';
 import { fixFile, ruleIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
-import { fixedRelease, type FixTrial, fixTrials, patchTrial } from '../../model/known-issues/fix-proofs.ts';
+import { fixedRelease, type FixTrial, fixTrials, patchOutcomes } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, rangeText } from '../../model/known-issues/known-issue.ts';
 import { issueLink, linkedWorkaround } from '../../model/known-issues/page.ts';
 import { patchesNaming } from '../../model/known-issues/patches.ts';
@@ -93,11 +93,12 @@ function fixSection(issue: KnownIssue, withRules: FixTrial): string[] {
   const rules = ruleIds().includes(id) ? `[Byteman rules](../../matrix/fixes/${id}.btm)` : undefined;
   const limits = analysis?.fixLimits ?? [];
   const result = ({ outcomes, fixes }: FixTrial) => `${tally(outcomes, 'passed')} (\`--fixes ${fixes.join()}\`)`;
+  const byBuild = Array.from(patchOutcomes(issue), ([series, own]) => `${tally(own, 'passed')} in build ${series}`);
   if (patches.length > 0)
     return [
       '## The patch',
       ...patches.map(({ number, file, invariant }) => `[Patch ${number}](../../${file}): **${invariant}**`),
-      `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)). It ${result(patchTrial(issue))}.`,
+      `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)). It ${byBuild.join(', and ') || tally([], 'passed')} (\`--fixes patches\`).`,
       ...(rules === undefined ? [] : [`Other releases get ${rules}, for tests only.`]),
     ];
   if (rules === undefined) return ['## Why it is open', limits].flat();

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { buildName, isStock, patchedBuild } from '../../model/known-issues/builds.ts';
+import { buildName, isStock, isSuperseded, patchedBuild } from '../../model/known-issues/builds.ts';
 import { evidenceOf } from '../../model/known-issues/evidence.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
@@ -47,9 +47,10 @@ export function resultsPage(
   const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
   const superseded = earlierBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
   const stock = published.find(({ release, runs }) => release === fixedRelease && isStock(runs[0]!));
-  const patched = published.find(({ runs }) => !isStock(runs[0]!));
-  const untested = patched ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
-  const comparison = stock && patched ? `${stockComparison(stock, patched)}\n\n` : '';
+  const patched = published.filter(({ runs }) => !isStock(runs[0]!));
+  const isTested = patched.some(({ runs }) => !isSuperseded(runs[0]!));
+  const untested = isTested ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
+  const comparison = stock ? patched.map((one) => `${stockComparison(stock, one)}\n\n`).join('') : '';
   const observed = observedCauses();
   const causes = knownIssues()
     .map((issue) => causeOf(issue, published))
@@ -73,8 +74,8 @@ These tables count the [scenarios](../conformance.md) that failed on real proces
 ${summaryTable([...published, ...superseded]).join('\n')}${untested}
 
 Every build is counted by one rule. A result is current if the scenario's steps, files and profile have not changed since, and a scenario counts with
-its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. An earlier series of patches
-has only its totals here.
+its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. A patched build is named by the digest of
+its patches. Of the earlier series, only the last that ran the whole suite has more than its totals here.
 
 **A zero does not mean that a build is safe.** [Endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
 that [a scenario's settings allow](../results.md#lost-messages) are not counted.

@@ -13,22 +13,26 @@ export const seriesPageFile = path.join(projectRoot, 'docs/reference/patch-serie
 export function seriesPage(): string {
   const all = patchLimits();
   const rows = sourcePatches().map(({ name, number, file, subject, fixes }) => {
-    const { caution, limits = '' } = all[name] ?? {};
+    const { caution, limits = '', otherModes = '' } = all[name] ?? {};
     return [
       `[${number}](../../${file})`,
       subject,
       fixes.map((id) => causeLink(id, id)).join(', '),
       `${caution === undefined ? '' : '[**Caution.**](../patches.md#known-limits)'} ${limits}`.trim(),
+      otherModes,
     ];
   });
   return `# The patch series
 
 *Generated from \`matrix/fixes\`.*
 
-These [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. Causes that link to
+These ${rows.length} [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. Causes that link to
 \`matrix/known-issues/unconfirmed\` are unconfirmed in a real cluster.
 
-${markdownTable(['Patch', 'Subject', 'Causes', 'Limits'], rows).join('\n')}
+A patch changes a broker outside controller mode only if its cause exists there. "Other modes" says how it arises, and is empty for a patch that acts only in
+controller mode. That column is model-labelled, from the source.
+
+${markdownTable(['Patch', 'Subject', 'Causes', 'Limits', 'Other modes'], rows).join('\n')}
 `;
 }
 
@@ -44,6 +48,6 @@ export function cautionsTable(): string {
 
 function patchLimits() {
   const names = z.enum(sourcePatches().map(({ name }) => name));
-  const entry = z.strictObject({ caution: text.optional(), limits: text.optional() });
+  const entry = z.strictObject({ caution: text.optional(), limits: text.optional(), otherModes: text.optional() });
   return readYaml(path.join(projectRoot, 'matrix/fixes/limits.yaml'), z.partialRecord(names, entry));
 }

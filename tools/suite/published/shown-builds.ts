@@ -1,14 +1,21 @@
 // Selects the builds that the pages show. Byteman rules only confirm a cause, so their records are left out.
-import { type Build, buildName, byBuild, hasRules, isSuperseded } from '../../model/known-issues/builds.ts';
+import {
+  type Build,
+  buildName,
+  byBuild,
+  hasRules,
+  isShownInDetail,
+  isSuperseded,
+} from '../../model/known-issues/builds.ts';
 
-/** The records of each stock release, and of today's patch series. */
+/** The records of each stock release, of today's patch series, and of the last fully tested one. */
 export function presentBuilds<T extends Build>(records: readonly T[]): T[][] {
   return byBuild(records.filter((one) => !hasRules(one)));
 }
 
-/** The records of each earlier patch series, the last measured first. The pages show only their totals. */
+/** The records of each other patch series, the last measured first. The pages show only their totals. */
 export function earlierBuilds<T extends Build & { readonly started: string }>(records: readonly T[]): T[][] {
-  const own = records.filter((one) => isSuperseded(one) && !hasRules(one));
+  const own = records.filter((one) => !isShownInDetail(one) && !hasRules(one));
   return [
     ...Map.groupBy(
       own.sort((a, b) => a.started.localeCompare(b.started)),

@@ -68,7 +68,7 @@ export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
   }));
 }
 
-/** The results of the suite on each build that is not superseded. */
+/** The results of the suite on each build that is shown in detail. */
 export function publishedBuilds(hashes: ScenarioHashes, runs = allRecordedRuns()): PublishedBuild[] {
   return byBuild(runs.filter(({ purpose }) => purpose === 'suite')).map((own) => publishedBuild(hashes, own));
 }

@@ -1,6 +1,6 @@
 // The verdicts of the statements on each build with published results.
 import { compare } from 'semver';
-import { hasRules, isSameBuild, isStock } from '../../model/known-issues/builds.ts';
+import { fullyTestedSeries, hasRules, isSameBuild, isStock } from '../../model/known-issues/builds.ts';
 import { issuesDespite, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import {
   allRecordedRuns,
@@ -23,13 +23,13 @@ export interface Column {
 }
 
 /**
- * The reference, the stock releases from the oldest, and the patched build.
+ * The reference, the stock releases from the oldest, and the last patched build that ran the whole suite.
  * @param recorded its `proof` runs can reproduce an issue that the runs of the suite missed
  */
 export function statementColumns(published: readonly PublishedRelease[], recorded = allRecordedRuns()): Column[] {
   const rank = ({ release, runs }: PublishedRelease) => (release === referenceRelease ? 0 : isStock(runs[0]!) ? 1 : 2);
   return published
-    .filter(({ runs }) => !hasRules(runs[0]!))
+    .filter(({ runs }) => isStock(runs[0]!) || (!hasRules(runs[0]!) && runs[0]!.series === fullyTestedSeries))
     .sort((a, b) => rank(a) - rank(b) || compare(a.release, b.release))
     .map((build) => columnOf(build, recorded));
 }
