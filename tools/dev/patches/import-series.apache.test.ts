@@ -33,7 +33,7 @@ test('the exported series is imported unchanged, and gives the sources of git af
   assert.deepEqual(importSeries(checkout, 'release', fixes), { written: [], removed: [] });
 
   await git(checkout, 'switch', 'release');
-  const names = new Set(sourcePatches().flatMap(({ code }) => [...directivesByFile(code).keys()]));
+  const names = new Set(sourcePatches().flatMap(({ code }) => Array.from(directivesByFile(code).keys())));
   const next = Array.from(names, (name) => {
     const file = path.join(checkout, name.split('/')[0]!, 'src/main/java/org/apache/rocketmq', name);
     return { name, file, input: `// The next release moves every line.\n${readFileSync(file, 'utf8')}` };

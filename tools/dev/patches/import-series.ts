@@ -85,7 +85,7 @@ function readSeries(checkout: string, base: string, present: Files): Files {
 function patchOf(commit: Commit, present: Files): string {
   const added = commit.changes.filter(({ status }) => status === 'A');
   const classes = new Set(added.map(({ file }) => path.basename(file, 'Test.java').toLowerCase()));
-  const patch = present.keys().find((name) => classes.has(name.replaceAll(/^series\/\d+|-|\.edit$/g, '')));
+  const patch = [...present.keys()].find((name) => classes.has(name.replaceAll(/^series\/\d+|-|\.edit$/g, '')));
   if (patch === undefined)
     throw refusal(commit, 'adds the JUnit class of no patch. Squash it into the patch that it corrects.');
   return patch;

@@ -1,6 +1,6 @@
 // Runs the JUnit classes in `matrix/fixes/tests`, which has the layout of Apache's repository.
 import assert from 'node:assert/strict';
-import { cpSync, globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { execa } from 'execa';
@@ -29,13 +29,10 @@ export function standalonePatches(): SourcePatch[] {
   return sourcePatches().filter(({ file }) => readme.includes(`Patch: \`${path.parse(file).name}\``));
 }
 
-/** Returns the folder of the changed jars. An issue can select several patches, so `patch.sh` gets a series of one. */
+/** Returns the folder of the changed jars. */
 async function buildAlone(patch: SourcePatch, stock: string, parent: string): Promise<string> {
-  const copy = path.join(parent, path.parse(patch.file).name);
-  const filter = (file: string) => !file.endsWith('.edit') || file.endsWith(patch.file);
-  cpSync(path.join(projectRoot, 'matrix/fixes'), copy, { recursive: true, filter });
-  const lib = path.join(copy, 'lib');
-  await execa('sh', [path.join(copy, 'patch.sh'), '--jars', stock, lib]);
+  const lib = path.join(parent, patch.name);
+  await execa('sh', [path.join(projectRoot, 'matrix/fixes/patch.sh'), '--jars', stock, lib, String(patch.number)]);
   assert.equal(patchesIn(lib).series, seriesDigest([patch]));
   return lib;
 }
@@ -73,7 +70,12 @@ function defineTests(sources: readonly string[]): void {
     const options = [
       ...['java.nio', 'sun.nio.ch', 'jdk.internal.ref'].map((one) => `--add-opens=java.base/${one}=ALL-UNNAMED`),
       ...['user.home', 'java.io.tmpdir'].map((key) => `-D${key}=${folder.path}`),
-      '-XX:TieredStopAtLevel=1',
+      // Only long loops are optimized, such as the scan of the timer wheel that a broker repeats every second.
+      '-XX:Tier4InvocationThreshold=300000',
+      '-XX:Tier4MinInvocationThreshold=100000',
+      '-XX:Tier4CompileThreshold=500000',
+      // Otherwise each server generates an RSA key.
+      '-Dtls.server.mode=disabled',
     ];
     // RocketMQ listens for slaves on every interface, so it gets its own network namespace.
     const isolated = ['-rn', 'sh', '-c', 'ip link set lo up && exec java "$@"', 'sh'];

@@ -28,8 +28,10 @@ export interface Column {
  */
 export function statementColumns(published: readonly PublishedRelease[], recorded = allRecordedRuns()): Column[] {
   const rank = ({ release, runs }: PublishedRelease) => (release === referenceRelease ? 0 : isStock(runs[0]!) ? 1 : 2);
+  const patched = published.filter(({ runs }) => !isStock(runs[0]!) && !hasRules(runs[0]!));
+  const shown = patched.find(({ runs }) => runs[0]!.series === fullyTestedSeries) ?? patched[0];
   return published
-    .filter(({ runs }) => isStock(runs[0]!) || (!hasRules(runs[0]!) && runs[0]!.series === fullyTestedSeries))
+    .filter((build) => isStock(build.runs[0]!) || build === shown)
     .sort((a, b) => rank(a) - rank(b) || compare(a.release, b.release))
     .map((build) => columnOf(build, recorded));
 }
