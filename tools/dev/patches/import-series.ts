@@ -104,7 +104,7 @@ function directivesFor(
   const added = new Set([...edits.inserted.values()].flat().map((line) => line.trim()));
   for (const number of edits.deleted) {
     const line = release[number - 1]!.trim();
-    if (line.length >= shortestQuotation && added.has(line))
+    if (line.length >= shortestQuotation && added.has(line) && !former.includes(line))
       throw refuse(
         `moves or indents line ${number} of the release, which would copy Apache's code. Leave it in place.`,
       );
