@@ -3067,8 +3067,6 @@
   " 和 "
 "All {0} steps are done.":
   "全部 {0} 步均已完成。"
-"{0} Record: {1}":
-  "{0}记录：{1}"
 "{0} has no master: {1} is running on a different store than before. It has broker id {2} now, and the SyncStateSet has its former id {3}":
   "{0} 没有 Master：{1} 正在与之前不同的存储目录上运行。它现在的 Broker id 是 {2}，而 SyncStateSet 中是它原来的 id {3}"
 "Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. Otherwise never start the former store again.":
@@ -3503,3 +3501,31 @@
   "重新演练，以得到以下各项的结果：{0}。"
 "every check":
   "每项检查"
+"Result: {0}":
+  "结果：{0}"
+"Not tested: {0}.":
+  "未测试：{0}。"
+"Next: {0}":
+  "下一步：{0}"
+"Runbook":
+  "操作手册"
+"Server logs":
+  "服务器日志"
+"Record":
+  "记录"
+"Rehearsed on a local copy, with {0}.":
+  "已在本地副本上演练，使用 {0}。"
+"Correct the cause, which the runbook begins with, and rehearse again.":
+  "请消除操作手册开头所述的原因，然后重新演练。"
+"Read the runbook, and rehearse it:":
+  "请阅读操作手册，然后演练："
+"Make these changes, which the runbook explains, and rehearse again.":
+  "请按操作手册的说明完成这些更改，然后重新演练。"
+"Read the runbook. To be guided through it in production:":
+  "请阅读操作手册。如需在生产环境中逐步引导，请运行："
+"whether your applications send and receive their messages":
+  "你的应用能否正常收发消息"
+"Check your applications, and keep the record.":
+  "请检查你的应用，并保存记录。"
+"Continue with this command, or add --back to roll back:":
+  "用此命令继续，或加上 --back 回滚："

@@ -14,7 +14,7 @@ import { cacheFolder } from '../lab/machine/folders.ts';
 import { interruptedCode, interruptSignal } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
-import { resultsFolder, userFolder } from '../base/paths/user-folder.ts';
+import { displayPath, resultsFolder } from '../base/paths/user-folder.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import { locallyKnownReleases } from '../lab/targets/known-releases.ts';
 import { resolveTargets } from '../lab/targets/resolve-targets.ts';
@@ -23,6 +23,9 @@ import { byFileAndLine, type NamedScenario } from '../suite/report/scenarios/sce
 import { stockClientNames } from '../lab/stock-clients/stock-client.ts';
 import { positiveInteger } from './arguments.ts';
 import { silentCommandLine, createProgram, printError } from './program.ts';
+import { type CommandResult, resultText } from '../base/text/result.ts';
+import { counted } from '../base/text/units.ts';
+import { listText } from '../base/text/list.ts';
 
 interface Options {
   readonly from: string;
@@ -126,8 +129,18 @@ async function bisect(typed: string, options: Options): Promise<number> {
     const changes = changesOf(releases, answers);
     console.log(JSON.stringify({ ...request, releases, sentence, changes, played: tested }, null, 1));
   } else {
-    console.log(`\n${sentence}\n\n${renderTable(releases, tested)}`);
-    console.log(`\nreports: ${path.relative(userFolder(), path.join(resultsFolder(), run))}`);
+    const untested = releases.filter((release) => !answers.has(release));
+    const result: CommandResult = {
+      details: [renderTable(releases, tested)],
+      verdict: sentence,
+      evidence: [
+        `Ran ${tested.length} of ${counted(releases.length, 'release')}, with up to ${counted(options.times, 'run')} each.`,
+      ],
+      notTested: untested.length === 0 ? [] : [listText(untested)],
+      next: ['Read the reports. If the failure depends on timing, run again with a higher --times.'],
+      files: { Reports: displayPath(path.join(resultsFolder(), run)) },
+    };
+    console.log(`\n${resultText(result, process.stdout)}`);
   }
   if (interrupted.aborted) {
     console.error(`Interrupted (${interrupted.reason}): run the same command to resume.`);

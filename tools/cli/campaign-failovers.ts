@@ -7,6 +7,7 @@ import { measureFailovers, type WantedCells } from '../suite/campaign/failovers/
 import { failoversExitCode, unexplainedLines } from '../suite/campaign/failovers/outcome.ts';
 import { lineTable } from '../suite/published/failover-tables.ts';
 import { positiveInteger } from './arguments.ts';
+import { type CommandResult, resultText } from '../base/text/result.ts';
 
 export interface FailoverOptions {
   readonly failovers?: Layout;
@@ -54,8 +55,16 @@ export async function runFailovers(
 ): Promise<number> {
   const { line, lacking } = await measureFailovers(wanted, options);
   options.screen.end();
-  console.log(`\n${lineTable(line).join('\n')}`);
-  for (const text of unexplainedLines(line)) console.log(`\n${text}`);
-  if (lacking > 0) console.log(`\n${counted(lacking, 'event')} to go. To resume:\n  ${again}`);
+  const result: CommandResult = {
+    details: [lineTable(line).join('\n')],
+    verdict: `The measurement is ${lacking > 0 ? 'incomplete' : 'complete'}. The table has its losses and outages.`,
+    evidence: unexplainedLines(line),
+    notTested: ['other layouts and settings'],
+    next:
+      lacking > 0
+        ? [`${counted(lacking, 'event')} to go. To resume:`, again]
+        : ['Compare it with docs/reference/failovers.md.'],
+  };
+  console.log(`\n${resultText(result, process.stdout)}`);
   return failoversExitCode(line, lacking);
 }

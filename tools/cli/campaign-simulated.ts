@@ -26,7 +26,7 @@ import { Runner, type SimulatedSetup } from '../suite/campaign/simulated/runner.
 import { readSchedule } from '../suite/campaign/simulated/schedule-file.ts';
 import { searchInSimulation } from '../suite/campaign/simulated/search.ts';
 import { schedulesOf } from '../suite/campaign/simulated/seeds.ts';
-import { renderSimulatedSummary, simulatedExitCode } from '../suite/campaign/simulated/summary.ts';
+import { simulatedExitCode, simulatedSummary } from '../suite/campaign/simulated/summary.ts';
 import { readUserCluster } from '../suite/campaign/simulated/user-cluster.ts';
 import { simulatedIssuesOf } from '../model/known-issues/simulated-issues.ts';
 import { faultSets, profiles, type SimulatedSchedule } from '../suite/campaign/simulated/vocabulary.ts';
@@ -39,6 +39,8 @@ import { type GatedBuild, levelOf, runGate } from '../suite/campaign/gate/gate.t
 import type { ScenarioCommand } from '../suite/campaign/gate/scenario-cases.ts';
 import { gateExitCode, gateVerdict, renderGateSummary } from '../suite/campaign/gate/summary.ts';
 import { baselineBuild, findBaseline } from '../suite/conformance/named-baseline.ts';
+import { resultText } from '../base/text/result.ts';
+import { campaignNextStep } from '../suite/campaign/outcome.ts';
 
 export function withSimulationOptions(program: Command): void {
   program
@@ -179,17 +181,16 @@ export async function runSimulated(
   });
   screen.end();
   const hasSearch = gate === undefined || journal.entries.length > 0;
-  const outcome = (isWhole: boolean) =>
-    [
-      ...(gate === undefined ? [] : [renderGateSummary(gate, isWhole)]),
-      ...(hasSearch
-        ? [`${gate === undefined ? '' : 'Random search: '}${renderSimulatedSummary(journal, commands)}`]
-        : []),
-      `To resume:\n  ${switchlabCommand('campaign', commandLine(options))}\n`,
-    ].join('\n\n');
-  writeFileSync(path.join(folder, 'outcome.txt'), outcome(true));
-  console.log(`\n${outcome(false)}`);
   const exitCodes = [ofGate, hasSearch ? simulatedExitCode(journal) : 0];
+  const next = campaignNextStep(exitCodes.includes(1), switchlabCommand('campaign', commandLine(options)));
+  const search = hasSearch ? simulatedSummary(journal, commands) : undefined;
+  const outcome = (isWhole: boolean) => {
+    if (gate === undefined) return resultText({ ...search!, next });
+    const ofSearch = search === undefined ? [] : [`Random search: ${search.verdict}`, ...(search.evidence ?? [])];
+    return resultText({ ...search, verdict: renderGateSummary(gate, isWhole), evidence: ofSearch, next });
+  };
+  writeFileSync(path.join(folder, 'outcome.txt'), `${outcome(true)}\n`);
+  console.log(`\n${outcome(false)}`);
   return exitCodes.includes(1) ? 1 : Math.max(...exitCodes);
 }
 

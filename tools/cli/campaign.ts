@@ -8,7 +8,7 @@ import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
 import { patchedIssues } from '../lab/targets/build-issues.ts';
 import { selectFixes } from '../lab/targets/fixes.ts';
 import { campaignName } from '../suite/campaign/journal.ts';
-import { campaignExitCode, renderCampaignSummary } from '../suite/campaign/outcome.ts';
+import { campaignExitCode, campaignNextStep, campaignSummary } from '../suite/campaign/outcome.ts';
 import { compareVariants, measureVariants, variantsOf } from '../suite/campaign/variants.ts';
 import { screenOf } from '../suite/conformance/screen.ts';
 import { interruptedCode, interruptSignal, untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
@@ -20,11 +20,12 @@ import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
 import { parseDurationSeconds, parseShard, positiveInteger } from './arguments.ts';
 import { runFailovers, wantedCells, withFailoverOptions } from './campaign-failovers.ts';
-import { createProgram, printError } from './program.ts';
+import { createProgram, groupOptions, printError } from './program.ts';
 import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
 import { type CampaignOptions, commandLine } from './campaign-options.ts';
 import { runSimulated, withSimulationOptions } from './campaign-simulated.ts';
+import { resultText } from '../base/text/result.ts';
 
 const interrupted = interruptSignal();
 
@@ -66,6 +67,13 @@ const program = createProgram('campaign')
 
 withSimulationOptions(program);
 withFailoverOptions(program);
+
+groupOptions(program, {
+  'Common options': '--target --for --name --seed',
+  'Your own cluster': '--conf --against --from',
+  Simulation: '--simulated --replay --faults --fail-on --baseline --known-failing',
+  'The failover table': '--failovers --row --events --without',
+});
 
 async function campaign(options: CampaignOptions): Promise<number> {
   const { seed, conf, against, parallel = null, shard = null } = options;
@@ -111,7 +119,12 @@ async function campaign(options: CampaignOptions): Promise<number> {
     variants.length === 0
       ? failoverCostSummary(entries.flatMap(({ masters }) => masters))
       : compareVariants(variants, entries, speeds);
-  const outcome = `${renderCampaignSummary(journal, cases)}${cases.length === 0 ? `\n\n${cost}` : ''}\n\nTo resume:\n  ${again}`;
+  const summary = campaignSummary(journal, cases);
+  const outcome = resultText({
+    ...summary,
+    details: [cases.length === 0 ? cost : '', ...(summary.details ?? [])],
+    next: campaignNextStep(journal.findings.length > 0, again),
+  });
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome}\n`);
   console.log(`\n${outcome}`);
   return campaignExitCode(journal);

@@ -15,6 +15,7 @@ import { readProfile } from '../lab/settings/profile.ts';
 import { type ClientFeature, clientFeatures, runClientFeatures } from '../lab/stock-clients/feature-run.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 import { tableLines } from '../base/text/table.ts';
+import { type CommandResult, resultText } from '../base/text/result.ts';
 
 interface Options {
   readonly name?: string;
@@ -72,6 +73,17 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
     loseServer: failover ? () => loseMaster(name, cluster) : null,
     say: console.log,
   });
+  const others = names.filter((one) => !features.includes(one));
+  const result: CommandResult = {
+    verdict: allWork
+      ? `Every tested feature works on ${cluster.target}.`
+      : `A feature marked above does not work on ${cluster.target}.`,
+    notTested: [...(others.length === 0 ? [] : [others.join(', ')]), ...(failover ? [] : ['a failover (--failover)'])],
+    next: allWork
+      ? ['Test your own program while servers fail:', switchlabCommand('conformance', '--program COMMAND')]
+      : [`Read the logs of the servers in ${clusterFolder(name)}.`],
+  };
+  console.log(`\n${resultText(result, process.stdout)}`);
   return allWork ? 0 : 1;
 }
 

@@ -28,6 +28,44 @@ const bin = '../../reference-impl/bin';
 /** Returns a sample's path relative to the working folder, against which servers resolve their files. */
 const sample = (file: string) => path.relative(process.cwd(), path.join(projectRoot, 'configs/samples', file));
 
+const main: readonly SwitchlabCommand[] = [
+  {
+    name: 'conformance',
+    script: './conformance.ts',
+    about: 'tests a release, or a server of your own, against the documentation',
+    examples: [
+      ['--target 5.5.1 --tags @guide', 'the deployment guide, on a release of Apache RocketMQ'],
+      ['', "all features, on Switchlab's own server"],
+      ['features/compatibility', 'the compatibility table of old and new releases'],
+      ['features/compatibility --target 5.5.1,4.9.7', 'the same, on releases of Apache RocketMQ'],
+      ['--target my-target.yaml --tags @CTL-CMP-07', 'one requirement, on a server of your own'],
+      ['rolling-restart --seed 7', 'one scenario, by the id that a failure prints'],
+    ],
+  },
+  {
+    name: 'matrix',
+    script: './matrix.ts',
+    about: 'fills the compatibility table for every pair of an old and a new release',
+    examples: [
+      ['--old 4.9.7 --new 5.5.1 --no-reference', "the guide's table, on these releases only"],
+      ['--old 5.3.3 --new 5.5.1', 'the stages of a rolling upgrade, with a failover each way'],
+      ['--old 4.9.7 --new 5.3.3,5.5.1 --budget 10m', 'the best coverage that fits in ten minutes'],
+    ],
+  },
+  {
+    name: 'rehearse',
+    script: './rehearse.ts',
+    about: 'tries an upgrade on copies of your files and data, and writes a runbook',
+    examples: [
+      [`${samplePath('production-4.9')} --dry-run`, 'a sample: every step of its upgrade, without starting anything'],
+      ['conf/ --goal nameservers --dry-run', 'the same for your files and another goal'],
+      ['conf/ --from 4.9.7 --to 5.5.1', 'your cluster, on real Apache releases'],
+      ['conf/ --controller new/*.conf --from 4.9.7 --to 5.5.1', 'migrate to controller mode, on real Apache releases'],
+      ['conf/ --store broker-a-0.conf=/backup/a-0/store', 'with a copy of a store'],
+    ],
+  },
+];
+
 const operating: readonly SwitchlabCommand[] = [
   {
     name: 'doctor',
@@ -50,18 +88,6 @@ const operating: readonly SwitchlabCommand[] = [
     examples: [
       [`${samplePath('production')} --from 5.5.1`, 'a sample'],
       ['conf/ --from 4.9.7 --json', 'JSON output', 'for programs'],
-    ],
-  },
-  {
-    name: 'rehearse',
-    script: './rehearse.ts',
-    about: 'tries an upgrade on copies of your files and data, and writes a runbook',
-    examples: [
-      [`${samplePath('production-4.9')} --dry-run`, 'a sample: every step of its upgrade, without starting anything'],
-      ['conf/ --goal nameservers --dry-run', 'the same for your files and another goal'],
-      ['conf/ --from 4.9.7 --to 5.5.1', 'your cluster, on real Apache releases'],
-      ['conf/ --controller new/*.conf --from 4.9.7 --to 5.5.1', 'migrate to controller mode, on real Apache releases'],
-      ['conf/ --store broker-a-0.conf=/backup/a-0/store', 'with a copy of a store'],
     ],
   },
   {
@@ -107,28 +133,6 @@ const operating: readonly SwitchlabCommand[] = [
 ];
 
 const testing: readonly SwitchlabCommand[] = [
-  {
-    name: 'conformance',
-    script: './conformance.ts',
-    about: 'tests a release, or a server of your own, against the documentation',
-    examples: [
-      ['', "all features, on Switchlab's own server"],
-      ['features/compatibility', 'the compatibility table of old and new releases'],
-      ['features/compatibility --target 5.5.1,4.9.7', 'the same, on releases of Apache RocketMQ'],
-      ['--target my-target.yaml --tags @CTL-CMP-07', 'one requirement, on a server of your own'],
-      ['rolling-restart --seed 7', 'one scenario, by the id that a failure prints'],
-    ],
-  },
-  {
-    name: 'matrix',
-    script: './matrix.ts',
-    about: 'fills the compatibility table for every pair of an old and a new release',
-    examples: [
-      ['--old 4.9.7 --new 5.5.1 --no-reference', "the guide's table, on these releases only"],
-      ['--old 5.3.3 --new 5.5.1', 'the stages of a rolling upgrade, with a failover each way'],
-      ['--old 4.9.7 --new 5.3.3,5.5.1 --budget 10m', 'the best coverage that fits in ten minutes'],
-    ],
-  },
   {
     name: 'campaign',
     script: './campaign.ts',
@@ -270,8 +274,9 @@ const developing: readonly SwitchlabCommand[] = [
 ];
 
 export const commandGroups: readonly CommandGroup[] = [
+  { title: 'Start here', commands: main },
   { title: 'Operate a cluster', commands: operating },
-  { title: 'Test a release or a fork', commands: testing },
+  { title: 'Look for bugs, and work with results', commands: testing },
   { title: 'Run a cluster for your tests', commands: running },
   { title: 'Develop Switchlab', commands: developing },
 ];

@@ -14,7 +14,7 @@ import {
   positiveInteger,
 } from './arguments.ts';
 import { feedOption, grpcOption, loadOption, programOption, type ProgramOptions } from './program-options.ts';
-import { silentCommandLine, createProgram } from './program.ts';
+import { silentCommandLine, createProgram, groupOptions } from './program.ts';
 import { hostOption, hostsByFolderOption } from './host-options.ts';
 
 export interface ConformanceOptions extends ProgramOptions {
@@ -181,7 +181,7 @@ export const program = createProgram('conformance')
       .choices(endingChoices)
       .conflicts(['endings', 'planted', 'trackRecord']),
   )
-  .option('--verbose', 'print a line for each scenario, not only for features and failures')
+  .option('--verbose', 'print a line for each scenario, and at the end every failure, table and note')
   .option(
     '--json',
     `print report.json at the end, and everything else on standard error: ${silentCommandLine('conformance', '--json')}`,
@@ -206,3 +206,12 @@ export const program = createProgram('conformance')
     'after',
     '\nExit codes: 0 all passed, 1 a scenario failed, 2 inconclusive, 3 usage or setup error, or an invalid feature file.',
   );
+
+groupOptions(program, {
+  'Common options': '--target --tags --simulated --name --resume --dry-run --verbose --json',
+  'Your own cluster': '--cluster --row --site --host --hosts-by-folder --without',
+  'Your own program': '--program --load --feed --grpc --max-duplicates --max-outage --max-queue-outage',
+  'Continuous integration': '--fail-on --baseline --known-failing --shard',
+  'Other servers and clients':
+    '--fixes --guest --namesrv-target --controller-target --broker-target --client-target --access-control',
+});

@@ -85,8 +85,8 @@ test('an interrupted run prints the command that resumes it, which keeps its res
   const { interrupted, name } = await interruptThenResume(t, 'SIGTERM');
   const { exitCode, stdout, stderr } = interrupted;
   assert.equal(exitCode, 143, stderr);
-  assert.match(stdout, /^Incomplete: \d+ of 1,000 scenarios finished\. /m);
-  assert.match(stderr, new RegExp(`To run the rest:\\n.* conformance .*--resume ${name}$`));
+  assert.match(stdout, /^Result: Incomplete: \d+ of 1,000 scenarios finished\. /m);
+  assert.match(stdout, new RegExp(`Run the rest:\\n.* conformance .*--resume ${name}\\n`));
 });
 
 test('a killed run has a report, and can be resumed', onlyInFullRun, async (t) => {

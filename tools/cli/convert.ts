@@ -5,7 +5,7 @@ import { readMember } from '../operate/convert/group.ts';
 import { formatMemberLog, memberLogsIn } from '../operate/convert/member-log.ts';
 import { VerificationFailure } from '../operate/convert/proof-failure.ts';
 import { asUserError, assertStoreConvertible } from '../operate/convert/refusals.ts';
-import { choiceText, progressPrinter, resultText, verifiedText } from '../operate/convert/report.ts';
+import { choiceText, conversionResult, progressPrinter, verifiedText } from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
 import { adviceAfterDledger } from '../model/known-issues/failover-advice.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
@@ -13,6 +13,7 @@ import { switchlabCommand } from '../base/text/own-command.ts';
 import type { ConversionSummary } from '../lab/upgrade/stores/store-conversion.ts';
 import { positiveInteger } from './arguments.ts';
 import { runWithExitCode, createProgram } from './program.ts';
+import { resultText } from '../base/text/result.ts';
 
 // Each record creates short-lived strings. Without this flag, V8's young generation grows with the log, by 100 MB.
 setFlagsFromString('--semi-space-growth-factor=1');
@@ -97,8 +98,9 @@ async function run(roots: readonly string[], options: Options): Promise<number> 
       progress: progressPrinter((line) => console.error(line), Date.now),
     },
   );
-  for (const line of resultText(converted, conf)) console.log(line);
-  console.log(`\n${adviceAfterDledger(options.version)}`);
+  console.log(
+    `\n${resultText(conversionResult(converted, conf, adviceAfterDledger(options.version)), process.stdout)}`,
+  );
   process.send?.({ choice, verified: verifiedText(converted) } satisfies ConversionSummary);
   return 0;
 }

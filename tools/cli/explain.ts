@@ -8,6 +8,12 @@ import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 
+interface Options {
+  readonly version?: string | null;
+  readonly json?: true;
+  readonly verbose?: true;
+}
+
 const program = createProgram('explain')
   .description(
     'Reads RocketMQ logs, stack traces or pasted lines, and explains what is wrong and why the master changed.',
@@ -17,6 +23,7 @@ const program = createProgram('explain')
     'logs, folders, .gz, .tar.gz or .zip, and configuration files; - or a pipe for standard input',
   )
   .option('--version <version>', 'the release that wrote the logs: limits known issues to that release')
+  .option('--verbose', 'also print the timeline, harmless lines, and known issues that the logs do not rule out')
   .option('--json', 'print the result as JSON')
   .addHelpText('after', '\nTimes are shown as in the logs. Exit codes: 0, or 3 if the input is not a log.');
 
@@ -29,7 +36,7 @@ function isRedirected(): boolean {
   return input.isFIFO() || input.isFile();
 }
 
-program.action((typed: string[], { version = null, json = false }: { version?: string | null; json?: boolean }) =>
+program.action((typed: string[], { version = null, json, verbose }: Options) =>
   runWithExitCode(async () => {
     if (version !== null && valid(version) === null)
       throw new SetupError(`--version takes a release such as 5.3.3, not "${version}".`);
@@ -37,7 +44,9 @@ program.action((typed: string[], { version = null, json = false }: { version?: s
       throw new SetupError('Specify logs or folders, or - to paste lines (finish with Ctrl-D).');
     const paths = typed.map((one) => (one === standardInput ? one : resolveUserPath(one)));
     const incident = await explain(paths.length === 0 ? [standardInput] : paths, version);
-    console.log(json ? JSON.stringify(incidentJson(incident), null, 2) : incidentText(incident));
+    console.log(
+      json ? JSON.stringify(incidentJson(incident), null, 2) : incidentText(incident, verbose, process.stdout),
+    );
     return 0;
   }),
 );

@@ -19,6 +19,8 @@ import { timeText } from '../operate/watch/events.ts';
 import { positiveInteger } from './arguments.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
 import { runWithExitCode, createProgram } from './program.ts';
+import { type CommandResult, resultText } from '../base/text/result.ts';
+import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 
 interface Options {
   readonly live?: string;
@@ -95,8 +97,16 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
   const reached = await (done === total ? Promise.resolve(progress) : follow(options)).finally(() => keyboard?.close());
   writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, reached));
   const isOver = reached.done === total;
-  const state = isOver ? t`All ${total} steps are done.` : t`${reached.done} of ${total} steps are done.`;
-  console.log(t`${state} Record: ${path.join(runbookFolder, 'record.md')}`);
+  const again = switchlabCommand('follow', [runbookFolder, '--live', live].map(shellQuoted).join(' '));
+  const result: CommandResult = {
+    verdict: isOver ? t`All ${total} steps are done.` : t`${reached.done} of ${total} steps are done.`,
+    notTested: [t`whether your applications send and receive their messages`],
+    next: isOver
+      ? [t`Check your applications, and keep the record.`]
+      : [t`Continue with this command, or add --back to roll back:`, again],
+    files: { [t`Record`]: path.join(runbookFolder, 'record.md') },
+  };
+  console.log(`\n${resultText(result, process.stdout)}`);
   return isOver ? 0 : 1;
 }
 await program.parseAsync();

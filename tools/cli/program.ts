@@ -1,4 +1,5 @@
-import { Command } from 'commander';
+import assert from 'node:assert/strict';
+import { Command, Help, type Option } from 'commander';
 import { wrap } from '../base/text/wrap.ts';
 import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported } from '../base/errors.ts';
 import { errorText } from '../../reference-impl/base/errors.ts';
@@ -22,6 +23,27 @@ export function createProgram(name: string): Command {
       // A missing subcommand prints the help, which is not an error.
       .exitOverride(({ exitCode, code }) => process.exit(exitCode === 0 || code === 'commander.help' ? 0 : 3))
   );
+}
+
+/**
+ * Arranges the help of a command's options under these headings, in this order. Options that no heading names follow under `More options`.
+ * @param groups the long flags of each heading, separated by spaces
+ */
+export function groupOptions(program: Command, groups: Readonly<Record<string, string>>): void {
+  const optionOf = (flag: string) =>
+    program.options.find(({ long }) => long === flag) ?? assert.fail(`no option ${flag}`);
+  const named = Object.entries(groups).flatMap(([heading, flags]) =>
+    flags.split(' ').map((flag) => optionOf(flag).helpGroup(`${heading}:`)),
+  );
+  const rank = (option: Option) =>
+    named.includes(option) ? named.indexOf(option) : named.length + Number(option.helpGroupHeading !== undefined);
+  program.configureHelp({
+    ...program.configureHelp(),
+    visibleOptions: (command) => new Help().visibleOptions(command).sort((a, b) => rank(a) - rank(b)),
+    // Commander would order the headings as the options were declared.
+    groupItems: (_declared, visible, headingOf) =>
+      Map.groupBy(visible, (item) => headingOf(item).replace(/^Options:$/, 'More options:')),
+  });
 }
 
 /** The default width of a terminal. */

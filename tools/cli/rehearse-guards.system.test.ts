@@ -119,7 +119,7 @@ test(
     const { run, name } = rehearse(t, folder.path, cluster, options);
     const { exitCode, all } = await run;
     assert.equal(exitCode, 2, all);
-    assert.match(all, /^The cluster did not start .* Not responding: .*broker-a-1/m);
+    assert.match(all, /^The local copy of the cluster did not start .* Not responding: .*broker-a-1/m);
     assert.match(all, /^Last lines of .*broker-a-1\.log:\n(?: {4}.*\n)* {4}.*messageDelayLevel/m);
     assert.match(all, new RegExp(`^All logs, .*test-results/${name}/$`, 'm'));
     assert.doesNotMatch(all, /^ +at /m);

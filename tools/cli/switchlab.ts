@@ -64,7 +64,7 @@ function missingFolder(): never {
 function explain(typed: string | undefined): void {
   const program = new Command('switchlab')
     .description(
-      "Tests Apache RocketMQ's controller mode against its documentation, rehearses upgrades, and checks your configuration files.",
+      "Tests Apache RocketMQ's controller mode against its documentation, tests old and new releases together, and rehearses upgrades.",
     )
     .configureHelp({ commandUsage: () => switchlabCommand('<command>', '[options]') })
     .version(versionText(), '-V, --version', 'print the version')
@@ -72,8 +72,8 @@ function explain(typed: string | undefined): void {
     .option('--output <folder>', 'for every command: folder for results (default: test-results)')
     .addHelpText(
       'after',
-      `\nFor example: ${switchlabCommand('conformance', '--target apache:latest')}` +
-        `\nFor a command's options and more examples: ${switchlabCommand('doctor', '--help')}`,
+      `\nFor example: ${switchlabCommand('conformance', '--target apache:latest --tags @guide')}` +
+        `\nFor a command's options and more examples: ${switchlabCommand('conformance', '--help')}`,
     )
     .helpCommand(false)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 3));

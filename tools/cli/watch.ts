@@ -6,6 +6,8 @@ import { lineView, screenView } from '../operate/watch/view.ts';
 import { watch } from '../operate/watch/watch.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
 import { runWithExitCode, createProgram } from './program.ts';
+import { type CommandResult, resultText } from '../base/text/result.ts';
+import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 
 const program = createProgram('watch')
   .description('Shows what happens in a running cluster. It sends only read-only requests, unless --probe is given.')
@@ -38,7 +40,20 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
       viewOf: () => (view = isScreen ? screenView(stdout) : lineView((line) => console.log(line), json)),
     });
     if (json && probed !== null) console.log(probeResultJson(probed));
-    for (const line of summary) (json ? console.error : console.log)(line);
+    const result: CommandResult = {
+      verdict: summary[0]!,
+      evidence: summary.slice(1),
+      notTested: [
+        ...(probe === null ? ['sending, reading and message loss (--probe)'] : []),
+        'changes between two polls',
+      ],
+      next: [
+        'Check the settings and the state of the cluster:',
+        switchlabCommand('doctor', `--live ${shellQuoted(namesrvAddr)}`),
+      ],
+    };
+    const output = json ? process.stderr : stdout;
+    output.write(`\n${resultText(result, output)}\n`);
     return 0;
   }),
 );

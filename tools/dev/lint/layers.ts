@@ -107,6 +107,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/dev/verbs': [...base, ...server('admin'), ...lab('upgrade')],
   'tools/dev/keys': [...base, ...server('config'), ...lab('machine targets'), ...operate('doctor')],
   'tools/dev/lint': [],
+  'tools/dev/outputs': [...base, ...lab('machine'), ...suite('report conformance matrix')],
   'tools/dev/package': [...base, ...lab('machine targets')],
   'tools/dev/patches': [...base, ...model('known-issues')],
   'tools/dev/schemas': [...base, ...lab('settings targets upgrade'), ...suite('conformance')],

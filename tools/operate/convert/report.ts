@@ -1,4 +1,4 @@
-import { durationText, bytesText } from '../../base/text/units.ts';
+import { counted, durationText, bytesText } from '../../base/text/units.ts';
 import type { LogChoice } from './choose-log.ts';
 import { lastIndex } from './choose-log.ts';
 import type { Converted } from './convert.ts';
@@ -7,6 +7,7 @@ import type { MemberLog } from './member-log.ts';
 import { requiredMoves } from './new-settings.ts';
 import type { QueueSummary } from './new-store.ts';
 import { tableLines } from '../../base/text/table.ts';
+import type { CommandResult } from '../../base/text/result.ts';
 
 /**
  * Lines that say which log was chosen, and which entries each other member lacks or drops.
@@ -50,16 +51,13 @@ function differenceText(log: MemberLog, { winner, common }: LogChoice, isHere: b
   return lines;
 }
 
-export function resultText(converted: readonly Converted[], conf: string | null): string[] {
+export function conversionResult(converted: readonly Converted[], conf: string | null, advice: string): CommandResult {
   const whole = converted.filter(({ member }) => member.plan !== null);
   const [{ member: first }] = whole as [Converted];
   const { hidden, shifted } = first.log!;
   const { inPlace } = first.plan!;
   const isAlone = whole.length === 1;
-  return [
-    '',
-    ...queuesText(first.queues),
-    '',
+  const evidence = [
     `Verified: ${verifiedText(converted)}.`,
     ...(hidden === 0 ? [] : [`${hidden} of them are in no queue, as before: their topic was deleted and recreated.`]),
     ...(shifted === 0
@@ -74,6 +72,13 @@ export function resultText(converted: readonly Converted[], conf: string | null)
       ? 'The old log has been deleted, so rollback is not possible.'
       : 'The old store is unchanged. To roll back, start the group on it with the old configuration; messages written after the conversion are not in it.',
   ];
+  return {
+    details: [queuesText(first.queues).join('\n'), advice],
+    verdict: `${counted(whole.length, 'store was', 'stores were')} converted.`,
+    evidence,
+    notTested: ['starting a broker on the new store'],
+    next: ['Start the group in controller mode on the new stores, as docs/leave-dledger.md describes.'],
+  };
 }
 
 /** Warnings about queues that were longer in a cleanly stopped member's old store than in the new one. */

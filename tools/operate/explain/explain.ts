@@ -37,7 +37,10 @@ export interface Incident
   readonly otherFindings: readonly Finding[];
   /** Warnings about the settings that belong to none of the causes. */
   readonly otherWarnings: readonly Finding[];
-  readonly isVersionGiven: boolean;
+  /** The release that the user gave. */
+  readonly version: string | null;
+  /** An unexplained line that is no warning, but makes up most of a short input. */
+  readonly repeatedLine: Occurrences | null;
   readonly missingLogs: readonly string[];
   /** Set if no signature was checked on the release or on a client of the input. */
   readonly unchecked: Unchecked | null;
@@ -78,7 +81,8 @@ export async function explain(paths: readonly string[], version: string | null =
     possibleIssues: possibleIssues(state.issues.filter((issue) => !shown.has(issue))),
     otherFindings: unused.filter(({ severity }) => severity === 'error'),
     otherWarnings: unused.filter(({ severity }) => severity === 'warning'),
-    isVersionGiven: version !== null,
+    version,
+    repeatedLine: evidence.routine.dominant(),
     missingLogs: missingLogs(causes, timeline, evidence),
     unchecked: uncheckedInput(state.scope.release, evidence.hasOtherClient),
     errors,

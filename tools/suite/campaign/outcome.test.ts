@@ -5,7 +5,7 @@ import { failedStepWith } from '../report/fixture/failed.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { causeOf } from './cause.ts';
 import { type CampaignFinding, type CampaignJournal, checkResults, type JournalEntry } from './journal.ts';
-import { campaignExitCode, renderCampaignSummary } from './outcome.ts';
+import { campaignExitCode, campaignSummary } from './outcome.ts';
 import { type CheckedEntry, searchFigures } from './search-record.ts';
 
 const entries = (...verdicts: JournalEntry['verdict'][]) => verdicts.map((verdict) => ({ verdict }) as JournalEntry);
@@ -50,7 +50,7 @@ test('messages that were missing on a busy machine are named and give exit code 
   for (const one of [entry, { ...entry, missing: undefined, failed: undefined }]) {
     const journal = afterPass(...Array.from({ length: 9 }, () => one));
     assert.equal(campaignExitCode(journal), 2);
-    assert.match(renderCampaignSummary(journal), /Messages were missing in 9 schedules.*\n.*run-2/);
+    assert.match(campaignSummary(journal).evidence!.join('\n'), /Messages were missing in 9 schedules.*\n.*run-2/);
   }
 });
 

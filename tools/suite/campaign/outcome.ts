@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { userFolder } from '../../base/paths/user-folder.ts';
+import type { CommandResult, NextStep } from '../../base/text/result.ts';
 import { counted } from '../../base/text/units.ts';
 import { allowedLossLines } from './allowed-losses.ts';
 import type { FaultCase } from './enumerations.ts';
@@ -8,10 +9,11 @@ import { progressLines } from './progress.ts';
 import { isOrdinary } from './search-record.ts';
 import { stepText } from './action.ts';
 
-export function renderCampaignSummary(
+/** The result of a campaign, without its next step. */
+export function campaignSummary(
   { entries, findings, reruns, folder }: CampaignJournal,
   cases: readonly FaultCase[] = [],
-): string {
+): Omit<CommandResult, 'next'> {
   const undecided = entries.filter(({ verdict }) => verdict === 'inconclusive').length;
   const place = (name: string) => path.relative(userFolder(), path.join(folder, name));
   const showing = ({ cause }: CampaignFinding) =>
@@ -20,30 +22,37 @@ export function renderCampaignSummary(
     (finding, i) => `${i + 1}. ${findingText(finding, showing(finding), place)}${rerunsText(finding, reruns)}`,
   );
   const counts = (title: string, own: readonly JournalEntry[]) => [
-    ...(own.length === 0 ? [] : ['', title]),
+    ...(own.length === 0 ? [] : [title]),
     ...Array.from(
       Map.groupBy(own, ({ cause }) => cause!.text),
       ([text, same]) => `- ${text} (${counted(same.length, 'time')})${failedCasesText(same)}`,
     ),
   ];
-  return [
-    `${counted(entries.length, 'schedule')} run: ${counted(findings.length, 'violation')} found.`,
+  const known = entries.filter(({ cause }) => cause?.isKnown && !cause.isArtificial);
+  const evidence = [
+    ...(known.length === 0 ? [] : [`Known issues, listed above, ended ${counted(known.length, 'schedule')}.`]),
     ...missingLines(entries.filter(hasOpenLoss), place),
     ...(undecided === 0
       ? []
       : [`${undecided} inconclusive, because the machine was too busy or a check could not be completed.`]),
     ...allowedLossLines(entries),
     ...progressLines(entries, cases, reruns),
-    ...(found.length === 0 ? [] : ['', ...found]),
-    ...counts(
-      'Known issues:',
-      entries.filter(({ cause }) => cause?.isKnown && !cause.isArtificial),
-    ),
-    ...counts(
+  ];
+  const details = [
+    counts('Known issues:', known),
+    counts(
       'Not counted, because no ordinary event or operator damages a store like that:',
       entries.filter(({ cause }) => cause?.isArtificial),
     ),
-  ].join('\n');
+    found,
+  ].map((lines) => lines.join('\n'));
+  const verdict = `${counted(entries.length, 'schedule')} run: ${counted(findings.length, 'violation')} found.`;
+  return { details, verdict, evidence, notTested: ['the faults and timings that the search has not reached'] };
+}
+
+/** @param again the command that resumes the campaign */
+export function campaignNextStep(hasFindings: boolean, again: string): NextStep {
+  return [`${hasFindings ? 'Read the evidence of each violation' : 'Search for longer'}. To resume:`, again];
 }
 
 /** Whether messages were missing, and neither a known issue, a finding nor artificial damage accounts for them. */

@@ -2,16 +2,18 @@ import { existsSync, globSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
-import { resolveUserPath, resultsFolder, userFolder } from '../../base/paths/user-folder.ts';
-import { renderNarratives, renderRun } from '../report/outputs/console.ts';
+import { resolveUserPath, resultsFolder } from '../../base/paths/user-folder.ts';
+import type { RunView } from '../report/outputs/console.ts';
 import type { RunReport } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
-import { exitCodeOf, gateText } from './exit-code.ts';
-import { knownFailingFile, knownFailingText, outdatedLines } from './expected-failures.ts';
+import { exitCodeOf } from './exit-code.ts';
+import { knownFailingFile, knownFailingText } from './expected-failures.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
+import { resultText } from '../../base/text/result.ts';
+import { conformanceResult } from './result.ts';
 
 /** The folder of a named run. Rejects names that could lead outside `test-results`. */
 export function runFolderOf(name: string): string {
@@ -65,31 +67,21 @@ function newestRuns(): string[] {
   return [...new Set(timed.sort(([, a], [, b]) => b - a).map(([name]) => name))];
 }
 
-interface Finish {
-  readonly table?: string | null;
-  readonly print?: (text: string) => void;
-  readonly hasSummary?: boolean;
+interface Finish extends Pick<RunView, 'table' | 'isVerbose'> {
+  readonly output?: NodeJS.WriteStream;
 }
 
-/**
- * Writes every report of a run, prints its summary and returns its exit code.
- * @param table replaces the compatibility table in the summary, unless null
- */
+/** Writes every report of a run, prints its result and returns its exit code. */
 export function finishRun(
   report: RunReport,
   runFolder: string,
-  { table = null, print = console.log, hasSummary = true }: Finish = {},
+  { output = process.stdout, ...view }: Finish = {},
 ): number {
+  const print = (text: string) => void output.write(`${text}\n`);
   const others = readOtherReports(resultsFolder(), report);
   writeReports(report, others, runFolder);
   if (report.buildIssues !== undefined) writeFileSync(path.join(runFolder, knownFailingFile), knownFailingText(report));
   reportToGitHub(report, process.env, print);
-  const narratives = hasSummary ? renderNarratives(report, runFolder) : '';
-  if (narratives !== '') print(`\n${narratives}`);
-  if (hasSummary) print(`\n${renderRun(report, others, table)}`);
-  for (const line of outdatedLines(report)) print(line);
-  const gate = gateText(report);
-  if (gate !== null) print(gate);
-  print(`report: ${path.relative(userFolder(), path.join(runFolder, 'report.html'))}`);
+  print(`\n${resultText(conformanceResult(report, runFolder, { ...view, others }), output)}`);
   return exitCodeOf(report);
 }

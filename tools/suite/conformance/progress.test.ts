@@ -26,19 +26,17 @@ function logOf(played: readonly ScenarioResult[], seconds: number, verbose: bool
   return lines;
 }
 
-test('the log shows failures at once, a line for each finished feature, and periodic progress', () => {
+test('the log shows a line for each finished feature, and periodic progress with the number of failures', () => {
   assert.deepEqual(logOf([scenario('a', 1), scenario('a', 2, 'fail'), scenario('b', 3)], 70, false), [
     '1 of 3 done, about 2 min left',
-    'FAIL   Feature a › A rule › scenario 2 (a:2), 1.5 s',
-    '       No master.',
     'FAIL   Feature a (a): 2 scenarios: 1 passed, 1 failed',
-    '2 of 3 done, about 1 min left',
+    '2 of 3 done, 1 failed, about 1 min left',
     'pass   Feature b (b): 1 scenario',
   ]);
 });
 
-test('the reason of a failure is left to the summary if the run is about to end', () => {
-  assert.doesNotMatch(logOf([scenario('a', 1, 'fail')], 1, false).join(), /No master/);
+test('a failure in a run of one feature is announced only by the result', () => {
+  assert.deepEqual(logOf([scenario('a', 1, 'fail')], 1, false), []);
 });
 
 test('in verbose mode each scenario gets a line with its feature and rule', () => {

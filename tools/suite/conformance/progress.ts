@@ -1,6 +1,6 @@
 import type { ScenarioResult } from '../report/types.ts';
 import { featureFileText } from '../report/text/feature-file.ts';
-import { countVerdicts, reasonOf } from '../report/verdict.ts';
+import { countVerdicts } from '../report/verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 import { estimateText, timeLeftText } from '../../base/text/estimates.ts';
 import { shortened } from '../report/text/readable-json.ts';
@@ -25,6 +25,7 @@ interface Options {
   /** The pace that is assumed until the run has measured its own. Default: `places`. */
   readonly pace?: number;
   readonly verbose: boolean;
+  readonly isRerun?: boolean;
   readonly now?: () => number;
 }
 
@@ -34,7 +35,7 @@ const labelLengthMax = 50;
 const tickMs = 1_000;
 const keyOf = ({ uri, line }: { readonly uri: string; readonly line: number }) => `${uri}:${line}`;
 
-/** Shows the running scenarios, the failures and the estimated time left, until it is disposed. */
+/** Shows the running scenarios, the finished features and the estimated time left, until it is disposed. */
 export class RunProgress implements Disposable {
   readonly #options: Options;
   readonly #now: () => number;
@@ -43,6 +44,7 @@ export class RunProgress implements Disposable {
   readonly #running = new Map<string, Running>();
   readonly #through: (ExpectedScenario & { readonly result: ScenarioResult; readonly took: number })[] = [];
   readonly #steps = new Map<string, string>();
+  readonly #listsFeatures: boolean;
   readonly #timer: NodeJS.Timeout;
   /** The recorded seconds that the run completes per second. */
   #pace: number;
@@ -55,6 +57,8 @@ export class RunProgress implements Disposable {
     this.#pace = options.pace ?? options.places;
     this.#startMs = this.#now();
     this.#waiting = new Map(expected.map((one) => [keyOf(one), one]));
+    // The result of a run with one feature follows at once, and would repeat the line.
+    this.#listsFeatures = !options.isRerun && new Set(expected.map(({ uri }) => uri)).size > 1;
     this.#timer = setInterval(() => this.#show(), tickMs).unref();
   }
 
@@ -81,17 +85,14 @@ export class RunProgress implements Disposable {
 
   #ended(result: ScenarioResult): void {
     const { seconds = 0, sinceMs = this.#now() } = this.#running.get(keyOf(result)) ?? {};
-    const { uri, line, verdict } = result;
+    const { uri, line } = result;
     this.#running.delete(keyOf(result));
     this.#through.push({ uri, line, seconds, result, took: (this.#now() - sinceMs) / 1000 });
     this.#measurePace();
     const { screen, verbose } = this.#options;
-    const isBad = verdict === 'fail' || verdict === 'inconclusive';
-    if (verbose || isBad) screen.say(lineOf(result));
-    // The summary has the reason too, so it is printed now only if the summary is far off.
-    if (isBad && this.secondsLeft() >= 60) screen.say(`       ${reasonOf(result)}`);
+    if (verbose) screen.say(lineOf(result));
     const isThrough = [...this.#waiting.values(), ...this.#running.values()].every((other) => other.uri !== uri);
-    if (isThrough && !verbose)
+    if (isThrough && !verbose && this.#listsFeatures)
       screen.say(featureLine(this.#through.flatMap((one) => (one.uri === uri ? one.result : []))));
     this.#show();
   }
@@ -104,15 +105,16 @@ export class RunProgress implements Disposable {
   /** The first line of a run: its size, parallelism and estimated duration. */
   plan(): string {
     const { places } = this.#options;
-    return `${counted(this.#waiting.size, 'scenario')}, ${places} at a time, ${estimateText(this.secondsLeft())}`;
+    return `${counted(this.#waiting.size, 'scenario')}, ${Math.min(places, this.#waiting.size)} at a time, ${estimateText(this.secondsLeft())}`;
   }
 
   #show(): void {
     const [running, left] = [[...this.#running.values()], this.#waiting.size + this.#running.size];
     if (left === 0) return;
     const all = left + this.#through.length;
+    const failed = this.#through.filter(({ result }) => result.verdict === 'fail').length;
     this.#options.screen.status(
-      `${this.#through.length} of ${all} done, ${timeLeftText(this.secondsLeft())}`,
+      `${this.#through.length} of ${all} done, ${failed === 0 ? '' : `${failed} failed, `}${timeLeftText(this.secondsLeft())}`,
       running.map(
         (one) => `${one.label} (${Math.round(this.#elapsed(one))} s), ${this.#steps.get(keyOf(one)) ?? 'starting'}`,
       ),

@@ -11,7 +11,7 @@ import { baselineOfRun, compared } from '../published/compare.ts';
 import { readEvidence } from '../report/evidence.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
-import { renderSummary } from '../report/outputs/console.ts';
+import { printedRun } from '../report/fixture/printed.ts';
 import { renderStepSummary } from '../report/outputs/github.ts';
 import { runRemarks } from '../report/verdict.ts';
 import { readRecording, replay, restore } from './fixture/recording.ts';
@@ -43,7 +43,7 @@ test('a loss names the replica that acknowledged it and the fault before it', ()
 test('a bug that returns after its upstream fix is named with its class, and still fails', () => {
   const { result } = replayedOn('apache:5.5.1', 'checkpoint-ahead-of-queues');
   assert.equal(result.verdict, 'fail');
-  for (const render of [renderSummary, renderStepSummary])
+  for (const render of [printedRun, renderStepSummary])
     assert.match(
       render(fixtureReport([result])).replaceAll(/\s+/g, ' '),
       /resembles checkpoint-ahead-of-queues, fixed in 5\.5\.0: .* See [A-Z][\w.]+\\?#/,

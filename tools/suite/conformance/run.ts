@@ -41,13 +41,14 @@ import { buildIssuesOf } from './expected-failures.ts';
 import { patchedIssues, seriesOf } from '../../lab/targets/build-issues.ts';
 import { expectedOn, expectedPace } from './expected-pace.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
-import { lineNumbers, planScenarios, selectScenarios } from './select-scenarios.ts';
+import { guideOpening, lineNumbers, planScenarios, selectScenarios } from './select-scenarios.ts';
 import { renderUnmatchedStep } from './wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { assertSimulatable, buildSimulator } from '../../lab/host/simulated/build.ts';
 import { baselineResults, isRun } from './named-baseline.ts';
+import { guideText } from '../report/outputs/console.ts';
 
 interface Surroundings {
   readonly stop: AbortSignal;
@@ -239,10 +240,17 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     const places = isRerun ? 1 : parallel;
     const ended: ScenarioResult[] = [];
     const pace = expectedPace(some, { places, computing: settings.computing, cores: availableParallelism() });
-    using progress = new RunProgress(some, { screen, places, pace, verbose: verbose || isRerun });
+    using progress = new RunProgress(some, { screen, places, pace, verbose, isRerun });
     if (!isRerun) screen.say(progress.plan());
+    const guideLeft = new Set(
+      guideOpening(scenarios)
+        .filter((one) => !results.has(one))
+        .map(locationKey),
+    );
+    if (guideLeft.size > 0)
+      screen.say(`The deployment guide comes first, with ${counted(guideLeft.size, 'scenario')}.`);
     const order = {
-      selected: { paths: pathsOf(some) },
+      selected: { paths: pathsOf(some), first: [...guideLeft] },
       // Start no more threads than scenarios: each takes a second or two to load the steps.
       parallel: Math.min(places, some.length),
       settings: { ...settings, workerSeconds: progress.secondsLeft() },
@@ -267,6 +275,8 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       ended.push(results.add(entry));
       appendToJournal(runFolder, { ...entry, result: { ...entry.result, messages: ended.at(-1)!.messages } });
       progress.onEvent({ what, scenario: ended.at(-1)! });
+      if (guideLeft.delete(locationKey(scenario)) && guideLeft.size === 0)
+        screen.say(`\n${guideText(reportSoFar())}\nThe other scenarios follow, and can still change this verdict.\n`);
       live.noteResult();
     });
     // A scenario that hung leaves its processes behind when its thread exits.

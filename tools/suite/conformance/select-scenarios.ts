@@ -11,6 +11,8 @@ import { type DefinedScenario, scenariosOfFile } from '../report/scenarios/scena
 import { readDurations, scenariosOfShard, timeEach } from '../report/scenarios/shards.ts';
 import type { Shard } from '../report/types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { coversGuide } from '../report/statements/of-run.ts';
+import { guideTag } from '../report/statements/sections.ts';
 
 /** The end of a path that selects single scenarios of a file. */
 export const lineNumbers = /(?::\d+)+$/;
@@ -74,6 +76,13 @@ export function planScenarios<Scenario extends DefinedScenario>(
   const timed = timeEach(selected, durations).map(({ scenario, seconds }) => Object.assign({}, scenario, { seconds }));
   const chosen = shard === null ? timed : scenariosOfShard(timed, durations, shard);
   return [...chosen.filter((scenario) => !mostlyWaits(scenario)), ...longestFirst(chosen.filter(mostlyWaits))];
+}
+
+/** The scenarios of the deployment guide, longest first, if the run has all of them and others too. Otherwise empty. */
+export function guideOpening<Scenario extends Planned<DefinedScenario>>(planned: readonly Scenario[]): Scenario[] {
+  const own = planned.filter(({ tags }) => tags.includes(guideTag));
+  const scenarios = own.map(({ tags }) => ({ requirements: tags.map((tag) => tag.slice(1)) }));
+  return own.length < planned.length && coversGuide({ scenarios }) ? own.sort((a, b) => b.seconds - a.seconds) : [];
 }
 
 /**

@@ -8,14 +8,17 @@ import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 /** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`. */
 export interface ScenarioSelection {
   readonly paths: readonly string[];
+  /** The `locationKey` of the scenarios that start before all others, in order. */
+  readonly first?: readonly string[];
 }
 
 export const cucumberEnvironment = { cwd: projectRoot };
 
 const ownSteps = `steps/**/*${moduleExtension}`;
 
-export async function runConfigurationOf({ paths }: ScenarioSelection, parallel = 0, steps = ownSteps) {
-  const provided = { paths: [...paths], parallel, import: [steps] };
+export async function runConfigurationOf({ paths, first = [] }: ScenarioSelection, parallel = 0, steps = ownSteps) {
+  const plugin = first.length === 0 ? [] : [new URL(`order-plugin${moduleExtension}`, import.meta.url).href];
+  const provided = { paths: [...paths], parallel, import: [steps], plugin, pluginOptions: { first: [...first] } };
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, cucumberEnvironment);
   return runConfiguration;
 }

@@ -10,7 +10,9 @@ import { readInputCluster } from './input.ts';
 import { rowOf } from './rows.ts';
 import { viewOfFailures } from './table.ts';
 import { parseWithout, wantedTraffic } from './traffic.ts';
-import { renderMarkdown, renderTable } from './view.ts';
+import { renderMarkdown } from './view.ts';
+import { resultText } from '../../base/text/result.ts';
+import { tableResult } from '../report/outputs/console-failure-table.ts';
 
 const { topology } = readInputCluster(
   { path: `${projectRoot}/configs/samples/production-4.9`, sites: {}, hosts: [] },
@@ -88,7 +90,7 @@ test('each kind of client gets a cell, and one that stops is in the summary with
       { ...pull, kind: 'ordered', state: 'stopped' },
     ],
   });
-  assert.match(renderTable(view), /master killed +goes on +pauses 27 s, 4 twice +STOPS$/m);
+  assert.match(resultText(tableResult(view, false)), /master killed +goes on +pauses 27 s, 4 twice +STOPS$/m);
   assert.match(renderMarkdown(view), /\| Stock clients \| Producer \| Pull \| Ordered \|/);
   assert.match(view.summary.join(), /clients stop or are impaired \(Ordered\)/);
   assert.match(view.remarks.join(), /^An ordered consumer locks/);

@@ -1,23 +1,7 @@
-// Prints the table of a run with `--cluster` or `--program`.
-import { markdownTable, tableLines } from '../../base/text/table.ts';
-import { wrap } from '../../base/text/wrap.ts';
+// Lays out the table of a run with `--cluster` or `--program`.
+import { markdownTable } from '../../base/text/table.ts';
 import { markdownText } from '../report/text/markdown.ts';
 import type { TableView } from '../report/types.ts';
-
-const width = 116;
-
-export function renderTable({ title, summary, heading, rows, clients, remarks, notes }: TableView): string {
-  return [
-    title,
-    summary.map((line) => wrap(line, width, '  ')).join('\n'),
-    tableLines([heading, ...rows]).join('\n'),
-    clients === undefined ? '' : tableLines([clients.heading, ...clients.rows]).join('\n'),
-    remarks.map((text, i) => `${`${i + 1}.`.padEnd(4)}${wrap(text, width, '    ')}`).join('\n'),
-    notes.map((note) => wrap(note, width, '  ')).join('\n'),
-  ]
-    .filter((part) => part !== '')
-    .join('\n\n');
-}
 
 export function renderMarkdown({ title, summary, heading, rows, clients, remarks, notes }: TableView): string {
   const parts = [

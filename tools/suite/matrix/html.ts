@@ -24,10 +24,13 @@ const gridStyle = `.top{margin:1rem 0}.top .verdict{margin-bottom:0}.mx{table-la
 /** Renders `matrix.html`, a self-contained page without scripts. Its links to the evidence are relative. */
 export function renderMatrixHtml(matrix: Matrix): string {
   const { named, comparisons } = byPurpose(matrix.lineUps);
+  // A known issue does not fail the matrix, but must not look green.
+  const hasIssue = allCells({ lineUps: named }).some(({ cell }) => cell.verdict === 'deviates');
+  const color = hasIssue && overallOf(matrix) === 'pass' ? 'deviates' : overallOf(matrix);
   const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escape(title)}</title><style>${reportStyle}${gridStyle}</style></head><body>
-<main><header class="top ${overallOf(matrix)}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p></header>
+<main><header class="top ${color}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p></header>
 ${renderGrid(named, 'The named releases')}<p class="legend">Columns are old → new. “Passed” means that the behaviour matches the documentation.</p>
 ${renderDiffering(named)}${renderComparisons({ ...matrix, lineUps: comparisons })}${renderLeftOut(matrix)}
 <h2>This run</h2>${renderFacts(matrix)}</main></body></html>

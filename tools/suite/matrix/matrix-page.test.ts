@@ -8,8 +8,9 @@ import { sample } from './fixture/sample.ts';
 import { renderMatrixHtml } from './html.ts';
 import type { Matrix } from './result.ts';
 import { matrixExitCode, overallOf, matrixSummary } from './summary.ts';
-import { renderText } from './text.ts';
+import { matrixResult } from './text.ts';
 import { reportMatrixToGitHub } from './write.ts';
+import { resultText } from '../../base/text/result.ts';
 
 test('each matrix cell has the documented, reference and observed behaviour, and a link to its evidence', () => {
   const { lineUps } = sample();
@@ -39,7 +40,7 @@ test('each matrix cell has the documented, reference and observed behaviour, and
 });
 
 test('the text report begins with the grid of the named releases, and has one line for the reference', () => {
-  const text = renderText(sample());
+  const text = resultText(matrixResult(sample()));
   assert.match(
     text,
     /^1 of 1 combination does not work as documented\. 11 more were not tested\.\n\n +documented +4\.9\.7 → 5\.3\.3\nold broker\n {2}old NameServer +works, no failover +✕\n/,

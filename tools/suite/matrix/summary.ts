@@ -123,13 +123,9 @@ export function countsOf(matrix: Matrix): string {
     .join(', ');
 }
 
-/**
- * For a run with a time limit: the targets and pairs of targets that no tested cell covers. @param most how many to
- * list by name
- */
-export function untestedText({ budget }: Matrix, most = Number.POSITIVE_INFINITY): string {
+/** For a run with a time limit: the targets and pairs of targets that no tested cell covers. */
+export function untestedText({ budget }: Matrix): string {
   const uncovered = budget?.uncovered ?? [];
   if (uncovered.length === 0) return 'Every version was tested in each of its roles, and with every other one.';
-  const more = uncovered.length > most ? ` and ${uncovered.length - most} more` : '';
-  return `Not tested at all: ${uncovered.slice(0, most).join('; ')}${more}.`;
+  return `Not tested at all: ${uncovered.join('; ')}.`;
 }

@@ -1,13 +1,18 @@
+import path from 'node:path';
 import { styleText } from 'node:util';
-import { secondsText } from '../../base/text/units.ts';
+import { counted, durationText } from '../../base/text/units.ts';
 import { outcomeWords } from '../report/compatibility.ts';
-import type { Verdict } from '../report/types.ts';
+import { type Verdict, verdicts } from '../report/types.ts';
 import { verdictWords } from '../report/verdicts.ts';
-import type { Matrix, MatrixCell, MatrixLineUp } from './result.ts';
+import type { CellSource, Matrix, MatrixCell, MatrixLineUp } from './result.ts';
 import { differingCells, gridOf, headingOf } from './grid.ts';
 import { byPurpose } from './line-up.ts';
-import { allCells, comparisonSummary, countsOf, matrixSummary, titleOf, untestedText } from './summary.ts';
+import { allCells, comparisonSummary, countsOf, matrixSummary, overallOf, titleOf } from './summary.ts';
 import { tableLines } from '../../base/text/table.ts';
+import { displayPath } from '../../base/paths/user-folder.ts';
+import { shellQuoted, switchlabCommand } from '../../base/text/own-command.ts';
+import type { CommandResult, NextStep } from '../../base/text/result.ts';
+import { isOwnServer } from '../report/text/run-scope.ts';
 
 const signs: Readonly<Record<Verdict, string>> = {
   pass: '✓',
@@ -24,27 +29,76 @@ const colours = {
   unsupported: 'gray',
 } as const;
 const notTested = '·';
-const legend =
-  '✓ as documented   ≈ known issue   ✕ not as documented   ? inconclusive   – not supported   · not tested';
+const meanings: Readonly<Record<Verdict, string>> = {
+  ...verdictWords,
+  pass: 'as documented',
+  fail: 'not as documented',
+};
 /** The most untested pairings that are named. `matrix.json` has all of them. */
 const untestedMax = 4;
 /** A wider grid gets numbers as headings. */
 const widthMax = 120;
 
-export function renderText(matrix: Matrix): string {
+/** @param folder the folder of the run, whose page the result names */
+export function matrixResult(matrix: Matrix, folder?: string): CommandResult {
   const { named, comparisons } = byPurpose(matrix.lineUps);
+  // The page has the cells of the comparison that neither affect the exit code nor show a known issue.
+  const differing = [
+    ...differingCells(named),
+    ...differingCells(comparisons).filter(({ cell }) => cell.verdict !== 'unsupported'),
+  ];
+  const isCompared = comparisons.length > 0 && overallOf({ ...matrix, lineUps: named }) === overallOf(matrix);
+  return {
+    details: [[...renderGrid(named), legendOf(named)].join('\n'), differing.map(renderDiffering).join('\n')],
+    verdict: matrixSummary(matrix),
+    evidence: [
+      `Combinations: ${countsOf(matrix)}; ${durationText(matrix.durationMs)}.`,
+      ...(isCompared ? [comparisonSummary({ ...matrix, lineUps: comparisons })] : []),
+    ],
+    notTested: notTestedIn(matrix),
+    next: nextStep(matrix),
+    files: folder === undefined ? {} : { Report: displayPath(path.join(folder, 'matrix.html')) },
+  };
+}
+
+function notTestedIn({ lineUps, budget }: Matrix): string[] {
+  const uncovered = budget?.uncovered ?? [];
   return [
-    matrixSummary(matrix),
-    '',
-    ...renderGrid(named),
-    '',
-    legend,
-    ...differingCells(named).map(renderDiffering),
-    ...renderComparisons({ ...matrix, lineUps: comparisons }),
-    ...renderLeftOut(matrix),
-    '',
-    `Combinations: ${countsOf(matrix)}; ${secondsText(matrix.durationMs)}`,
-  ].join('\n');
+    ...(lineUps.every(isOwnServer) ? ['Apache RocketMQ'] : []),
+    ...uncovered.slice(0, untestedMax),
+    ...(uncovered.length > untestedMax ? [counted(uncovered.length - untestedMax, 'more pairing')] : []),
+    ...(lineUps.every(({ client }) => client === null) ? ['published clients'] : []),
+    'your own configuration',
+  ];
+}
+
+function nextStep(matrix: Matrix): NextStep {
+  const has = (source: CellSource) => allCells(matrix).some(({ cell }) => cell.source === source);
+  if (overallOf(matrix) === 'fail')
+    return ['Open the report, where each cell links to its steps, timeline and server logs.'];
+  if (has('not startable')) return ['Fix what kept a release from starting, and run the same command again.'];
+  if (has('left out'))
+    return [`${matrix.budget?.seconds} s were not enough for all combinations. Run the same command to continue.`];
+  if (overallOf(matrix) === 'inconclusive')
+    return ['Run the same command again. It repeats only the combinations without a result.'];
+  if (has('other shard'))
+    return [
+      'Merge this shard with the others:',
+      switchlabCommand('report', `merge ${shellQuoted(matrix.run)} OTHER_SHARDS --name whole`),
+    ];
+  if (matrix.lineUps.every(isOwnServer))
+    return ['Name releases of Apache RocketMQ:', switchlabCommand('matrix', '--old 4.9.7 --new apache:latest')];
+  return [
+    'Rehearse the upgrade with your configuration files:',
+    switchlabCommand('rehearse', 'conf/ --from OLD_RELEASE --to NEW_RELEASE'),
+  ];
+}
+
+/** Explains only the signs that the grid has. */
+function legendOf(lineUps: readonly MatrixLineUp[]): string {
+  const present = new Set(allCells({ lineUps }).map(({ cell }) => cell.verdict));
+  const known = verdicts.filter((one) => present.has(one)).map((one) => `${signs[one]} ${meanings[one]}`);
+  return [...known, ...(present.has(null) ? [`${notTested} not tested`] : [])].join('   ');
 }
 
 function renderGrid(lineUps: readonly MatrixLineUp[]): string[] {
@@ -76,30 +130,10 @@ function signOf(cell: MatrixCell | undefined): string {
 }
 
 function renderDiffering({ lineUp, cell, servers }: ReturnType<typeof differingCells>[number]): string {
-  const { verdict, documented, observed, reason, evidence } = cell;
+  const { verdict, documented, observed, reason } = cell;
   return [
-    '',
     `${verdictWords[verdict!].toUpperCase()}  ${servers} (${titleOf(lineUp)})`,
     `  documented: ${outcomeWords(documented)}; seen: ${outcomeWords(observed ?? 'no result')}`,
     ...(reason === null ? [] : [`  ${reason}`]),
-    `  details: ${evidence}`,
   ].join('\n');
-}
-
-/** One line, and the cells that affect the exit code. The page has the rest. */
-function renderComparisons(comparisons: Matrix): string[] {
-  if (comparisons.lineUps.length === 0) return [];
-  const deciding = differingCells(comparisons.lineUps).filter(
-    ({ cell }) => cell.verdict === 'fail' || cell.verdict === 'inconclusive',
-  );
-  return ['', comparisonSummary(comparisons), ...deciding.map(renderDiffering)];
-}
-
-function renderLeftOut(matrix: Matrix): string[] {
-  if (allCells(matrix).every(({ cell }) => cell.source !== 'left out')) return [];
-  return [
-    '',
-    `${matrix.budget?.seconds} s were not enough for all combinations. Run the same command to continue.`,
-    untestedText(matrix, untestedMax),
-  ];
 }

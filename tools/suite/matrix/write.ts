@@ -6,7 +6,8 @@ import type { RunReport } from '../report/types.ts';
 import { writeReports } from '../report/outputs/write.ts';
 import { renderMatrixHtml } from './html.ts';
 import { type Matrix, matrixSchema } from './result.ts';
-import { renderText } from './text.ts';
+import { matrixResult } from './text.ts';
+import { resultText } from '../../base/text/result.ts';
 
 const file = 'matrix.json';
 
@@ -17,7 +18,7 @@ export function writeMatrix(matrix: Matrix, folder: string): void {
 
 export function reportMatrixToGitHub(matrix: Matrix, env: Readonly<Record<string, string | undefined>>): void {
   if (!env.GITHUB_STEP_SUMMARY) return;
-  const text = stripVTControlCharacters(renderText(matrix));
+  const text = stripVTControlCharacters(resultText(matrixResult(matrix)));
   appendFileSync(env.GITHUB_STEP_SUMMARY, `### Compatibility matrix\n\n\`\`\`text\n${text}\n\`\`\`\n`);
 }
 

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
-import { renderSummary } from '../report/outputs/console.ts';
+import { printedRun } from '../report/fixture/printed.ts';
 import { baselineOfRun, compared } from './compare.ts';
 
 test('a baseline that lacks scenarios says how to record it again', () => {
   const baseline = baselineOfRun({ ...fixtureReport([scenarioWith('a')]), target: 'apache:5.5.1' });
   const summaryOf = (...ids: string[]) =>
-    renderSummary(
+    printedRun(
       fixtureReport(
         compared(
           ids.map((id) => scenarioWith(id)),

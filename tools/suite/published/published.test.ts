@@ -10,7 +10,7 @@ import {
   type RecordedRun,
   recordedRuns,
 } from '../../model/known-issues/recorded-results.ts';
-import { renderSummary } from '../report/outputs/console.ts';
+import { printedRun } from '../report/fixture/printed.ts';
 import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { changeOf, compared, publishedBaseline } from './compare.ts';
@@ -123,7 +123,7 @@ test('a build is compared with the nearest published release, and the summary be
   assert.deepEqual(nearest, ['5.3.3', '5.3.3', '5.3.3', '5.5.1', '5.5.1', undefined]);
   assert.equal(onTarget('5.6.0', { ...passed, uri: '../mine.feature' }).published, undefined);
   assert.match(
-    renderSummary(reportOf({ scenarios: [onTarget('5.6.0')] })),
+    printedRun(reportOf({ scenarios: [onTarget('5.6.0')] })),
     /^Compared with the published results of 5\.5\.1: 0 new failures, 1 fixed, 0 unchanged\.\n {2}Fixed:\n.*the master is replaced \(x\)/,
   );
 });

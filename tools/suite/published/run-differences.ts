@@ -11,6 +11,7 @@ import { counted, secondsText } from '../../base/text/units.ts';
 import { verdictWords } from '../report/verdicts.ts';
 import { baselineOfRun, compared } from './compare.ts';
 import { gateEffect } from './gate.ts';
+import { resultText } from '../../base/text/result.ts';
 
 export interface RunComparison {
   readonly verdicts: readonly RunDifference<Verdict | null>[];
@@ -95,16 +96,18 @@ function lossChange(scenario: string, a: ScenarioResult, b: ScenarioResult): Run
   return [{ scenario, what: 'lost', from: lossText(before) || 'none', to: lossText(after) }];
 }
 
-export function renderComparison({ verdicts, losses, observed, durations, worseIn }: RunComparison): string {
+export function renderComparison(
+  { verdicts, losses, observed, durations, worseIn }: RunComparison,
+  isSimulated = false,
+): string {
   const worse = verdicts.filter(({ scenario }) => worseIn.includes(scenario));
   const rest = verdicts.filter((one) => !worse.includes(one));
   const others = worseIn.filter((name) => [...worse, ...losses].every(({ scenario }) => scenario !== name));
   const word = (verdict: Verdict | null) => (verdict === null ? 'not in this run' : verdictWords[verdict]);
   const result = ({ scenario, from, to, reason }: RunDifference<Verdict | null>) =>
     `  ${word(from)} -> ${word(to)}  ${scenario}${reason === undefined ? '' : `\n    ${reason}`}`;
-  const part = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
-  return [
-    answerOf(worseIn.length, verdicts.length + observed.length + durations.length),
+  const part = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : [[title, ...lines].join('\n')]);
+  const details = [
     ...part('Worse', [...worse.map(result), ...others.map((name) => `  fails differently, or was edited    ${name}`)]),
     ...part(
       'More lost messages',
@@ -119,7 +122,20 @@ export function renderComparison({ verdicts, losses, observed, durations, worseI
       'Time taken',
       durations.map(({ scenario, from, to }) => `  ${secondsText(from)} -> ${secondsText(to)}  ${scenario}`),
     ),
-  ].join('\n');
+  ];
+  return resultText({
+    // What got worse comes last, next to the verdict.
+    details: details.reverse(),
+    verdict:
+      (isSimulated ? 'In simulation: ' : '') +
+      answerOf(worseIn.length, verdicts.length + observed.length + durations.length),
+    notTested: ['other seeds, with which a race can end differently'],
+    next: [
+      worseIn.length > 0
+        ? "Open the second run's report.html, which has the command that repeats each failure."
+        : 'Use the second run as the --baseline of later runs.',
+    ],
+  });
 }
 
 function answerOf(worse: number, changes: number): string {

@@ -28,6 +28,15 @@ export function replayRunCommand(report: RunReport): string {
   return switchlabCommand('conformance', `${options(report)}${gate}${compared}${tags}${part} ${features}`);
 }
 
+/** Runs the same selection on a target, with that target's defaults. */
+export function selectionCommand(
+  { selection: { features, tags } }: Pick<RunReport, 'selection'>,
+  target: string,
+): string {
+  const words = [...features.map(featureFileText), '--target', target, ...(tags === null ? [] : ['--tags', tags])];
+  return switchlabCommand('conformance', words.map(shellQuoted).join(' '));
+}
+
 /** Runs some scenarios of a simulated run on real processes. */
 export function realCommand(report: RunReport, scenarios: readonly ScenarioResult[]): string {
   return switchlabCommand(

@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { observeCell, readCompatibilityTable } from './compatibility.ts';
-import { renderRun } from './outputs/console.ts';
+import { printedRun } from './fixture/printed.ts';
 import { renderCompatibilityTable } from './outputs/console-table.ts';
 import { withEvidence } from './evidence.ts';
 import { fixtureReport, runFixture, withFixtureEvidence } from './fixture/run.ts';
@@ -87,7 +87,7 @@ test('a compatibility cell shows what its scenario observed, or null if it faile
 });
 
 test('the text report prints the result, then each failure with its reason and rerun command, then the totals', () => {
-  const text = renderRun(report(results), []);
+  const text = printedRun(report(results));
   assert.match(text, /^3 of 5 scenarios failed, the most serious one because /);
   assert.match(
     text,
@@ -183,10 +183,7 @@ test('the one-sentence summary does not count unsupported scenarios as passed', 
 test("a run's name includes any per-role targets, guest target or planted defect", () => {
   const run = { ...report(results), roles: { broker: 'apache:5.3.3' }, guest: 'apache:5.5.0' };
   assert.equal(reportName(run), 'reference, broker apache:5.3.3, beside apache:5.5.0');
-  assert.match(
-    renderRun(run, []),
-    /; Switchlab’s own server, brokers from Apache RocketMQ 5\.3\.3, together with Apache/,
-  );
+  assert.match(printedRun(run), /; Switchlab’s own server, brokers from Apache RocketMQ 5\.3\.3, together with Apache/);
   assert.equal(reportName({ ...report(results), labDefect: 'X' }), 'reference, broken on purpose by X');
 });
 

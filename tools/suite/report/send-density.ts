@@ -1,7 +1,8 @@
 import type { SendAttempt } from '../../lab/judge/history/ledger.ts';
 import type { TimeSpan } from './lanes.ts';
+import type { LostMessages } from './lost-messages.ts';
 
-export const sendCategories = ['acknowledged', 'warned', 'refused', 'unknown'] as const;
+export const sendCategories = ['acknowledged', 'lost', 'allowed', 'warned', 'refused', 'unknown'] as const;
 export type SendCategory = (typeof sendCategories)[number];
 
 /** A histogram of sends by response time, with columns of equal duration. */
@@ -24,13 +25,24 @@ export function sendDensity(
   attempts: readonly SendAttempt[],
   { fromMs, toMs }: TimeSpan,
   columnCount: number,
+  losses: LostMessages = new Map(),
 ): SendDensity {
   const empty = () => Array.from<number>({ length: columnCount }).fill(0);
-  const columns = { acknowledged: empty(), warned: empty(), refused: empty(), unknown: empty() };
-  const totals = { acknowledged: 0, warned: 0, refused: 0, unknown: 0 };
-  for (const { outcome, answeredMs } of attempts) {
-    const end = endOf[outcome];
+  const columns = {
+    acknowledged: empty(),
+    lost: empty(),
+    allowed: empty(),
+    warned: empty(),
+    refused: empty(),
+    unknown: empty(),
+  };
+  const totals = { acknowledged: 0, lost: 0, allowed: 0, warned: 0, refused: 0, unknown: 0 };
+  for (const { key, outcome, answeredMs } of attempts) {
+    const loss = outcome === 'SEND_OK' ? losses.get(key) : undefined;
+    const end = loss ?? endOf[outcome];
     totals[end]++;
+    // A lost message counts as acknowledged too, but is drawn only as lost.
+    if (loss !== undefined) totals.acknowledged++;
     const column = Math.floor(((answeredMs - fromMs) / (toMs - fromMs)) * columnCount);
     // Responses during the cleanup count in the totals, but fall outside the axis.
     if (column >= 0 && column < columnCount) columns[end][column]!++;

@@ -13,6 +13,7 @@ import { leftUncheckedText, outrankedStepText } from './text/left-unchecked.ts';
 import { realOnly, realOnlyText } from './text/real-only.ts';
 
 type Results = Pick<RunReport, 'simulated' | 'scenarios' | 'left' | 'selected'>;
+type SelectedResults = Results & Partial<Pick<RunReport, 'skipsEndings' | 'ending' | 'table' | 'selection' | 'shard'>>;
 
 /** The number of selected scenarios that have no result. */
 export function countUnfinished({ scenarios, left = 0, selected = [] }: Results): number {
@@ -76,19 +77,8 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
 }
 
 /** Notes on the messages, on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
-export function runRemarks({
-  scenarios,
-  skipsEndings,
-  ending,
-  table,
-  selection,
-  shard = null,
-  left = 0,
-}: Results & Partial<Pick<RunReport, 'skipsEndings' | 'ending' | 'table' | 'selection' | 'shard'>>): string {
-  // A table of failures never has endings.
-  const without = skipsEndings && table === undefined ? '--no-endings' : ending === 'none' ? '--ending none' : null;
-  // Older reports do not record their faults.
-  const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection?.tags?.includes(gateTag);
+export function runRemarks(results: SelectedResults): string {
+  const [{ scenarios }, without, ofGate] = [results, optionWithoutEndings(results), faultsLeftOutOfGate(results)];
   const cut = scenarios.filter((one) => one.verdict === 'deviates' && leftUncheckedText(one).length > 0).length;
   const [flaky, unsimulated] = [scenarios.filter(isFlaky).length, realOnly(scenarios).length];
   const [inconclusive, unsupported = 0] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
@@ -103,14 +93,23 @@ export function runRemarks({
     cut === 0 ? '' : `Known issues left steps or the final audit unfinished in ${counted(cut, 'scenario')}.`,
     ...auditRemarks(scenarios),
     without === null ? '' : `Left out of the final audit: all restarts and failovers, because of ${without}.`,
-    isGate
-      ? `\nFaults that the gate left out:\n- ${leftOutOfGate(scenarios, shard !== null && left === 0).join('\n- ')}`
-      : '',
+    ofGate.length === 0 ? '' : `\nFaults that the gate left out:\n- ${ofGate.join('\n- ')}`,
   ]
     .filter((text) => text !== '')
     .join(' ')
     .replaceAll(/ ?\n\s*/g, '\n')
     .trim();
+}
+
+/** The option that turned the endings off, or null. A table of failures never has endings. */
+export function optionWithoutEndings({ skipsEndings, ending, table }: SelectedResults): string | null {
+  return skipsEndings && table === undefined ? '--no-endings' : ending === 'none' ? '--ending none' : null;
+}
+
+export function faultsLeftOutOfGate({ scenarios, selection, shard = null, left = 0 }: SelectedResults): string[] {
+  // Older reports do not record their faults.
+  const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection?.tags?.includes(gateTag);
+  return isGate ? leftOutOfGate(scenarios, shard !== null && left === 0) : [];
 }
 
 function counter(scenarios: readonly ScenarioResult[]): (verdict: string) => number {

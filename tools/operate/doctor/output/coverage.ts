@@ -17,30 +17,29 @@ const nouns: Readonly<Record<Role, readonly [one: string, several: string]>> = {
 };
 
 /** Says what was checked, assumed and not checked, because an absence of findings does not prove a cluster safe. */
-export function coverageText(clusters: readonly Deployment[]): string {
-  if (clusters.length === 0) return 'Checked: only the fixed text of templates.';
+export function coverageOf(clusters: readonly Deployment[]): { checked: string[]; notChecked: string[] } {
+  if (clusters.length === 0) return { checked: ['Checked: only the fixed text of templates.'], notChecked: [] };
   const files = clusters.flatMap((cluster) => cluster.files);
   const containers = clusters.flatMap((cluster) => cluster.workloads);
   // A live cluster reports all of its servers, so no role can be missing for lack of a file.
   const isLive = clusters.some(({ running }) => running !== null);
-  const lacks = isLive ? ['Not checked: stores, accounts and certificates.'] : missing(files, containers);
-  return [
-    ...apart(clusters),
-    assumed(files, containers, isLive),
-    ...folderHostsLines(files),
-    ...lacks,
-    ...uncheckedIssues(files),
-  ]
-    .map(oneLine)
-    .join('\n');
+  const lacks = isLive ? ['stores, accounts and certificates'] : missing(files, containers);
+  return {
+    checked: [...apart(clusters), assumed(files, containers, isLive), ...folderHostsLines(files)].map(oneLine),
+    notChecked: [...lacks, ...unknownIssues(files)],
+  };
 }
 
 /** Known issues are reported only for a release that is known, so the same files can have more findings with `--version`. */
 export function uncheckedIssues(files: readonly ConfFile[]): string[] {
+  return unknownIssues(files).map((clause) => `Not checked: ${clause}.`);
+}
+
+function unknownIssues(files: readonly ConfFile[]): string[] {
   const { length } = files.filter(({ facts }) => !facts.versionGiven);
   if (length === 0) return [];
   const scope = length === files.length ? '' : ` for ${length} of ${files.length} configurations`;
-  return [`Not checked: known issues of the release${scope}. Some lose messages; name your release with --version.`];
+  return [`known issues of the release${scope}. Some lose messages; name your release with --version`];
 }
 
 function apart(clusters: readonly Deployment[]): string[] {
@@ -90,5 +89,5 @@ function missing(files: readonly ConfFile[], containers: readonly Workload[]): s
     ...(has('broker') ? [] : ['brokers (no file given)']),
     ...(files.some(({ facts }) => facts.store) ? [] : ['stores (--store)']),
   ];
-  return lacks.length === 0 ? [] : [`Not checked: ${lacks.join(', ')}.`];
+  return lacks.length === 0 ? [] : [lacks.join(', ')];
 }

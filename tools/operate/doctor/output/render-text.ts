@@ -1,7 +1,8 @@
+import { dirname } from 'node:path';
 import { styleText } from 'node:util';
 import { wrap } from '../../../base/text/wrap.ts';
 import { releasesCommand, unsavedFolder } from '../releases/better-release.ts';
-import { coverageText } from './coverage.ts';
+import { coverageOf } from './coverage.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { type Finding, placesOf } from '../diagnose.ts';
 import { issueCount } from '../releases/known-issues.ts';
@@ -18,15 +19,21 @@ import { inReportOrder } from './report-order.ts';
 import { adviceOn } from '../releases/advice.ts';
 import { adviceText } from '../releases/advice-text.ts';
 import { acceptedText } from './acceptance.ts';
+import { type NextStep, resultText } from '../../../base/text/result.ts';
+import { clusterOffer } from '../../../base/text/cluster-offer.ts';
 
 const colours = { error: 'red', warning: 'yellow', note: 'cyan' } as const;
 /** Further locations, and further notes below a finding, are only counted. */
 const placesShown = 5;
 const notesShown = 8;
+/** Further warnings and notes get one sentence each. */
+const detailedMax = 3;
 
 export interface TextStyle {
   readonly colour: boolean;
   readonly columns: number;
+  /** Explain every finding, with its source and the scenario that shows it. */
+  readonly isVerbose?: boolean;
 }
 
 /**
@@ -42,11 +49,21 @@ export function renderText(
   const explained = new Set<string>();
   const byCause = Map.groupBy(inReportOrder(findings), ({ follows }) => follows);
   const roots = byCause.get(null) ?? [];
-  const lines = roots.flatMap((finding) =>
-    renderFinding(finding, byCause.get(finding) ?? [], explained, references, style).concat(''),
+  const { isVerbose = false } = style;
+  // The summary of a release's issues has the release advice.
+  const detailed = roots.filter(
+    (one, i) => isVerbose || i < detailedMax || one.severity === 'error' || one.caseName === 'release',
   );
-  const procedures = roots.flatMap((finding) => finding.procedures);
-  const unread = notCheckedLines(leftOut);
+  const blocks = roots.map((finding) => {
+    const consequences = byCause.get(finding) ?? [];
+    return detailed.includes(finding)
+      ? `\n${renderFinding(finding, consequences, explained, references, style).join('\n')}\n`
+      : [finding]
+          .concat(consequences)
+          .map((one) => briefFinding(one, style))
+          .join('\n');
+  });
+  const procedures = detailed.flatMap((finding) => finding.procedures);
   // Not findings: these settings are valid, but a rehearsal on Switchlab's own server does not test them.
   const lacks = settingsIgnoredByOwnServer(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
   const notRehearsed = lacks.map((setting) => {
@@ -55,18 +72,44 @@ export function renderText(
   const known = findings.some(({ caseName }) => caseName === 'release')
     ? []
     : clusters.flatMap((cluster) => issuesOf(cluster, style.columns));
-  return [
-    ...lines,
-    ...proceduresText(procedures, style.columns).flatMap((text) => [text, '']),
-    ...accepted.map(acceptedText),
-    ...unread,
-    summary({ clusters, leftOut, templates }, findings, accepted.length),
-    coverageText(clusters),
-    ...ignoredLines(ignored),
-    ...[liveOffer({ clusters, leftOut }) ?? []].flat(),
-    ...known,
-    ...notRehearsed,
-  ].join('\n');
+  const { checked, notChecked } = coverageOf(clusters);
+  const result = {
+    details: [
+      blocks.join('\n').replaceAll('\n\n\n', '\n\n').trim(),
+      ...proceduresText(procedures, style.columns),
+      [...accepted.map(acceptedText), ...notCheckedLines(leftOut), ...ignoredLines(ignored)].join('\n'),
+      [...known, ...notRehearsed].join('\n'),
+    ],
+    verdict: summary({ clusters, leftOut, templates }, findings, accepted.length),
+    evidence: checked.concat(liveOffer({ clusters, leftOut }) ?? []),
+    notTested: notChecked,
+    next: nextStep(roots, clusters, isVerbose),
+  };
+  return resultText(result, { isTTY: style.colour, columns: style.columns });
+}
+
+function nextStep(roots: readonly Finding[], [cluster]: readonly Deployment[], isVerbose: boolean): NextStep {
+  // An edit of the files does not remove a bug of the release.
+  const first = roots.find(
+    ({ severity, about }) => severity === 'error' || (severity === 'warning' && about.harm !== 'release'),
+  );
+  if (first !== undefined) {
+    const more = isVerbose ? '' : ' --verbose explains every finding.';
+    return [`Fix ${first.rule.id} at ${placeText(placesOf(first)[0]!)} first, and run the doctor again.${more}`];
+  }
+  const files = cluster?.files ?? [];
+  const [folder = 'conf/', other] = new Set(files.map(({ path }) => dirname(path)));
+  const release = files.find(({ facts }) => facts.versionGiven)?.version ?? null;
+  if (!cluster?.running) return clusterOffer(other === undefined ? folder : 'conf/', release);
+  const [text, ...command] = clusterOffer(unsavedFolder, release);
+  return [`Write the settings with --save ${unsavedFolder}. ${text}`, ...command];
+}
+
+/** A finding without its effect and fix. */
+function briefFinding(finding: Finding, style: TextStyle): string {
+  const { severity, rule, text } = finding;
+  const places = abridged([...new Set(placesOf(finding).map(placeText))], 1);
+  return `${paint(style, colours[severity], severity.padEnd(8))} ${wrap(`${rule.id}: ${text} (${places})`, style.columns - indent.length, indent)}`;
 }
 
 /** The release advice and a count of the known issues, which are not findings about the files. */
@@ -106,7 +149,9 @@ function renderFinding(
     `${indent}${wrap(`${rule.id}: ${text}`, style.columns - indent.length, indent)}`,
     ...(others.length === 0 ? [] : [row('also', abridged(others, placesShown))]),
   ];
-  const hidden = consequences.filter((one) => one.severity === 'note').slice(notesShown);
+  const hidden = consequences
+    .filter((one) => one.severity === 'note')
+    .slice(style.isVerbose ? Infinity : about.summarizes ? 0 : notesShown);
   const below = consequences
     .filter((one) => !hidden.includes(one))
     .map(({ rule: { id }, severity: own, text: wording, file, line }) => {
@@ -114,7 +159,7 @@ function renderFinding(
       const sentence = `${about.summarizes === true ? 'This includes' : 'The same fix resolves'} finding ${id}${where}: ${wording}.`;
       return `${label(own)} ${wrap(sentence, style.columns - indent.length, indent)}`;
     });
-  if (hidden.length > 0) below.push(`${label('note')} and ${hidden.length} more: --format json lists them`);
+  if (hidden.length > 0) below.push(`${label('note')} and ${hidden.length} more: --verbose lists them`);
   const kind = `${rule.id}/${caseName}: ${about.consequence} ${about.remedy}`;
   if (explained.has(kind)) return [...head, ...below];
   explained.add(kind);
@@ -123,8 +168,10 @@ function renderFinding(
     ...head,
     row('effect', about.consequence),
     row('fix', about.remedy),
-    row(basis.text === '' ? 'see' : 'why', basisText(basis)),
-    ...(typeof about.proof === 'string' ? [] : [row('demo', demoText(references.scenario(about.proof)))]),
+    ...(style.isVerbose ? [row(basis.text === '' ? 'see' : 'why', basisText(basis))] : []),
+    ...(!style.isVerbose || typeof about.proof === 'string'
+      ? []
+      : [row('demo', demoText(references.scenario(about.proof)))]),
     ...below,
   ];
 }

@@ -12,6 +12,7 @@ import {
   issueOf,
   type LogLineSignature,
 } from './signatures.ts';
+import type { Finding } from '../../doctor/diagnose.ts';
 
 export interface Verdict {
   /** The remaining causes: those that the input confirms or, if it confirms none, all that it does not rule out. */
@@ -20,6 +21,8 @@ export interface Verdict {
   readonly shown: CauseCandidate | null;
   /** The condition that establishes `shown`. */
   readonly establishedBy: EvidenceCondition | null;
+  /** The doctor's finding that establishes `shown`, if no condition does. */
+  readonly finding?: Finding;
   readonly ruledOut: readonly { readonly candidate: CauseCandidate; readonly because: string }[];
   /** The values captured from the matching line, and from the marks that the conditions refer to. */
   readonly values: Readonly<Record<string, string>>;

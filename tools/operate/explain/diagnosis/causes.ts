@@ -9,6 +9,7 @@ import { Courses } from './course.ts';
 import { modeAgainst, settingAgainst } from './issue-settings.ts';
 import { impacts } from './signatures.ts';
 import { isOverruledByResponse, type Symptom, tableSymptom } from './symptom.ts';
+import { decidedByIssue } from './issue-responses.ts';
 
 /**
  * - `likely`: the input supports one cause.
@@ -55,7 +56,11 @@ export function rankCauses(evidence: LogEvidence, timeline: LogTimeline, state: 
   return hasNothingElse ? { causes: notices, notices: [] } : { causes, notices };
 }
 
-function symptomsOf(evidence: LogEvidence, timeline: LogTimeline, { servers, scope }: ClusterState): Symptom[] {
+function symptomsOf(
+  evidence: LogEvidence,
+  timeline: LogTimeline,
+  { servers, scope, certainIssues }: ClusterState,
+): Symptom[] {
   const { matches, marks, unexplained, formats } = evidence;
   const hasLoss = timeline.otherLosses.length > 0 || timeline.groups.some(({ losses }) => losses.length > 0);
   const hasMore =
@@ -66,7 +71,7 @@ function symptomsOf(evidence: LogEvidence, timeline: LogTimeline, { servers, sco
     .filter(([signature]) => !hasMore || signature.lastResort !== true)
     .map(([signature, { all }]) => {
       const match = courses.matchOf(signature, all);
-      const verdict = verdictOn(signature, match, { marks, servers, scope });
+      const verdict = decidedByIssue(verdictOn(signature, match, { marks, servers, scope }), match, certainIssues);
       const unchecked = uncheckedMatch(signature, match, verdict, scope.release);
       const contradictedBy = settingAgainst(signature, all, evidence) ?? modeAgainst(signature, scope.mode);
       return { signature, match, verdict, unchecked, contradictedBy };
@@ -135,7 +140,8 @@ function canCause({ match: cause }: Symptom, { match: consequence }: Symptom): b
 }
 
 /** Many mistakes could make some connection fail, so a finding explains a vague line about an address only if it has that address. */
-function findingsOf({ signature: { rules, vague }, match }: Symptom, all: readonly Finding[]): Finding[] {
+function findingsOf({ signature: { rules, vague }, match, verdict }: Symptom, all: readonly Finding[]): Finding[] {
+  if (verdict.finding !== undefined) return [verdict.finding];
   const address = vague === true ? match.values.address : undefined;
   const own = all
     .filter(({ text }) => address === undefined || text.includes(address.replace(/:\d+$/, '')))

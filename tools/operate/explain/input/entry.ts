@@ -180,13 +180,18 @@ export class LogEntry {
 
   #recordUnexplained(level: Level): void {
     const exception = this.#innermostException();
-    if (level === 'INFO' && exception < 0) return;
+    if (level === 'INFO' && exception < 0) return this.#recordRoutine();
     const { text, origin } =
       exception < 0 ? { text: this.#messageKind(), origin: null } : this.#exceptionKind(exception, level);
     const seen = this.#evidence.unexplained[level].counterOf(text, origin);
     if (seen === null) return;
     if (seen.count === 0) this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isOfOtherClient);
     this.#count(seen, 0);
+  }
+
+  #recordRoutine(): void {
+    const seen = this.#evidence.routine.counterOf(() => this.#messageKind());
+    if (seen !== null) this.#count(seen, 0);
   }
 
   /** The start of the log message without its numbers, at most up to column `end`. */

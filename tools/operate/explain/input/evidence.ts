@@ -6,7 +6,7 @@ import type { Episodes } from './episodes.ts';
 import type { LoggedSettings } from './logged-settings.ts';
 import { MarkHistory } from './mark-history.ts';
 import type { QuotedLine } from './quote.ts';
-import { UnexplainedEntries } from './unexplained.ts';
+import { RoutineEntries, UnexplainedEntries } from './unexplained.ts';
 
 export interface LogEvent {
   readonly what: EventName;
@@ -47,6 +47,7 @@ export class LogEvidence {
     WARN: new UnexplainedEntries(4),
     INFO: new UnexplainedEntries(2),
   };
+  readonly routine = new RoutineEntries();
   /** By standard log name, such as `store`, the sources whose log of that name was read. */
   readonly sourcesByLog = new Map<string, Set<string>>();
   /** The formats of the timestamped lines. `release` is Apache RocketMQ's default format. */

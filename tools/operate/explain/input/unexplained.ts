@@ -67,3 +67,24 @@ function merged(a: Occurrences, b: Occurrences): Occurrences {
   const later = (b.lastMs ?? -Infinity) > (a.lastMs ?? -Infinity) ? b : a;
   return { ...earlier, count: a.count + b.count, varies: true, lastMs: later.lastMs };
 }
+
+/** Counting every line would slow down large logs, in which some routine line always repeats. */
+const excerptEntriesMax = 1000;
+const repeatsMin = 3;
+
+/** The unexplained entries without a warning or an exception. Someone who pastes an excerpt full of one such line asks about that line. */
+export class RoutineEntries {
+  readonly #kinds = new UnexplainedEntries(Infinity);
+  #count = 0;
+
+  /** The counter for an entry, or null once the input is too long for an excerpt. */
+  counterOf(kindOf: () => string): Occurrences | null {
+    return ++this.#count > excerptEntriesMax ? null : this.#kinds.counterOf(kindOf(), null);
+  }
+
+  /** The kind that makes up most of an excerpt, or null. */
+  dominant(): Occurrences | null {
+    const [first] = this.#count > excerptEntriesMax ? [] : this.#kinds.ranked();
+    return first !== undefined && first.count >= Math.max(repeatsMin, this.#count / 2) ? first : null;
+  }
+}

@@ -26,7 +26,12 @@ export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
     row('seen', occurrencesText(match)) + quoteLogLines(linesOf(match)),
     ...(note === undefined ? [] : [row('note', note)]),
     ...(match.endedBy === null ? [] : [row('over', 'as a later line shows') + quoteLogLines([match.endedBy.place])]),
-    ...findings.map((finding) => row('config', findingText(finding))),
+    ...findings.map((finding) =>
+      row(
+        'config',
+        findingText(finding === diagnosis.verdict.finding ? { ...finding, text: 'this setting causes it' } : finding),
+      ),
+    ),
     ...issuesBehind(diagnosis).map((issue) =>
       row(
         'bug',

@@ -14,7 +14,9 @@ import { clockTimeText, dateText } from '../timeline/cluster-logs.ts';
 import { hasOutage } from '../timeline/timeline.ts';
 import { diagnosisText, findingText, isOnlyProbablyHarmless } from './diagnosis-text.ts';
 import { linesOf, occurrencesText, quoteLogLines, section, uncheckedText, unreadLines, width } from './layout.ts';
-import { groupSummary, timelineSections } from './timeline-text.ts';
+import { timelineSections } from './timeline-text.ts';
+import { resultText } from '../../../base/text/result.ts';
+import { incidentResult } from './result.ts';
 
 const detailedMax = 3;
 const frequentMax = 5;
@@ -22,54 +24,53 @@ const exceptionsMax = 20;
 /** Maximum number of characters shown of a harmless log line: enough to recognize it. */
 const noticeMax = 90;
 
-export function incidentText(incident: Incident): string {
-  const { causes, groups, missingLogs, notices, otherLosses, traces, unchecked } = incident;
-  const hasAnswer = causes.length + groups.length + otherLosses.length + traces.length > 0;
+/** @param isVerbose adds the timeline, harmless lines, and what the input neither shows nor rules out */
+export function incidentText(incident: Incident, isVerbose = false, terminal?: NodeJS.WriteStream): string {
+  const { causes, groups, missingLogs, notices, traces, unchecked } = incident;
   const isAnswered = causes.length > 0 || groups.some(hasOutage);
-  const noAnswer = incident.recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
-  const detailed = causes.slice(0, detailedMax);
+  const detailed = causes
+    .slice(0, detailedMax)
+    .filter(({ certainty }, i) => isVerbose || i === 0 || certainty === 'likely');
   const procedures = detailed.flatMap((cause) => cause.procedures);
-  const summary = [...groups.map(groupSummary), ...zoneLines(incident)].join('\n');
-  // A failover is a fact, and comes before guesses.
-  const isSummaryFirst = groups.some(hasOutage) && causes[0]?.certainty !== 'likely';
   const isLimitStated = unchecked === null || detailed.some((cause) => cause.unchecked !== null);
   const byEvidence = Map.groupBy(
-    notices.filter(({ match }) => !isTraced(match, traces)),
+    isVerbose || (!isAnswered && groups.length === 0) ? notices.filter(({ match }) => !isTraced(match, traces)) : [],
     isOnlyProbablyHarmless,
   );
   const noticesSection = (title: string, isProbable: boolean) =>
     section(title, (byEvidence.get(isProbable) ?? []).map(isAnswered ? noticeLine : symptomText));
-  const parts = [
-    hasAnswer ? '' : noAnswer,
-    isSummaryFirst ? summary : '',
+  const others = causes.filter((cause) => !detailed.includes(cause));
+  const details = [
     ...detailed.map(diagnosisText),
     isLimitStated ? '' : wrap(uncheckedText(unchecked, 'The signatures were'), width, ''),
     ...proceduresText(procedures, width),
-    section('Less likely causes (--json includes their remedies)', causes.slice(detailedMax).map(symptomText)),
-    isSummaryFirst ? '' : summary,
+    section('Less likely causes (--json includes their remedies)', others.map(symptomText)),
     section('Traces of known causes of message loss', traces.map(traceText)),
-    settingsSection(incident),
-    possibleIssuesSection(incident),
-    ...timelineSections(incident),
+    settingsSection(incident, isVerbose),
+    isVerbose ? possibleIssuesSection(incident) : '',
+    ...timelineSections(incident, isVerbose),
     noticesSection('Harmless, or side effects of restarts and failovers', false),
     noticesSection('Probably harmless', true),
     section(
       'Missing logs',
-      missingLogs.length === 0 ? [] : [...missingLogs.map(oneLine), wrap(whereLogsAre, width, '  ')],
+      isVerbose && missingLogs.length > 0 ? [...missingLogs.map(oneLine), wrap(whereLogsAre, width, '  ')] : [],
     ),
-    section('Not recognized', notUnderstood(incident)),
+    section('Not recognized', notUnderstood(incident, isVerbose, isAnswered)),
   ];
-  return parts.filter((part) => part !== '').join('\n\n');
+  return resultText({ ...incidentResult(incident, isVerbose), details }, terminal);
 }
 
-/** Some mistakes produce no log line, so warnings are shown too if nothing else gives an answer. */
-function settingsSection({ causes, groups, otherFindings, otherWarnings, isVersionGiven }: Incident): string {
+/** Some mistakes produce no log line, so the long form has warnings too if nothing else gives an answer. */
+function settingsSection(
+  { causes, groups, otherFindings, otherWarnings, version }: Incident,
+  isVerbose: boolean,
+): string {
   const hasAnswer = causes.some(({ certainty }) => certainty === 'likely') || groups.some(hasOutage);
-  const warnings = hasAnswer ? [] : otherWarnings.slice(0, frequentMax);
+  const warnings = hasAnswer || !isVerbose ? [] : otherWarnings.slice(0, frequentMax);
   const lines = [...otherFindings, ...warnings].map((one) =>
     wrap(oneLine(`${one.severity}, ${findingText(one)}. ${one.about.remedy}`), width, '    '),
   );
-  const hint = isVersionGiven ? '' : ' (give your release as --version)';
+  const hint = version !== null ? '' : ' (give your release as --version)';
   return section(`The doctor found in the settings${hint}`, lines);
 }
 
@@ -112,19 +113,11 @@ function noticeLine({ match }: Symptom): string {
   );
 }
 
-/** Describes the time zone that the log format implies. Log lines do not state their zone. */
-function zoneLines({ formats }: Incident): string[] {
-  if (formats.size === 0) return [];
-  if (!formats.has('release')) return ['Times are as logged, in the local time zone of the process that wrote them.'];
-  const others = formats.has('other') ? ' Lines in other formats use the local time of their process.' : '';
-  return [`Times are as logged: UTC+8 with Apache's log configuration, regardless of the host's time zone.${others}`];
-}
-
-function notUnderstood(incident: Incident): string[] {
-  const { unrecognized, errors, warnings, exceptions, causes } = incident;
+function notUnderstood(incident: Incident, isVerbose: boolean, isAnswered: boolean): string[] {
+  const { unrecognized, errors, warnings, exceptions, causes, groups, repeatedLine } = incident;
   const untraced = (kinds: readonly Occurrences[]) => kinds.filter((kind) => !isTraced(kind, incident.traces));
   const repeated = new Set(exceptions.slice(0, exceptionsMax));
-  const hasCause = causes.some(({ certainty }) => certainty === 'likely');
+  const hasCause = causes.some(({ certainty }) => certainty === 'likely') || (!isVerbose && groups.some(hasOutage));
   return [
     ...unreadLines(incident),
     ...(unrecognized.length === 0 ? [] : [`no RocketMQ log lines in ${oneLine(unrecognized.join(', '))}`]),
@@ -139,6 +132,9 @@ function notUnderstood(incident: Incident): string[] {
       'exception',
       repeated,
     ),
+    ...(isAnswered || repeatedLine === null
+      ? []
+      : [`repeated line, ${occurrencesText(repeatedLine)}:${quoteLogLines(repeatedLine.places)}`]),
   ];
 }
 

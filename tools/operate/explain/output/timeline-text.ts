@@ -39,20 +39,24 @@ function fixedSummary({ address, absences }: FixedMaster): string {
   return `its master ${address} was unavailable from ${clockTimeText(first.atMs)} ${until}${others}, because it ${first.reason}. No slave took over.`;
 }
 
-export function timelineSections({ groups, otherLosses, clocks }: LogTimeline): string[] {
+/** @param isVerbose false leaves out the events that lost nothing, which `groupSummary` sums up */
+export function timelineSections({ groups, otherLosses, clocks }: LogTimeline, isVerbose: boolean): string[] {
   return [
-    ...groups.flatMap(groupSections),
+    ...groups.flatMap((group) => groupSections(group, isVerbose)),
     section(`Unidentified brokers: where ${lossTitle}`, byDay(otherLosses)),
     section('Clock skew', clocks.map(clockText)),
   ];
 }
 
-function groupSections({ name, terms, fixed, setChanges, losses }: GroupTimeline): string[] {
+function groupSections({ name, terms, fixed, setChanges, losses }: GroupTimeline, isVerbose: boolean): string[] {
   const masters = terms.map(({ atMs, places, master, epoch, why }) => {
     return { atMs, places, text: `${master} is master, epoch ${epoch}: ${why}` };
   });
   const events = [...masters, ...(fixed?.absences ?? []), ...setChanges].sort((a, b) => a.atMs - b.atMs);
-  return [section(oneLine(name), byDay(events)), section(`${oneLine(name)}: where ${lossTitle}`, byDay(losses))];
+  return [
+    section(oneLine(name), isVerbose ? byDay(events) : []),
+    section(`${oneLine(name)}: where ${lossTitle}`, byDay(losses)),
+  ];
 }
 
 function byDay(events: readonly LoggedEvent[]): string[] {

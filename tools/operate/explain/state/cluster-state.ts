@@ -12,9 +12,16 @@ export interface ClusterState {
   readonly findings: readonly Finding[];
   /** The confirmed issues that can affect these settings. Empty if the release is unknown. */
   readonly issues: readonly KnownIssue[];
+  /** The known issues that the doctor reports as errors, because these settings always cause them. */
+  readonly certainIssues: readonly CertainIssue[];
   readonly inTables: readonly TableFinding[];
   readonly servers: readonly ServerSettings[];
   readonly scope: RepairScope;
+}
+
+export interface CertainIssue {
+  readonly issue: KnownIssue;
+  readonly finding: Finding;
 }
 
 export interface TableFinding {
@@ -35,7 +42,14 @@ export async function clusterState(
   version: string | null,
 ): Promise<ClusterState> {
   if (found.configuration.length === 0 && evidence.settings.size === 0 && evidence.tables.isEmpty)
-    return { findings: [], issues: [], inTables: [], servers: [], scope: { mode: null, release: version } };
+    return {
+      findings: [],
+      issues: [],
+      certainIssues: [],
+      inTables: [],
+      servers: [],
+      scope: { mode: null, release: version },
+    };
   const { examine } = await import('./examine.ts');
   return examine(found, evidence, version);
 }

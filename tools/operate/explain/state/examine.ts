@@ -14,6 +14,7 @@ import { keyOfField, type LoggedSettings, roleOf } from '../input/logged-setting
 import type { ClusterState, ServerSettings, TableFinding } from './cluster-state.ts';
 import { loggedFiles } from './logged-files.ts';
 import { type PrintedState, stateOf } from './snapshots.ts';
+import { caseOf } from '../../doctor/rules/D19-versions/issues.ts';
 
 /** A setup error in the configuration files is added to the problems of `evidence`. */
 export function examine(found: FoundFiles, evidence: LogEvidence, version: string | null): ClusterState {
@@ -26,9 +27,17 @@ export function examine(found: FoundFiles, evidence: LogEvidence, version: strin
   const scope = scopeOf(configured.length > 0 ? configured : logged.filter(({ role }) => role === 'broker'));
   const ofFiles = diagnose(...clusters);
   const kinds = new Set(ofFiles.map(kindOf));
+  const findings = [...ofFiles, ...loggedFindings(logged, evidence.settings).filter((one) => !kinds.has(kindOf(one)))];
+  const issues = issuesOf(
+    clusters.length > 0 ? clusters : [new Deployment(logged.filter(({ role }) => role === 'broker'))],
+  );
   return {
-    findings: [...ofFiles, ...loggedFindings(logged, evidence.settings).filter((one) => !kinds.has(kindOf(one)))],
-    issues: issuesOf(clusters.length > 0 ? clusters : [new Deployment(logged.filter(({ role }) => role === 'broker'))]),
+    findings,
+    issues,
+    certainIssues: findings.flatMap((finding) => {
+      const issue = issues.find((one) => kindOf(finding) === `D19/${caseOf(one)}`);
+      return issue !== undefined && finding.severity === 'error' ? { issue, finding } : [];
+    }),
     inTables: tableFindings(printed),
     servers: [...files.map(settingsOfFile), ...[...evidence.settings.values()].flatMap(settingsOfLog)],
     scope: { mode: scope.mode, release: release ?? scope.release },

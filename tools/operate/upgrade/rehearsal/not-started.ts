@@ -39,7 +39,7 @@ export async function clusterNotStartedError(
   const [first] = reason.split('\n');
   return new ClusterNotStarted(
     [
-      `The cluster did not start in its pre-upgrade state, so nothing was rehearsed.${who}`,
+      `The local copy of the cluster did not start in its pre-upgrade state, so nothing was rehearsed.${who}`,
       ...faults,
       `Waited for: ${first}`,
       ...logs,

@@ -13,7 +13,7 @@ import { readWorkDurations } from '../../../lab/targets/work-durations.ts';
 import { phasesOf, RehearsalProgress } from './progress.ts';
 import { assessUpgrade } from './assessment.ts';
 import { settlementOffer } from '../guarantees/acceptance.ts';
-import { closingLines, mistakeLines, obstacleLines, stepLine } from './summary.ts';
+import { mistakeLines, obstacleLines, rehearsalResult, stepLine } from './summary.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { createScratch } from '../../../lab/machine/ownership.ts';
@@ -25,13 +25,14 @@ import { runbookOf } from '../runbook/runbook.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { startWatcher } from '../../../lab/machine/watcher.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
-import { dryRunScope, rehearsalScopeOf } from './scope.ts';
+import { dryRunScope, rehearsalScopeOf, rehearsedParts } from './scope.ts';
 import { within } from '../../../base/waiting/within.ts';
 import { writeRunbooks } from '../runbook/write-runbooks.ts';
 import { writeSteps } from '../runbook/steps-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import { rehearsalOutcomeOf, rehearsalVerdictOf, type RehearsalVerdict, unfinishedParts } from './verdict.ts';
+import { resultText } from '../../../base/text/result.ts';
 
 export interface RehearsalDialogue {
   readonly say: (text: string) => void;
@@ -149,19 +150,16 @@ async function runRehearsal(
         ? settlementOffer(final.settlement, rehearsed.outcome === 'lossy')
         : [];
     const evidence = [...summary, ...planScopeText(plan, from, to)];
-    say(
-      [
-        ...closingLines({ runbook, script: files.script, evidence, offer }),
-        writeRunbooks(runbook, evidenceFolder, shown),
-      ].join('\n'),
-    );
+    writeRunbooks(runbook, evidenceFolder);
+    const parts = result && rehearsedParts(settings, result);
+    const place = { folder: shown(evidenceFolder), argv: request.argv };
+    say(resultText(rehearsalResult({ runbook, script: files.script, evidence, offer, parts, ...place })));
     return kind;
   };
 
   if (options.dryRun) {
     await rehearsal.check();
     const script = rehearsal.script();
-    if (mistakes.length > 0) say(`${mistakeLines(script).join('\n')}\n`);
     detail(
       `The runbook begins with the preparation: ${assessment.preparation.map(({ title }) => title.toLowerCase()).join('; ')}.`,
     );
@@ -209,8 +207,6 @@ async function runRehearsal(
     ...resultFields(result),
   });
   writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);
-
-  say(`server logs: ${shown(path.join(evidenceFolder, 'server-logs'))}${path.sep}`);
   return { exitCode, json };
 }
 

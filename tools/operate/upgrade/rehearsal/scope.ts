@@ -8,11 +8,18 @@ type Rehearsed = Pick<RehearsalResult, 'script' | 'failover' | 'wayBack'> & {
   readonly run: Pick<RehearsalResult['run'], 'steps'>;
 };
 
+type Settings = Pick<RehearsalOptions, 'from' | 'to' | 'stores'>;
+
 /** Says what was rehearsed on which server, and what was not. */
-export function rehearsalScopeOf(
-  { from, to, stores }: Pick<RehearsalOptions, 'from' | 'to' | 'stores'>,
+export function rehearsalScopeOf(settings: Settings, rehearsed: Rehearsed): [rehearsed: string, notRehearsed: string] {
+  const { servers, done, missing } = rehearsedParts(settings, rehearsed);
+  return [t`Rehearsed on this machine, with ${servers}: ${done.join('; ')}.`, t`Not rehearsed: ${missing.join('; ')}.`];
+}
+
+export function rehearsedParts(
+  { from, to, stores }: Settings,
   { script, run, failover, wayBack }: Rehearsed,
-): [rehearsed: string, notRehearsed: string] {
+): { servers: string; done: string[]; missing: string[] } {
   const [reached, total] = [run.steps.filter(({ outcome }) => outcome !== 'refused').length, script.length];
   const disconnected = failover?.disconnected ?? [];
   const parts: readonly (readonly [what: string, isRehearsed: boolean])[] = [
@@ -32,10 +39,7 @@ export function rehearsalScopeOf(
     t`the runbook's commands, with your scripts, units, images or manifests`,
     t`your clients and proxies`,
   ];
-  return [
-    t`Rehearsed on this machine, with ${[...new Set([from, to].map(serverText))].join(t` and `)}: ${[steps, ...those(true)].join('; ')}.`,
-    t`Not rehearsed: ${missing.join('; ')}.`,
-  ];
+  return { servers: [...new Set([from, to].map(serverText))].join(t` and `), done: [steps, ...those(true)], missing };
 }
 
 function serverText({ isReference, name, rocketmq }: Target): string {

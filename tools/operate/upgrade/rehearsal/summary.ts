@@ -1,5 +1,9 @@
 // What a rehearsal prints without --verbose: its obstacles, one line for each step, and the result.
 
+import path from 'node:path';
+import { shellQuoted, switchlabCommand } from '../../../base/text/own-command.ts';
+import type { CommandResult, NextStep } from '../../../base/text/result.ts';
+import { tableLines } from '../../../base/text/table.ts';
 import { t, translatedCount } from '../../../base/text/language.ts';
 import { actionText } from '../../../lab/upgrade/plan-runner.ts';
 import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
@@ -9,7 +13,8 @@ import { displayText } from '../runbook/display-text.ts';
 import { outageSummary } from '../runbook/outages.ts';
 import type { Runbook } from '../runbook/runbook.ts';
 import type { Assessment } from './assessment.ts';
-import { dryRunScope } from './scope.ts';
+import { rehearsalCommand } from './command-line.ts';
+import { dryRunScope, type rehearsedParts } from './scope.ts';
 
 /** Everything that prevents "go ahead" whatever the rehearsal shows, with the entries that would accept it. */
 export function obstacleLines(assessment: Assessment): string[] {
@@ -56,22 +61,44 @@ interface Closing {
   readonly script: readonly ScriptStep[];
   readonly evidence: readonly string[];
   readonly offer: readonly string[];
+  /** Null after a dry run. */
+  readonly parts: ReturnType<typeof rehearsedParts> | null;
+  /** The folder of the results, as the user would type it. */
+  readonly folder: string;
+  readonly argv: readonly string[];
 }
 
-export function closingLines({ runbook, script, evidence, offer }: Closing): string[] {
-  const { overview, conclusion, outages, scope, ownServer } = runbook;
-  const widths = overview[0]!.map((_, i) => Math.max(...overview.map((cells) => cells[i]!.length)));
+export function rehearsalResult(closing: Closing): CommandResult {
+  const { runbook, script, evidence, offer, parts, folder } = closing;
+  const { overview, conclusion, outages } = runbook;
+  return {
+    details: [offer.join('\n'), tableLines(overview, { indent: '  ' }).join('\n')],
+    verdict: conclusion.text,
+    evidence: [
+      ...conclusion.changes.map((change) => `- ${change}`),
+      ...mistakeLines(script),
+      parts === null ? dryRunScope() : t`Rehearsed on a local copy, with ${parts.servers}.`,
+      ...evidence,
+      ...(outages.length === 0 ? [] : [t`By hand: ` + outageSummary(outages)]),
+    ],
+    notTested: parts?.missing,
+    next: nextStep(closing),
+    files: {
+      [t`Runbook`]: path.join(folder, 'runbook.html'),
+      ...(parts !== null && conclusion.kind !== 'go ahead' && { [t`Server logs`]: path.join(folder, 'server-logs') }),
+    },
+  };
+}
+
+function nextStep({ runbook: { conclusion, ownServer }, parts, folder, argv }: Closing): NextStep {
+  if (conclusion.kind === 'do not') return [t`Correct the cause, which the runbook begins with, and rehearse again.`];
+  if (ownServer !== null) return [ownServer.said, ownServer.command];
+  if (parts === null)
+    return [t`Read the runbook, and rehearse it:`, rehearsalCommand(argv.filter((word) => word !== '--dry-run'))];
+  if (conclusion.kind === 'after changes')
+    return [t`Make these changes, which the runbook explains, and rehearse again.`];
   return [
-    ...overview.map((cells) => `  ${cells.map((cell, i) => cell.padEnd(widths[i]!)).join('   ')}`.trimEnd()),
-    '',
-    conclusion.text,
-    ...conclusion.changes.map((change) => `- ${change}`),
-    ...mistakeLines(script),
-    '',
-    ...evidence,
-    ...(outages.length === 0 ? [] : [t`By hand: ` + outageSummary(outages)]),
-    scope[1] ?? dryRunScope(),
-    ...(ownServer === null ? [] : [ownServer.said, `  ${ownServer.command}`]),
-    ...offer,
+    t`Read the runbook. To be guided through it in production:`,
+    switchlabCommand('follow', `${shellQuoted(folder)} --live NAMESERVER:9876`),
   ];
 }

@@ -5,19 +5,14 @@ import { renderMarkdown, renderMarkdownFiles } from './runbook-markdown.ts';
 import type { Runbook } from './runbook.ts';
 import { renderRunbookHtml } from './runbook-html.ts';
 
-/**
- * Writes the runbook, and one per host in `hosts`, each as Markdown and HTML. Returns a message that says where they
- * are.
- */
-export function writeRunbooks(runbook: Runbook, folder: string, shown: (place: string) => string): string {
+/** Writes the runbook, and one per host in `hosts`, each as Markdown and HTML. */
+export function writeRunbooks(runbook: Runbook, folder: string): void {
   for (const [name, text] of renderMarkdownFiles(runbook)) writeFileSync(path.join(folder, name), text);
   writeFileSync(path.join(folder, 'runbook.html'), renderRunbookHtml(runbook));
   const hosts = hostsIn(runbook);
   const own = path.join(folder, 'hosts');
   if (hosts.length > 0) mkdirSync(own, { recursive: true });
   for (const [host, ofHost] of hostRunbooks(runbook)) write(ofHost, path.join(own, host.replaceAll(/[^\w.-]+/g, '-')));
-  const more = hosts.length === 0 ? '' : `\nrunbooks per host: ${shown(own)}${path.sep}`;
-  return `runbook: ${shown(path.join(folder, 'runbook.html'))} and runbook.md${more}`;
 }
 
 function write(runbook: Runbook, file: string): void {

@@ -11,22 +11,23 @@ import { progressLines } from '../progress.ts';
 import { type Commands, readStory } from './evidence.ts';
 import { simulatedFigures } from './figures.ts';
 import { shouldShrink } from './shrink-finding.ts';
+import type { CommandResult } from '../../../base/text/result.ts';
 
 /** A longer story is cut at its beginning. Its file has all of it. */
 const storyLines = 45;
 
 type Results = Pick<CampaignJournal, 'entries' | 'findings' | 'reruns' | 'folder'>;
 
-export function renderSimulatedSummary(results: Results, commands: Commands): string {
+export function simulatedSummary(results: Results, commands: Commands): Omit<CommandResult, 'next'> {
   const { entries, findings, reruns } = results;
   const replays = reruns.filter(({ of }) => of === 'replay');
   const count = (verdict: string) => entries.filter((entry) => entry.verdict === verdict).length;
   const figures = simulatedFigures(entries);
   const having = (outcome: Outcome) => countClusters(figures, ({ outcomes }) => outcomes.includes(outcome));
   const unchecked = entries.reduce((sum, { simulated }) => sum + (simulated?.unchecked ?? 0), 0);
-  const section = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
-  return [
-    `${counted(findings.length, 'new violation')} seen in simulation.`,
+  const section = (title: string, lines: readonly string[]) =>
+    lines.length === 0 ? [] : [[title, ...lines].join('\n')];
+  const evidence = [
     `${counted(entries.length, 'cluster')} with ${counted(figures.checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
     `Clusters that lost protected messages: ${having('lost')}; that lost others, as the settings allow: ${having('allowed')}; whose replicas diverged: ${having('diverged')}; that did not recover: ${having('unrecovered')}.`,
     ...allowedLossLines(entries),
@@ -36,6 +37,8 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
       : [`Not checked, because a failure ended their cluster: ${counted(unchecked, 'message')}.`]),
     ...progressLines(entries, [], reruns),
     `${replays.filter(({ isSame }) => isSame).length} of ${counted(replays.length, 'sampled seed')} replayed exactly.`,
+  ];
+  const details = [
     ...section('Writes stopped, in simulated seconds:', stopLines(figures)),
     ...section(
       'Violations, which only real processes can prove:',
@@ -54,7 +57,9 @@ export function renderSimulatedSummary(results: Results, commands: Commands): st
       issueLines(entries),
     ),
     ...section('To replay a seed:', [`  ${commands.replay('SEED')}`]),
-  ].join('\n');
+  ];
+  const verdict = `${counted(findings.length, 'new violation')} seen in simulation.`;
+  return { details, verdict, evidence, notTested: ['real processes', 'the seeds that the search has not reached'] };
 }
 
 export function simulatedExitCode(results: Results): number {

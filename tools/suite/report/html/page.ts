@@ -3,7 +3,7 @@ import { readEvidence } from '../evidence.ts';
 import { reportTitle } from '../text/report-name.ts';
 import { coversGuide } from '../statements/of-run.ts';
 import { type RunReport, type ScenarioResult, verdicts } from '../types.ts';
-import { runSummary } from '../verdict.ts';
+import { runHeadline } from '../statements/summary.ts';
 import type { ExcerptBudget } from './failure.ts';
 import { renderAttention } from './attention.ts';
 import { renderFailureTable } from './failure-table.ts';
@@ -32,7 +32,7 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
   // The content security policy allows no external resources, and no script except the page's own.
   const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${hash}'`;
   const recoveries = renderRecoveries(report.scenarios);
-  const title = `${report.table?.summary[0] ?? runSummary(report)} ${reportTitle(report)}, Switchlab`;
+  const title = `${report.table?.summary[0] ?? runHeadline(report)} ${reportTitle(report)}, Switchlab`;
   const matrix = renderMatrix(report, others);
   const statements = renderStatements(report);
   const [opening, closing] = coversGuide(report) ? [statements, ''] : ['', statements];
@@ -41,9 +41,9 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
 <nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}${statements === '' ? '' : '<a href="#requirements">Statements</a>'}<a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
-<main id="verdict">${renderVerdict(report)}${opening}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${renderNarratives(report, runFolder)}${attention}
-${matrix}${recoveries}${closing}
-<section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${renderFind(report)}${timelineKey}${renderScenarios(report, runFolder)}</section></main>
+<main id="verdict">${renderFind(report)}<div id="overview">${renderVerdict(report)}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${renderNarratives(report, runFolder)}${attention}${opening}
+${matrix}${recoveries}${closing}</div>
+<section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${timelineKey}${renderScenarios(report, runFolder)}</section></main>
 <script>${reportScript}</script></body></html>
 `;
 }

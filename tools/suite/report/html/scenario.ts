@@ -12,6 +12,7 @@ import { scenarioAnchor, badge, copyableCommand, fileLink, lazyMarkup } from './
 import { escape } from '../../../base/text/html.ts';
 import { renderTimeline } from './timeline.ts';
 import { detailsOf } from '../failure-details.ts';
+import { lostMessagesOf } from '../lost-messages.ts';
 
 export function renderScenario(
   report: RunReport,
@@ -21,7 +22,10 @@ export function renderScenario(
 ): string {
   const { verdict, name, requirements, durationMs, uri, line } = scenario;
   const failure = failurePointOf(scenario, evidence);
-  const timeline = evidence === null ? '' : renderTimeline(scenario, evidence.timeline, evidence.attempts, failure);
+  const timeline =
+    evidence === null
+      ? ''
+      : renderTimeline(scenario, evidence.timeline, evidence.attempts, failure, lostMessagesOf(scenario, evidence));
   const body = `${failure === null ? '' : renderCause(scenario, failure)}${renderRuns(scenario)}<p class="again"><small>${escape(uri)}:${line}</small><br>Run it again: ${copyableCommand(replayCommand(report, scenario))}</p>
 ${timeline === '' ? '' : `<h4>Timeline</h4>${timeline}`}${failure === null ? '' : renderSurroundings(scenario, failure, evidence, budget)}${renderAccount(scenario)}${renderLedger(scenario.ledger)}${renderRecovery(scenario)}${renderObservations(scenario)}${renderSteps(scenario.steps)}${renderFiles(scenario, evidence)}`;
   return `<details class="sc" id="${scenarioAnchor(scenario)}" data-v="${verdict}"><summary>${badge(verdict, verdictLabel(scenario))} <span class="nm">${escape(name)}</span> <small>${escape(requirements.join(' '))} · ${durationText(durationMs)}</small></summary>

@@ -48,9 +48,12 @@ function filter() {
     if (!one.hidden) count++;
   }
   for (const group of $('.feature, .rules')) group.hidden = !group.querySelector('details.sc:not([hidden])');
+  // The matches take the place of the overview, so that they appear right below the search.
+  document.getElementById('overview').hidden = words.length > 0 || count < scenarios.length;
   shown.textContent = count + ' of ' + scenarios.length + ' shown';
 }
 form.hidden = false;
+for (const link of $('nav a')) link.addEventListener('click', () => { form.reset(); filter(); });
 form.addEventListener('input', filter);
 form.addEventListener('submit', (event) => event.preventDefault());
 document.getElementById('open').addEventListener('click', () => { for (const one of scenarios) if (!one.hidden) openPart(one); });

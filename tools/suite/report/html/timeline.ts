@@ -6,9 +6,12 @@ import type { ScenarioResult } from '../types.ts';
 import { counted, durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { LostMessages } from '../lost-messages.ts';
 
 const sendWords: Readonly<Record<SendCategory, string>> = {
   acknowledged: 'acknowledged',
+  lost: 'of them lost',
+  allowed: 'lost, as allowed',
   warned: 'stored only',
   refused: 'refused',
   unknown: 'no response',
@@ -18,7 +21,7 @@ const sendWords: Readonly<Record<SendCategory, string>> = {
 export const timelineKey = `<details class="key"><summary>How to read the timelines</summary><ul>
 <li>✕ killed (SIGKILL), ■ stopped (SIGTERM), ❚❚ paused (SIGSTOP), ▶ resumed, ▼ what the scenario failed on</li>
 <li>SyncStateSet: the numbers of the in-sync replicas, such as “0, 1” for broker-a-0 and broker-a-1</li>
-<li>Messages are shown at the time of their response. Stored only: stored, but not flushed or replicated in time. Timed out: possibly stored. Very small counts are enlarged to be visible.</li></ul></details>`;
+<li>Messages are shown at the time of their response. Stored only: stored, but not flushed or replicated in time. Red: acknowledged, and then lost. No response: possibly stored. Very small counts are enlarged to be visible.</li></ul></details>`;
 
 const columns = 120;
 const stripHeight = 16;
@@ -30,19 +33,19 @@ export function renderTimeline(
   timeline: readonly Timed[],
   attempts: readonly SendAttempt[],
   failure: FailurePoint | null,
+  losses?: LostMessages,
 ): string {
   const span = spanOf(scenario);
   const found = lanesOf(scenario, timeline);
   if (found.length === 0) return '';
   const lanes = [...(failure === null ? [] : [momentLane(failure, span)]), ...found];
   const tickMs = tickOf(span);
-  const density = sendDensity(attempts, span, columns);
-  const strips = sendCategories
-    .filter((end) => density.totals[end] > 0)
-    .map((end) => renderStrip(end, density.columns[end], density.totals[end]));
-  const summary = `Timeline over ${durationText(span.toMs - span.fromMs)}. ${lanes.map(laneInWords).join('; ')}. Sends: ${sendCategories
-    .map((end) => `${density.totals[end]} ${sendWords[end]}`)
-    .join(', ')}.`;
+  const density = sendDensity(attempts, span, columns, losses);
+  const present = sendCategories.filter((end) => density.totals[end] > 0);
+  const strips = present.map((end) => renderStrip(end, density.columns[end], density.totals[end]));
+  const summary = `Timeline over ${durationText(span.toMs - span.fromMs)}. ${lanes.map(laneInWords).join('; ')}. Sends: ${
+    present.map((end) => `${density.totals[end]} ${sendWords[end]}`).join(', ') || 'none'
+  }.`;
   const tick = share(tickMs, { fromMs: 0, toMs: span.toMs - span.fromMs });
   return `<div class="tl" role="img" aria-label="${escape(summary)}" style="--t:${tick}%">${renderAxis(span, tickMs)}${lanes
     .map((lane) => renderLane(lane, span))

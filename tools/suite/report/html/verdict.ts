@@ -1,10 +1,12 @@
 import { reportTitle, withTitles } from '../text/report-name.ts';
 import { replayRunCommand } from '../replay.ts';
 import { type RunReport, type Verdict, verdicts } from '../types.ts';
-import { overallVerdict, runRemarks, runSummary } from '../verdict.ts';
+import { overallVerdict, runRemarks } from '../verdict.ts';
 import { badge, copyableCommand, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
+import { countFalseStatements, runHeadline } from '../statements/summary.ts';
+import { notTestedIn, runEvidence } from '../text/run-scope.ts';
 
 export function renderVerdict(report: RunReport): string {
   const { profile, startedMs, table } = report;
@@ -17,16 +19,24 @@ export function renderVerdict(report: RunReport): string {
   const count = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
   const counts = verdicts.filter((verdict) => verdict === 'pass' || count(verdict) > 0);
   const chips = counts.map((verdict) => `<li>${badge(verdict)} <b>${count(verdict)}</b></li>`);
-  const rest = runRemarks(report);
+  const rest = [...runEvidence(report), `Not tested: ${notTestedIn(report).join('; ')}.`].join('\n');
+  const remarks = runRemarks(report);
+  const folded =
+    remarks === ''
+      ? ''
+      : `<details class="fold"><summary>What was checked, and what was left out</summary><p class="rest">${escape(remarks)}</p></details>`;
   const about = `${new Date(startedMs).toISOString().slice(0, 10)} · profile ${profile}`;
-  return `<header class="top ${colorOf(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(runSummary(report))}</p>${rest === '' ? '' : `<p class="rest">${escape(rest)}</p>`}<ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${renderRun(report)}</header>`;
+  return `<header class="top ${colorOf(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(runHeadline(report))}</p><p class="rest">${escape(rest)}</p><ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${folded}${renderRun(report)}</header>`;
 }
 
-/** Known issues do not fail a run, but a run in which they failed scenarios must not look green. */
+/** Known issues and false statements do not fail a run, but such a run must not look green. */
 function colorOf(report: RunReport): Verdict {
   const { scenarios } = report;
   const overall = overallVerdict(report);
-  const isAffected = scenarios.some(({ verdict }) => verdict === 'deviates') || report.table?.isHarmless === false;
+  const isAffected =
+    scenarios.some(({ verdict }) => verdict === 'deviates') ||
+    report.table?.isHarmless === false ||
+    countFalseStatements(report) > 0;
   return overall === 'pass' && isAffected ? 'deviates' : overall;
 }
 

@@ -1,130 +1,127 @@
-import { readEvidence } from '../evidence.ts';
-import { isNarrated, narrativeOf } from '../text/narrative.ts';
-import { realCommand, replayCommand } from '../replay.ts';
-import { guideSummary } from '../statements/summary.ts';
+// The result of a run of scenarios, for the terminal.
+import { listText } from '../../../base/text/list.ts';
+import { shellQuoted, switchlabCommand } from '../../../base/text/own-command.ts';
+import type { CommandResult, NextStep } from '../../../base/text/result.ts';
 import { tableLines } from '../../../base/text/table.ts';
-import { featureFileText } from '../text/feature-file.ts';
-import { publishedComparison } from '../text/published-changes.ts';
-import { reportTitle } from '../text/report-name.ts';
-import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
-import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel, remarksOn, stepLines } from '../verdict.ts';
-import { counted, secondsText } from '../../../base/text/units.ts';
+import { durationText } from '../../../base/text/units.ts';
 import { wrapForTerminal } from '../../../base/text/wrap.ts';
-import { renderCompatibilityTable } from './console-table.ts';
-import { leftUncheckedText } from '../text/left-unchecked.ts';
+import { readCompatibilityTable, testsCell } from '../compatibility.ts';
+import { readEvidence } from '../evidence.ts';
+import { replayCommand, selectionCommand } from '../replay.ts';
+import { coversGuide } from '../statements/of-run.ts';
+import { guideTag } from '../statements/sections.ts';
+import { guideSummary, runHeadline } from '../statements/summary.ts';
+import { isNarrated, narrativeOf } from '../text/narrative.ts';
+import { publishedComparison } from '../text/published-changes.ts';
 import { realOnly } from '../text/real-only.ts';
+import { reportTitle } from '../text/report-name.ts';
+import { isOwnServer, notTestedIn, runEvidence } from '../text/run-scope.ts';
+import type { RunReport } from '../types.ts';
+import { countVerdicts, runRemarks } from '../verdict.ts';
+import { failureBlocks, knownIssueBlocks, unexplainedIn, unsupportedBlocks } from './console-scenarios.ts';
+import { renderCompatibilityTable } from './console-table.ts';
 
-/** The most scenarios listed per verdict. The HTML report has all of them. */
-const listedMax = 30;
+export interface RunView {
+  /** Earlier runs of other targets, for the compatibility table. */
+  readonly others?: readonly RunReport[];
+  /** Replaces the compatibility table. */
+  readonly table?: string | null;
+  /** The folder with the evidence, from which a small run tells what happened. */
+  readonly runFolder?: string;
+  readonly isVerbose?: boolean;
+}
 
-/** Commands are not wrapped, so that they can be copied. */
 const wrapped = (text: string): string => wrapForTerminal(text, process.stdout);
 
-/** @param table replaces the compatibility table, unless null */
-export function renderRun(report: RunReport, others: readonly RunReport[], table: string | null = null): string {
-  const figures = table ?? renderCompatibilityTable([report, ...others]);
-  return [
-    renderSummary(report),
-    ...(figures === '' ? [] : [figures]),
-    ...renderGuide(report),
-    renderFigures(report),
-  ].join('\n\n');
+export function runResult(report: RunReport, view: RunView = {}): CommandResult {
+  const { scenarios, profile, seed, durationMs } = report;
+  const { others = [], table, runFolder, isVerbose = false } = view;
+  const isSmall = isNarrated(report);
+  const isTable =
+    readCompatibilityTable().cells.filter((cell) => scenarios.some((one) => testsCell(one, cell))).length * 4 >
+    scenarios.length;
+  const isUntested = scenarios.every(({ verdict }) => verdict === 'unsupported');
+  return {
+    details: [
+      ...(runFolder !== undefined && isSmall && (isVerbose || scenarios.length === 1)
+        ? narratives(report, runFolder)
+        : []),
+      table ?? (isVerbose || isTable ? renderCompatibilityTable([report, ...others]) : ''),
+      ...(isVerbose || isSmall || isUntested ? unsupportedBlocks(report) : []),
+      ...knownIssueBlocks(report, isVerbose),
+      guideText(report, isVerbose),
+      ...failureBlocks(report, isVerbose),
+    ],
+    verdict: runHeadline(report),
+    evidence: [
+      `${countVerdicts(scenarios)}; ${reportTitle(report)}, profile ${profile}, seed ${seed}, ${durationText(durationMs)}.`,
+      ...(isVerbose ? [runRemarks(report)].filter((text) => text !== '') : runEvidence(report)),
+      ...changeLines(report, isVerbose),
+    ],
+    notTested: notTestedIn(report),
+    next: nextStep(report),
+  };
 }
 
-function renderGuide(report: RunReport): string[] {
+/** The verdict on the deployment guide, with the statements that do not hold. Empty if the run covers only a part of the guide. */
+export function guideText(report: RunReport, isVerbose = false): string {
   const summary = guideSummary(report);
-  if (summary === null) return [];
-  const exceptions = summary.exceptions.map(({ statement, verdict, reason, contradictions: [first] }) =>
-    [
-      wrapped(`${verdict.toUpperCase()}  ${statement.text} (${statement.id})`),
-      wrapped(`  ${reason}`),
-      ...(first === undefined ? [] : [`  reproduce it: ${first.outcome.command}`]),
-    ].join('\n'),
-  );
-  return [wrapped(summary.headline), tableLines([summary.heading, ...summary.rows]).join('\n'), ...exceptions];
+  if (summary === null) return '';
+  const exceptions = summary.exceptions
+    .filter(({ verdict }) => isVerbose || verdict === 'does not hold')
+    .flatMap(({ statement, verdict, reason, contradictions: [first] }) => {
+      const title = wrapped(`${verdict.toUpperCase()}  ${statement.text} (${statement.id})`);
+      const command = first === undefined ? [] : [`  reproduce it: ${first.outcome.command}`];
+      return isVerbose ? [title, wrapped(`  ${reason}`)].concat(command) : title;
+    });
+  const sections = isVerbose ? tableLines([summary.heading, ...summary.rows]) : [];
+  return [wrapped(summary.headline), ...sections, ...exceptions].join('\n');
 }
 
-/** What happened in each scenario of a small run. Empty for a larger one. */
-export function renderNarratives(report: RunReport, runFolder: string): string {
-  const told = (isNarrated(report) ? report.scenarios : []).flatMap((scenario) => {
-    const evidence = readEvidence(runFolder, scenario);
-    const lines = evidence === null ? [] : narrativeOf(scenario, evidence);
-    return lines.length === 0
-      ? []
-      : `${verdictLabel(scenario).toUpperCase()}  ${scenario.name}\n  ${lines.join('\n  ')}`;
+/** What happened in each scenario that passed. The run's evidence counts the messages. */
+function narratives({ scenarios }: RunReport, runFolder: string): string[] {
+  return scenarios.flatMap((scenario) => {
+    const evidence = scenario.verdict === 'pass' ? readEvidence(runFolder, scenario) : null;
+    const lines = evidence === null ? [] : narrativeOf({ ...scenario, messages: undefined }, evidence);
+    return lines.length === 0 ? [] : `PASSED  ${scenario.name}\n  ${lines.join('\n  ')}`;
   });
-  return told.join('\n\n');
 }
 
-export function renderSummary(report: RunReport): string {
-  const rest = runRemarks(report);
-  return [
-    ...changes(report),
-    wrapped(`${runSummary(report)}${rest === '' ? '' : `\n${rest}`}`),
-    ...listOf(report, 'fail', (scenario) => describe(report, scenario)),
-    ...listOf(report, 'inconclusive', (scenario) => describe(report, scenario)),
-    ...listOf(report, 'deviates', (scenario) =>
-      wrapped(
-        [`KNOWN ISSUE  ${reasonOf(scenario)}`, `scenario: ${titleOf(scenario)}`, ...leftUncheckedText(scenario)].join(
-          '\n  ',
-        ),
-      ),
-    ),
-    ...unsupported(report),
-  ].join('\n\n');
-}
-
-function changes(report: RunReport): string[] {
+function changeLines(report: RunReport, isVerbose: boolean): string[] {
   const comparison = publishedComparison(report);
   if (comparison === null) return [];
-  const lines = comparison.groups.flatMap(({ title, scenarios }) => {
-    const more = scenarios.length > listedMax ? [`    … and ${scenarios.length - listedMax} more, in report.html`] : [];
-    const listed = scenarios.slice(0, listedMax).map((one) => `    ${verdictLabel(one)}: ${one.name} (${one.id})`);
-    return [`  ${title}:`].concat(listed, more);
+  const groups = comparison.groups.map(({ title, scenarios }) => {
+    const names = scenarios.map(({ id, name }) => id ?? name);
+    return `  ${title}: ${isVerbose ? names.join(', ') : listText(names)}`;
   });
-  return [[comparison.summary, ...lines].join('\n')];
+  return [comparison.summary, ...groups];
 }
 
-function renderFigures(report: RunReport): string {
-  const { scenarios, profile, seed, durationMs } = report;
-  return `${countVerdicts(scenarios)}; ${reportTitle(report)}, profile ${profile}, seed ${seed}, ${secondsText(durationMs)}`;
-}
-
-function listOf({ scenarios }: RunReport, verdict: Verdict, render: (scenario: ScenarioResult) => string): string[] {
-  const own = scenarios.filter((scenario) => scenario.verdict === verdict);
-  const more = own.length - listedMax;
-  const rest = more > 0 ? [`… and ${more} more, in report.html`] : [];
-  return [...own.slice(0, listedMax).map(render), ...rest];
-}
-
-function describe(report: RunReport, scenario: ScenarioResult): string {
+function nextStep(report: RunReport): NextStep {
+  const { scenarios, shard, run } = report;
+  const [first, second] = unexplainedIn(report);
+  if (first !== undefined) {
+    const which = second === undefined ? 'it' : 'the first';
+    return [`Read the timeline and the server logs in the report. To repeat ${which}:`, replayCommand(report, first)];
+  }
+  if (shard !== null)
+    return [
+      'Merge this shard with the others:',
+      switchlabCommand('report', `merge ${shellQuoted(run)} OTHER_SHARDS --name whole`),
+    ];
+  if (realOnly(scenarios).length > 0)
+    return ['Run the scenarios that need real processes. The report has the command.'];
+  if (scenarios.every(({ verdict }) => verdict === 'unsupported'))
+    return ['Choose another --target, or other scenarios.'];
+  if (isOwnServer(report))
+    return ['Run the same scenarios on Apache RocketMQ:', selectionCommand(report, 'apache:latest')];
+  if (coversGuide(report) || scenarios.some(({ verdict }) => verdict === 'deviates'))
+    return [
+      'Find the known issues that affect your configuration files, and their workarounds:',
+      switchlabCommand('releases', 'conf/ --from YOUR_RELEASE'),
+    ];
   return [
-    wrapped(`${verdictLabel(scenario).toUpperCase()}  ${titleOf(scenario)}`),
-    wrapped(`  ${reasonOf(scenario)}`),
-    ...[...stepLines(scenario), ...remarksOn(scenario)].map((line) => wrapped(`  ${line}`)),
-    `  run it again: ${replayCommand(report, scenario)}`,
-  ].join('\n');
-}
-
-function titleOf({ name, requirements, uri, line }: ScenarioResult): string {
-  return `${name} (${[...requirements, `${featureFileText(uri)}:${line}`].join(', ')})`;
-}
-
-/** Groups unsupported scenarios by reason, since many lack the same thing. */
-function unsupported(report: RunReport): string[] {
-  const left = realOnly(report.scenarios);
-  const others = report.scenarios.filter((one) => one.verdict === 'unsupported' && !left.includes(one));
-  return [
-    ...byReason('NOT SUPPORTED', others),
-    ...byReason('NOT SIMULATED', left).map(
-      (text) => `${text}\n  run them on real processes: ${realCommand(report, left)}`,
-    ),
+    'Test every statement of the deployment guide:',
+    selectionCommand({ selection: { features: [], tags: guideTag } }, report.target),
   ];
-}
-
-function byReason(title: string, own: readonly ScenarioResult[]): string[] {
-  const lines = [...Map.groupBy(own, reasonOf)].map(
-    ([reason, some]) => `  ${counted(some.length, 'scenario')}: ${reason}`,
-  );
-  return lines.length === 0 ? [] : [[title, ...lines.slice(0, listedMax)].join('\n')];
 }

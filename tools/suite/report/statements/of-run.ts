@@ -17,7 +17,11 @@ export function statementsOfRun(report: RunReport): Section<JudgedStatement>[] {
 }
 
 /** Whether a run has a scenario for every statement of the guide, as the whole suite and `@guide` do. */
-export function coversGuide({ scenarios }: RunReport): boolean {
+export function coversGuide({
+  scenarios,
+}: {
+  readonly scenarios: readonly Pick<ScenarioResult, 'requirements'>[];
+}): boolean {
   const tagged = new Set(scenarios.flatMap(({ requirements }) => requirements));
   return statementSections()
     .filter(isOfGuide)

@@ -4,6 +4,7 @@ import type { RunReport } from '../types.ts';
 import { countStatements, type JudgedStatement, statementVerdicts } from './judge.ts';
 import { contradictedBy, coversGuide, statementsOfRun } from './of-run.ts';
 import { guideTag, isOfGuide } from './sections.ts';
+import { overallVerdict, runSummary } from '../verdict.ts';
 
 export interface GuideSummary {
   readonly headline: string;
@@ -12,6 +13,19 @@ export interface GuideSummary {
   readonly rows: readonly (readonly string[])[];
   /** The statements of the guide that do not hold or were not tested, in its order. */
   readonly exceptions: readonly JudgedStatement[];
+}
+
+/** The verdict of a run. A statement can be false although no scenario failed, so it counts those too. */
+export function runHeadline(report: RunReport): string {
+  const count = overallVerdict(report) === 'fail' ? 0 : countFalseStatements(report);
+  if (count === 0) return runSummary(report);
+  return `${runSummary(report)} The run also shows that ${counted(count, 'statement about RocketMQ does', 'statements about RocketMQ do')} not hold.`;
+}
+
+export function countFalseStatements(report: RunReport): number {
+  if (report.scenarios.every(({ requirements }) => requirements.length === 0)) return 0;
+  const all = statementsOfRun(report).flatMap(({ statements }) => statements);
+  return all.filter(({ verdict }) => verdict === 'does not hold').length;
 }
 
 /** Null if the run covers only a part of the guide. */

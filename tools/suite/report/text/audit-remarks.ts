@@ -5,35 +5,43 @@ import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { counted } from '../../../base/text/units.ts';
 import type { ScenarioResult } from '../types.ts';
 
+type Audited = Pick<ScenarioResult, 'observations' | 'absentIssues' | 'knownIssues'>;
+
 /** Summarizes the final audits of a run: the known issues that they found and the checks that they skipped. */
-export function auditRemarks(
-  scenarios: readonly Pick<ScenarioResult, 'observations' | 'absentIssues' | 'knownIssues'>[],
-): string[] {
-  const valuesOf = (kind: string) =>
-    scenarios.flatMap(({ observations }) => observations.filter(({ what }) => what === kind).map(({ value }) => value));
-  const issues = [...Map.groupBy(valuesOf(auditNotes.knownIssue), String)]
+export function auditRemarks(scenarios: readonly Audited[]): string[] {
+  const issues = [...Map.groupBy(valuesOf(scenarios, auditNotes.knownIssue), String)]
     .map(([id, { length }]) => `${id} (${length} scenario${length === 1 ? '' : 's'})`)
     .sort();
-  const undeclared = valuesOf(auditNotes.skipped);
+  const undeclared = valuesOf(scenarios, auditNotes.skipped);
   const skipped = allCapabilities
     .filter((capability) => undeclared.includes(capability))
     .map((capability) => `${capabilities[capability]} (${capability})`);
-  const unread = valuesOf(auditNotes.notChecked).filter((what) => what === auditNotes.unreadMessages).length;
-  const shown = [...scenarios.flatMap((one) => one.knownIssues ?? []), ...valuesOf(auditNotes.knownIssue)];
-  const absent = [...new Set(scenarios.flatMap(({ absentIssues = [] }) => absentIssues))].filter(
-    (id) => !shown.includes(id),
-  );
+  const unread = valuesOf(scenarios, auditNotes.notChecked).filter((what) => what === auditNotes.unreadMessages).length;
   return [
-    ...(absent.length === 0 ? [] : [`Known issues that no longer show in this build: ${absent.sort().join(', ')}.`]),
+    ...absentIssueRemarks(scenarios),
     ...(unread === 0 ? [] : [`Not checked in ${counted(unread, 'scenario')}: ${auditNotes.unreadMessages}.`]),
     ...leftOutFaults(scenarios),
     ...(issues.length === 0
       ? []
       : [
-          `\nThe final audit found known issues, which do not fail any scenario:${scenarios.length === 1 ? titlesOf(valuesOf(auditNotes.knownIssue)) : ` ${issues.join(', ')}.`}`,
+          `\nThe final audit found known issues, which do not fail any scenario:${scenarios.length === 1 ? titlesOf(valuesOf(scenarios, auditNotes.knownIssue)) : ` ${issues.join(', ')}.`}`,
         ]),
     ...(skipped.length === 0 ? [] : [`\nNot checked, because this server does not promise it:${listOf(skipped)}`]),
   ];
+}
+
+export function absentIssueRemarks(scenarios: readonly Audited[]): string[] {
+  const shown = [...scenarios.flatMap((one) => one.knownIssues ?? []), ...valuesOf(scenarios, auditNotes.knownIssue)];
+  const absent = [...new Set(scenarios.flatMap(({ absentIssues = [] }) => absentIssues))].filter(
+    (id) => !shown.includes(id),
+  );
+  return absent.length === 0 ? [] : [`Known issues that no longer show in this build: ${absent.sort().join(', ')}.`];
+}
+
+function valuesOf(scenarios: readonly Audited[], kind: string): unknown[] {
+  return scenarios.flatMap(({ observations }) =>
+    observations.filter(({ what }) => what === kind).map(({ value }) => value),
+  );
 }
 
 /** The faults that endings left out, with their reasons. */

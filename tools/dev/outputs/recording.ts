@@ -1,0 +1,100 @@
+// recordings/NAME.json is a `Recording`, and NAME.run.br its `StoredRun` as JSON in Brotli. If NAME.sh exists, it runs in place of the
+// page's command: it prepares what the command needs, and calls `eval "$COMMAND"`. Only standard output is recorded.
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import path from 'node:path';
+import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
+import { execa } from 'execa';
+import { SetupError } from '../../base/errors.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { hardwareText } from '../../suite/conformance/provenance.ts';
+import type { Example } from './examples.ts';
+import { phrasesIn } from './phrases.ts';
+import { printStoredRun, type StoredRun, storedRunOf } from './stored-run.ts';
+
+export interface Recording {
+  readonly command: string;
+  readonly hardware: string;
+  readonly lines: readonly string[];
+  readonly phrases: readonly string[];
+}
+
+export const recordingsFolder = path.join(import.meta.dirname, 'recordings');
+const fileOf = (name: string, suffix: string) => path.join(recordingsFolder, `${name}.${suffix}`);
+
+export function readRecording(name: string): Recording | null {
+  return existsSync(fileOf(name, 'json'))
+    ? (JSON.parse(readFileSync(fileOf(name, 'json'), 'utf8')) as Recording)
+    : null;
+}
+
+export function writeRecording(name: string, recording: Recording): void {
+  writeFileSync(fileOf(name, 'json'), `${JSON.stringify(recording, null, 2)}\n`);
+}
+
+/** Whether the command starts no server, and so prints the same every time. */
+export function isRepeatable({ command }: Example): boolean {
+  return (
+    /^npm run (?:doctor|explain|releases|list) |--dry-run/.test(command) &&
+    !/\n|--live|--prove/.test(command.replaceAll('\\\n', ''))
+  );
+}
+
+/** Runs the command in the project's root. Throws `SetupError` unless it gives a result, which may be a failure. */
+export async function outputOf({ name, command }: Example): Promise<string> {
+  const script = existsSync(fileOf(name, 'sh')) ? [fileOf(name, 'sh')] : ['-c', command];
+  const env = {
+    COMMAND: command,
+    npm_config_loglevel: 'silent',
+    SWITCHLAB_OUTPUT: undefined,
+    GITHUB_ACTIONS: undefined,
+    FORCE_COLOR: undefined,
+  };
+  const { stdout, all, exitCode } = await execa('bash', script, {
+    cwd: projectRoot,
+    env,
+    stdin: 'ignore',
+    all: true,
+    reject: false,
+  });
+  if ((exitCode !== 0 && exitCode !== 1) || stdout === '')
+    throw new SetupError(`${name} gave no result (exit code ${exitCode}):\n${all}`);
+  return withoutOwnPaths(stdout).replace(/^\n+/, '').trimEnd();
+}
+
+/** Runs the command. Of a run or a matrix, it keeps the results and leaves out the progress. */
+export async function record(example: Example, product: ReadonlySet<string>): Promise<Recording> {
+  const { name, command } = example;
+  const printed = await outputOf(example);
+  const run = storedRunOf(printed);
+  const result = run && (await printStoredRun(run));
+  // Options such as --verbose print more than the stored results do.
+  const isStored = result !== null && printed.endsWith(result);
+  if (isStored) writeFileSync(fileOf(name, 'run.br'), brotliCompressSync(withoutOwnPaths(JSON.stringify(run))));
+  else rmSync(fileOf(name, 'run.br'), { force: true });
+  const output = isStored ? result : printed;
+  return { command, hardware: hardwareText(), lines: output.split('\n'), phrases: phrasesIn(output, product) };
+}
+
+/**
+ * What the command would print today, as far as that is known without running it.
+ * `outdated` has the phrases of that output that the product no longer has.
+ */
+export async function reprint(
+  name: string,
+  { lines, phrases }: Recording,
+  product: ReadonlySet<string>,
+): Promise<{ output: string; outdated: string[] }> {
+  const file = fileOf(name, 'run.br');
+  const output = existsSync(file)
+    ? await printStoredRun(JSON.parse(String(brotliDecompressSync(readFileSync(file)))) as StoredRun)
+    : lines.join('\n');
+  const gone = phrases.filter((phrase) => !product.has(phrase));
+  const outdated =
+    gone.length === 0 ? [] : phrasesIn(output, [...product, ...gone]).filter((one) => gone.includes(one));
+  return { output, outdated };
+}
+
+function withoutOwnPaths(text: string): string {
+  return text.replaceAll(projectRoot, '/home/user/rocketmq-switchlab').replaceAll(`${homedir()}/.`, '/home/user/.');
+}

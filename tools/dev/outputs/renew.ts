@@ -1,0 +1,37 @@
+// Renews the outputs in the pages: `node tools/dev/outputs/renew.ts [NAME…]`. Named examples are run again. Without names, an example that
+// starts servers is run only if it is new, or if its command or wording has changed and its stored results cannot be printed instead.
+import { SetupError } from '../../base/errors.ts';
+import { allExamples, type Example, showOutput } from './examples.ts';
+import { phrasesIn, productPhrases } from './phrases.ts';
+import { isRepeatable, readRecording, record, type Recording, reprint, writeRecording } from './recording.ts';
+
+// The pages show what a pipe gets: no colours, and no wrapping to the width of this terminal.
+process.stdout.isTTY = false;
+const named = process.argv.slice(2);
+const examples = Map.groupBy(allExamples(), ({ name }) => name);
+const product = productPhrases();
+
+for (const name of named.length > 0 ? named : examples.keys()) {
+  try {
+    const own = examples.get(name);
+    if (own === undefined)
+      throw new SetupError(`No page has the example ${name}. Examples: ${[...examples.keys()].join(', ')}.`);
+    const recording = await renewed(own[0]!);
+    writeRecording(name, recording);
+    for (const example of own) showOutput(example, recording.lines.join('\n'));
+  } catch (thrown) {
+    if (!(thrown instanceof SetupError)) throw thrown;
+    console.error(thrown.message);
+    process.exitCode = 1;
+  }
+}
+
+async function renewed(example: Example): Promise<Recording> {
+  const kept = named.length > 0 || isRepeatable(example) ? null : readRecording(example.name);
+  if (kept?.command === example.command) {
+    const { output, outdated } = await reprint(example.name, kept, product);
+    if (outdated.length === 0) return { ...kept, lines: output.split('\n'), phrases: phrasesIn(output, product) };
+  }
+  console.log(`${example.name}: ${example.command}`);
+  return await record(example, product);
+}

@@ -1,0 +1,92 @@
+// The lines with which `explain` ends.
+import { clusterOffer } from '../../../base/text/cluster-offer.ts';
+import { oneLine } from '../../../base/text/one-line.ts';
+import type { CommandResult, NextStep } from '../../../base/text/result.ts';
+import { counted } from '../../../base/text/units.ts';
+import { causeText } from '../diagnosis/advice.ts';
+import { whereLogsAre } from '../diagnosis/missing-logs.ts';
+import type { Incident } from '../explain.ts';
+import { hasOutage } from '../timeline/timeline.ts';
+import { groupSummary } from './timeline-text.ts';
+
+export function incidentResult(incident: Incident, isVerbose: boolean): CommandResult {
+  const { causes, groups, missingLogs, recognizedFiles, version } = incident;
+  const [outages, quiet] = [groups.filter(hasOutage), groups.filter((one) => !hasOutage(one))];
+  const [events, cause] = [outages.map(groupSummary), causeLines(incident)];
+  // A failover is a fact, and comes before guesses.
+  const answers = causes[0]?.certainty === 'likely' ? [...cause, ...events] : [...events, ...cause];
+  const none = recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
+  const [verdict = none, ...rest] = [...answers, ...lossLines(incident)];
+  return {
+    verdict,
+    evidence: [
+      ...rest,
+      ...quiet.map(groupSummary),
+      `Read ${counted(recognizedFiles, 'log')}.${isVerbose ? '' : foldedText(incident)}`,
+      ...zoneLines(incident),
+    ],
+    notTested: [
+      ...(isVerbose || missingLogs.length === 0 ? [] : [oneLine(`missing logs (${missingLogs.join('; ')})`)]),
+      ...(version === null ? ['the known issues of your release (--version)'] : []),
+      'faults that leave no known line',
+    ],
+    next: nextStep(incident),
+  };
+}
+
+function causeLines({ causes: [first] }: Incident): string[] {
+  if (first === undefined) return [];
+  const certainty = {
+    likely: 'That is the likely cause.',
+    possible: 'The input does not prove a cause.',
+    ended: 'That problem is over.',
+    harmless: 'The input shows no fault.',
+  }[first.certainty];
+  return [`${oneLine(causeText(first))} ${certainty}`];
+}
+
+/** The losses that no summary of a group counts. */
+function lossLines({ otherLosses, traces }: Incident): string[] {
+  return [
+    ...(otherLosses.length === 0
+      ? []
+      : [`Unidentified brokers may have lost messages in ${counted(otherLosses.length, 'place')}.`]),
+    ...(traces.length === 0
+      ? []
+      : [`The logs have ${counted(traces.length, 'trace')} of known causes of message loss.`]),
+  ];
+}
+
+function foldedText({ groups, causes, otherWarnings }: Incident): string {
+  if (groups.length > 0) return ' --verbose adds the timeline and the harmless lines.';
+  const isOpen = otherWarnings.length > 0 && causes.every(({ certainty }) => certainty !== 'likely');
+  return isOpen ? ` --verbose adds the doctor's warnings about the settings.` : '';
+}
+
+/** Describes the time zone that the log format implies. Log lines do not state their zone. */
+function zoneLines({ formats }: Incident): string[] {
+  if (formats.size === 0) return [];
+  if (!formats.has('release')) return ['Times are as logged, in the local time zone of the process that wrote them.'];
+  const others = formats.has('other') ? ' Lines in other formats use the local time of their process.' : '';
+  return [`Times are as logged: UTC+8 with Apache's log configuration, regardless of the host's time zone.${others}`];
+}
+
+function nextStep({
+  causes: [first],
+  groups,
+  otherLosses,
+  traces,
+  otherFindings,
+  recognizedFiles,
+  version,
+}: Incident): NextStep {
+  if (recognizedFiles === 0) return [`Collect the logs. ${whereLogsAre}`];
+  const steps = [
+    otherLosses.length + traces.length + groups.flatMap(({ losses }) => losses).length > 0 &&
+      'Check that the messages sent just before each possible loss have arrived, and resend those that have not.',
+    first?.certainty === 'likely' && 'Do what "fix" says for the first cause, and then what "confirm" says.',
+    first?.certainty === 'possible' && 'Run the checks that the first finding lists before you apply a fix.',
+    otherFindings.length > 0 && 'Correct the errors that the doctor found.',
+  ].filter((step) => step !== false);
+  return steps.length === 0 ? clusterOffer('conf/', version) : [steps.join(' ')];
+}

@@ -1,0 +1,107 @@
+// The scenarios of a run that did not pass, for the terminal. Each is named once.
+import { listText } from '../../../base/text/list.ts';
+import { fold } from '../../../base/text/result.ts';
+import { counted } from '../../../base/text/units.ts';
+import { wrapForTerminal } from '../../../base/text/wrap.ts';
+import { failedSteps } from '../decide.ts';
+import { hadMissingMessages, lossOf, lossText, mayHaveLost } from '../loss.ts';
+import { realCommand, replayCommand } from '../replay.ts';
+import { featureFileText } from '../text/feature-file.ts';
+import { isNarrated } from '../text/narrative.ts';
+import { realOnly } from '../text/real-only.ts';
+import { failedStep, reasonFor, severityRank } from '../text/reason.ts';
+import type { RunReport, ScenarioResult, StepResult } from '../types.ts';
+import { reasonOf, remarksOn, verdictLabel } from '../verdict.ts';
+
+const withStepsMax = 2;
+const linesMax = 5;
+
+const wrapped = (text: string): string => wrapForTerminal(text, process.stdout);
+const nameOf = ({ id, name }: ScenarioResult) => id ?? name;
+
+/** The failed scenarios, then the inconclusive ones. Among each, those that the baseline lacks come first, and then the most serious. */
+export function unexplainedIn({ scenarios }: RunReport): ScenarioResult[] {
+  const isOld = ({ published }: ScenarioResult) => Number(published?.change !== 'new-failure');
+  return ['fail', 'inconclusive'].flatMap((verdict) =>
+    scenarios
+      .filter((one) => one.verdict === verdict)
+      .sort((a, b) => isOld(a) - isOld(b) || severityRank(a) - severityRank(b)),
+  );
+}
+
+export function failureBlocks(report: RunReport, isVerbose: boolean): string[] {
+  const all = unexplainedIn(report);
+  const whole = isVerbose ? all : all.slice(0, withStepsMax);
+  const { shown, folded } = fold(all.slice(whole.length), linesMax, hadMissingMessages);
+  // The command for the first is the run's next step.
+  const blocks = whole.map((one, i) => stepsBlock(one) + (i === 0 ? '' : `\n  Repeat: ${replayCommand(report, one)}`));
+  const more = folded.length === 0 ? [] : [`… and ${folded.length} more, in the report`];
+  return [...blocks, [...shown.map(failureLine), ...more].join('\n')];
+}
+
+/** A larger run has one line for each issue instead of its scenarios. */
+export function knownIssueBlocks(report: RunReport, isVerbose: boolean): string[] {
+  const all = report.scenarios.filter(({ verdict }) => verdict === 'deviates');
+  if (isVerbose || isNarrated(report)) return all.map(stepsBlock);
+  const issues = [...Map.groupBy(all, (one) => reasonFor(one)!.text)];
+  const { shown, folded } = fold(issues, linesMax, ([, own]) => own.some(hadMissingMessages));
+  const lines = shown.map(([title, own]) => {
+    const losses = own.filter(mayHaveLost).map((one) => `${lossText(lossOf(one).parts)} of ${nameOf(one)}`);
+    const where = losses.length === 0 ? `In ${listText(own.map(nameOf))}` : `Lost: ${losses.join('; ')}`;
+    return wrapped(`KNOWN ISSUE  ${title} ${where}.`);
+  });
+  const more = folded.length === 0 ? [] : [`… and ${counted(folded.length, 'more known issue')}, in the report`];
+  return [[...lines, ...more].join('\n')];
+}
+
+/** Groups unsupported scenarios by reason, since many lack the same thing. */
+export function unsupportedBlocks(report: RunReport): string[] {
+  const left = realOnly(report.scenarios);
+  const others = report.scenarios.filter((one) => one.verdict === 'unsupported' && !left.includes(one));
+  return [
+    ...byReason('NOT SUPPORTED', others),
+    ...byReason('NOT SIMULATED', left).map(
+      (text) => `${text}\n  run them on real processes: ${realCommand(report, left)}`,
+    ),
+  ];
+}
+
+function byReason(title: string, own: readonly ScenarioResult[]): string[] {
+  const lines = [...Map.groupBy(own, reasonOf)].map(
+    ([reason, some]) => `  ${counted(some.length, 'scenario')}: ${reason}`,
+  );
+  return lines.length === 0 ? [] : [[title, ...lines].join('\n')];
+}
+
+/** The steps, with the reason below the one that decided the verdict. */
+function stepsBlock(scenario: ScenarioResult): string {
+  const { name, requirements, uri, line, steps } = scenario;
+  const [decisive, failed] = [failedStep(scenario), failedSteps(steps)];
+  const reason = [reasonOf(scenario), ...remarksOn(scenario)].map((text) => `      ${text}`);
+  const signOf = (step: StepResult) =>
+    failed.includes(step) ? (step.verdict === 'inconclusive' ? '?' : '✗') : step.status === 'PASSED' ? '✓' : '-';
+  const hasRun = steps.some(({ kind, status }) => kind !== 'Hook' && status !== 'SKIPPED');
+  const textOf = ({ kind, keyword, text }: StepResult) =>
+    kind === 'Hook' ? (hasRun ? 'The final audit' : 'The preparation') : `${keyword.trim()} ${text}`;
+  const hook = decisive?.kind === 'Hook' ? decisive : failed.find(({ kind }) => kind === 'Hook');
+  return wrapped(
+    [
+      `${labelOf(scenario)}  ${name} (${[...requirements, `${featureFileText(uri)}:${line}`].join(', ')})`,
+      ...steps
+        .filter((step) => step.kind !== 'Hook' || step === hook)
+        .flatMap((step) => [`  ${signOf(step)} ${textOf(step)}`].concat(step === decisive ? reason : [])),
+      ...(decisive === null ? reason : []),
+    ].join('\n'),
+  );
+}
+
+function failureLine(scenario: ScenarioResult): string {
+  const { answer, parts } = lossOf(scenario);
+  const loss = parts.length === 0 ? '' : ` ${answer === 'yes' ? 'Lost' : 'Missing'}: ${lossText(parts)}.`;
+  const symptom = reasonFor(scenario)?.symptom;
+  return wrapped(`${labelOf(scenario)}  ${nameOf(scenario)}: ${symptom ? `${symptom}.` : reasonOf(scenario)}${loss}`);
+}
+
+function labelOf(scenario: ScenarioResult): string {
+  return verdictLabel(scenario).toUpperCase();
+}

@@ -1,0 +1,67 @@
+// The short form of a run's remarks, for its result in the terminal and the headline of its page. `runRemarks` has the long form.
+import { listText } from '../../../base/text/list.ts';
+import { counted } from '../../../base/text/units.ts';
+import { isLeftOutFault } from '../../../lab/audit/loss-triggers.ts';
+import { auditNotes } from '../../../lab/audit/notes.ts';
+import type { RunReport } from '../types.ts';
+import { countUnfinished, faultsLeftOutOfGate, optionWithoutEndings } from '../verdict.ts';
+import { absentIssueRemarks } from './audit-remarks.ts';
+import { leftUncheckedText } from './left-unchecked.ts';
+import { accountRemarks } from './message-account.ts';
+import { realOnly } from './real-only.ts';
+
+export function runEvidence({ scenarios }: RunReport): string[] {
+  const notes = scenarios.flatMap(({ observations }) => observations);
+  const issues = [
+    ...new Set(notes.filter(({ what }) => what === auditNotes.knownIssue).map(({ value }) => String(value))),
+  ];
+  return [
+    ...accountRemarks(scenarios),
+    ...(issues.length === 0
+      ? []
+      : [`Known issues that appeared without failing a scenario: ${listText(issues.sort())}.`]),
+    ...absentIssueRemarks(scenarios),
+  ];
+}
+
+export function notTestedIn(report: RunReport): string[] {
+  const { scenarios, shard, simulated } = report;
+  const notes = scenarios.flatMap(({ observations }) => observations);
+  const leftOut = notes.filter(
+    (note) => isLeftOutFault(note) || note.what === auditNotes.skipped || note.what === auditNotes.skippedEnding,
+  );
+  const checks = new Set(leftOut.map(({ value }) => value)).size;
+  const unread = notes.filter(({ value }) => value === auditNotes.unreadMessages).length;
+  const [unfinished, unsimulated] = [countUnfinished(report), realOnly(scenarios).length];
+  const unsupported = scenarios.filter(({ verdict }) => verdict === 'unsupported').length - unsimulated;
+  const cut = scenarios.filter((one) => leftUncheckedText(one).length > 0).length;
+  const option = optionWithoutEndings(report);
+  return [
+    isOwnServer(report) && 'Apache RocketMQ',
+    simulated === true &&
+      (unsimulated === 0
+        ? 'real processes'
+        : `real processes, which ${counted(unsimulated, 'scenario needs', 'scenarios need')}`),
+    shard !== null && 'the other shards',
+    unfinished > 0 && counted(unfinished, 'unfinished scenario'),
+    unsupported > 0 && `${counted(unsupported, 'scenario')} that this release or machine does not support`,
+    cut > 0 && `what follows the failure in ${counted(cut, 'scenario')}`,
+    unread > 0 && `in ${counted(unread, 'scenario')}, ${auditNotes.unreadMessages}`,
+    option !== null && `restarts and failovers in the final audit, because of ${option}`,
+    checks > 0 && `${counted(checks, 'check')} of the final audit, which the report lists`,
+    faultsLeftOutOfGate(report).length > 0 && 'the faults that the gate left out, which the report lists',
+    report.table === undefined && 'your own configuration (--cluster)',
+  ].filter((clause) => clause !== false);
+}
+
+/** Whether every server of the run was Switchlab's own. */
+export function isOwnServer({
+  target,
+  guest,
+  roles,
+}: Pick<RunReport, 'target' | 'roles'> & Partial<Pick<RunReport, 'guest'>>): boolean {
+  const { client: _client, ...servers } = roles ?? {};
+  return [target, guest ?? target, ...Object.values(servers)]
+    .flatMap((list) => list.split(','))
+    .every((name) => /^reference(:|$)/.test(name));
+}
