@@ -2,6 +2,7 @@ import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { wasOverloaded } from '../report/verdict-of-error.ts';
 import { counted } from '../../base/text/units.ts';
 import { detailsOf } from '../report/failure-details.ts';
+import { isProvenFailure } from '../report/decide.ts';
 
 /** The profile with the longest deadlines, which suit a slow machine. */
 const patientProfile = 'documented';
@@ -15,6 +16,7 @@ export function busyText({ scenarios, profile }: Pick<RunReport, 'scenarios' | '
 }
 
 function isStarved(result: ScenarioResult): boolean {
-  if (!['fail', 'inconclusive'].includes(result.verdict)) return false;
+  // No load excuses a lost message.
+  if (!['fail', 'inconclusive'].includes(result.verdict) || isProvenFailure(result)) return false;
   return wasOverloaded(result) || detailsOf(result).busy !== undefined;
 }

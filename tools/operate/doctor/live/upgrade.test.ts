@@ -7,7 +7,7 @@ import { keysAt } from '../../../../reference-impl/config/keys-at.ts';
 import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import { file } from '../testing/cluster.fixture.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { coverageText } from '../output/coverage.ts';
+import { coverageOf } from '../output/coverage.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
 import { assumedRelease } from './assumed-release.ts';
@@ -65,7 +65,10 @@ function withController(release: string): Snapshot {
 test('the release of a standalone controller is inferred from its keys, and reported as an assumption', () => {
   const running = withController('5.1.4');
   assert.match(notChecked(running)[0]!.why, /^its release, which it does not report: 5\.1\.\d/);
-  assert.match(coverageText([deploymentOf(running, null)]), /controller as release 5\.1\.\d \(assumed for 1 of/);
+  assert.match(
+    coverageOf([deploymentOf(running, null)]).checked.join(),
+    /controller as release 5\.1\.\d \(assumed for 1 of/,
+  );
   assert.match(upgradeErrors(running).join(), /^controller-left: .* may be the default/);
   const folder = diagnose(deploymentOf(running, null)).find(({ rule }) => rule.id === 'D15');
   assert.match(folder!.text, /may be a default/);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'yaml';
 import { readReferences } from '../../../cli/doctor/references.ts';
-import { coverageText } from '../output/coverage.ts';
+import { coverageOf } from '../output/coverage.ts';
 import { diagnose, type Finding } from '../diagnose.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { renderJson } from '../output/render-machine.ts';
@@ -60,7 +60,8 @@ for (const [name, wanted] of Object.entries(expected)) {
     const unchecked = read.leftOut.map(({ path: file, why }) => `${path.relative(name, file)}: ${why}`);
     assert.equal(unchecked.length, wanted.unchecked?.length ?? 0, unchecked.join('\n'));
     for (const [i, text] of (wanted.unchecked ?? []).entries()) assert.match(unchecked[i]!, new RegExp(text));
-    if (wanted.checked !== undefined) assert.match(coverageText(read.clusters), new RegExp(wanted.checked));
+    if (wanted.checked !== undefined)
+      assert.match(Object.values(coverageOf(read.clusters)).flat().join('\n'), new RegExp(wanted.checked));
     const all = findings.map(wording);
     for (const also of wanted.also ?? [])
       assert.ok(

@@ -8,6 +8,7 @@ import { whereLogsAre } from '../diagnosis/missing-logs.ts';
 import type { Incident } from '../explain.ts';
 import { hasOutage } from '../timeline/timeline.ts';
 import { groupSummary } from './timeline-text.ts';
+import type { Certainty } from '../diagnosis/causes.ts';
 
 export function incidentResult(incident: Incident, isVerbose: boolean): CommandResult {
   const { causes, groups, missingLogs, recognizedFiles, version } = incident;
@@ -34,15 +35,19 @@ export function incidentResult(incident: Incident, isVerbose: boolean): CommandR
   };
 }
 
-function causeLines({ causes: [first] }: Incident): string[] {
+const leads: Readonly<Record<Certainty, string>> = {
+  likely: 'The logs show a likely cause.',
+  possible: 'The logs show a problem, but do not prove its cause.',
+  ended: 'The logs show a problem that is over.',
+  harmless: 'The logs show no known fault.',
+};
+
+function causeLines({ causes: [first, ...others] }: Incident): string[] {
   if (first === undefined) return [];
-  const certainty = {
-    likely: 'That is the likely cause.',
-    possible: 'The input does not prove a cause.',
-    ended: 'That problem is over.',
-    harmless: 'The input shows no fault.',
-  }[first.certainty];
-  return [`${oneLine(causeText(first))} ${certainty}`];
+  const likely = others.filter(({ certainty }) => certainty === 'likely');
+  return [`${leads[first.certainty]} ${causeText(first)}`, ...likely.map((one) => `Also: ${causeText(one)}`)].map(
+    oneLine,
+  );
 }
 
 /** The losses that no summary of a group counts. */
@@ -84,7 +89,7 @@ function nextStep({
   const steps = [
     otherLosses.length + traces.length + groups.flatMap(({ losses }) => losses).length > 0 &&
       'Check that the messages sent just before each possible loss have arrived, and resend those that have not.',
-    first?.certainty === 'likely' && 'Do what "fix" says for the first cause, and then what "confirm" says.',
+    first?.certainty === 'likely' && 'Confirm the likely cause and apply its fix, as described above.',
     first?.certainty === 'possible' && 'Run the checks that the first finding lists before you apply a fix.',
     otherFindings.length > 0 && 'Correct the errors that the doctor found.',
   ].filter((step) => step !== false);

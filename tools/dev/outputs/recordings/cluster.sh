@@ -1,0 +1,2 @@
+eval "$COMMAND" || exit 3
+npm run cluster -- down >&2
