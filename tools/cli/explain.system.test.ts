@@ -15,6 +15,8 @@ test('explain prints causes and the timeline as text or JSON, with the known iss
   assert.match(text.stdout, /^broker-a had 2 failovers, /m);
   assert.match(text.stdout, /^Likely cause: Slaves never copy consumer offsets/);
   assert.doesNotMatch(other.stdout, /Slaves never copy consumer offsets/);
+  assert.doesNotMatch(text.stdout, /joined the SyncStateSet/);
+  assert.match((await run(logs, '--verbose')).stdout, /joined the SyncStateSet/);
   // Unaffected releases log the same line, so this issue is reported only if `--version` names an affected release.
   const lone = /: A master that loses its last slave keeps acknowledging messages/;
   assert.match(own.stdout, lone);

@@ -27,7 +27,7 @@ export function incidentResult(incident: Incident, isVerbose: boolean): CommandR
       ...zoneLines(incident),
     ],
     notTested: [
-      ...(isVerbose || missingLogs.length === 0 ? [] : [oneLine(`missing logs (${missingLogs.join('; ')})`)]),
+      ...(missingLogs.length === 0 ? [] : [oneLine(`missing logs (${missingLogs.join('; ')})`)]),
       ...(version === null ? ['the known issues of your release (--version)'] : []),
       'faults that leave no known line',
     ],
@@ -83,6 +83,7 @@ function nextStep({
   traces,
   otherFindings,
   recognizedFiles,
+  missingLogs,
   version,
 }: Incident): NextStep {
   if (recognizedFiles === 0) return [`Collect the logs. ${whereLogsAre}`];
@@ -90,8 +91,13 @@ function nextStep({
     otherLosses.length + traces.length + groups.flatMap(({ losses }) => losses).length > 0 &&
       'Check that the messages sent just before each possible loss have arrived, and resend those that have not.',
     first?.certainty === 'likely' && 'Confirm the likely cause and apply its fix, as described above.',
-    first?.certainty === 'possible' && 'Run the checks that the first finding lists before you apply a fix.',
+    first?.certainty === 'possible' &&
+      !groups.some(hasOutage) &&
+      'Run the checks that the first finding lists before you apply a fix.',
     otherFindings.length > 0 && 'Correct the errors that the doctor found.',
   ].filter((step) => step !== false);
-  return steps.length === 0 ? clusterOffer('conf/', version) : [steps.join(' ')];
+  const collect = missingLogs.length === 0 ? [] : [`Add the missing logs. ${whereLogsAre}`];
+  if (steps.length > 0) return [[...steps, ...collect].join(' ')];
+  const [offer, ...command] = clusterOffer('conf/', version);
+  return [[...collect, offer].join(' '), ...command];
 }

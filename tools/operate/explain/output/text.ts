@@ -5,7 +5,6 @@ import { rangeText } from '../../../model/known-issues/known-issue.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
 import { causeText } from '../diagnosis/advice.ts';
 import type { Symptom } from '../diagnosis/symptom.ts';
-import { whereLogsAre } from '../diagnosis/missing-logs.ts';
 import type { FoundTrace } from '../diagnosis/traces.ts';
 import type { Incident } from '../explain.ts';
 import type { Occurrences, QuotedLine } from '../input/quote.ts';
@@ -26,11 +25,12 @@ const noticeMax = 90;
 
 /** @param isVerbose adds the timeline, harmless lines, and what the input neither shows nor rules out */
 export function incidentText(incident: Incident, isVerbose = false, terminal?: NodeJS.WriteStream): string {
-  const { causes, groups, missingLogs, notices, traces, unchecked } = incident;
+  const { causes, groups, notices, traces, unchecked } = incident;
   const isAnswered = causes.length > 0 || groups.some(hasOutage);
+  // A failover is a fact, which guesses must not push off the screen.
   const detailed = causes
     .slice(0, detailedMax)
-    .filter(({ certainty }, i) => isVerbose || i === 0 || certainty === 'likely');
+    .filter(({ certainty }, i) => isVerbose || (i === 0 && !groups.some(hasOutage)) || certainty === 'likely');
   const procedures = detailed.flatMap((cause) => cause.procedures);
   const isLimitStated = unchecked === null || detailed.some((cause) => cause.unchecked !== null);
   const byEvidence = Map.groupBy(
@@ -44,17 +44,16 @@ export function incidentText(incident: Incident, isVerbose = false, terminal?: N
     ...detailed.map(diagnosisText),
     isLimitStated ? '' : wrap(uncheckedText(unchecked, 'The signatures were'), width, ''),
     ...proceduresText(procedures, width),
-    section('Less likely causes (--json includes their remedies)', others.map(symptomText)),
+    section(
+      'Less likely causes (--json includes their remedies)',
+      others.map((one) => (one.certainty === 'ended' ? 'Over: ' : '') + symptomText(one)),
+    ),
     section('Traces of known causes of message loss', traces.map(traceText)),
     settingsSection(incident, isVerbose),
     isVerbose ? possibleIssuesSection(incident) : '',
     ...timelineSections(incident, isVerbose),
     noticesSection('Harmless, or side effects of restarts and failovers', false),
     noticesSection('Probably harmless', true),
-    section(
-      'Missing logs',
-      isVerbose && missingLogs.length > 0 ? [...missingLogs.map(oneLine), wrap(whereLogsAre, width, '  ')] : [],
-    ),
     section('Not recognized', notUnderstood(incident, isVerbose, isAnswered)),
   ];
   return resultText({ ...incidentResult(incident, isVerbose), details }, terminal);

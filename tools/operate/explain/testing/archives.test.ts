@@ -8,7 +8,7 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 import { explain, type Incident } from '../explain.ts';
 import { incidentJson } from '../output/json.ts';
-import { incidentText } from '../output/text.ts';
+import { verboseText } from './text.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs/5.3.3');
 const skip = await skipWithout('tar', 'zip');
@@ -56,12 +56,12 @@ for (const [form, script, reason] of [
   test(`${form} is named, and the other members are read`, { skip }, async () => {
     const incident = await explainPacked(script);
     assert.equal(incident.groups[0]!.terms.length, 3);
-    assert.match(incidentText(incident), new RegExp(`\nNot recognized\n {2}a\\.\\w+/${store} [^:]*: ${reason}`));
+    assert.match(verboseText(incident), new RegExp(`\nNot recognized\n {2}a\\.\\w+/${store} [^:]*: ${reason}`));
   });
 
 test('members that are not logs are named, all of them in JSON', { skip }, async () => {
   const incident = await explainPacked('touch $(seq 10 21); tar cf ../out/a.tar ?? */');
-  assert.match(incidentText(incident), /not read, because the name .*: a\.tar\/10, .* and 2 more/);
+  assert.match(verboseText(incident), /not read, because the name .*: a\.tar\/10, .* and 2 more/);
   assert.equal(incidentJson(incident).notRead.length, 12);
 });
 

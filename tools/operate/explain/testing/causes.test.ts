@@ -7,8 +7,7 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { explain } from '../explain.ts';
 import { chunkBytes } from '../input/byte-reader.ts';
 import { incidentJson } from '../output/json.ts';
-import { incidentText } from '../output/text.ts';
-import { caseText, causeIds, explainFiles, explainText } from './text.fixture.ts';
+import { caseText, causeIds, explainFiles, explainText, verboseText } from './text.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs');
 
@@ -22,7 +21,7 @@ test('a consume queue file of the wrong size is reported as the cause, and the f
 test('given only the broker.log of a failed start, the report asks for store.log', async () => {
   assert.match(
     await caseText('broker-does-not-start/mq-1/broker.log'),
-    /^Symptom: .* could not load its store.* Missing logs store\.log: .*~\/logs\/rocketmqlogs/,
+    /^Symptom: .* could not load its store.* missing logs \(store\.log: .*~\/logs\/rocketmqlogs/,
   );
 });
 
@@ -54,7 +53,7 @@ test('a known issue is reported with its workaround, and only for affected relea
   );
   assert.match(
     await caseText('line-of-a-known-issue', '5.5.0'),
-    /^No line matches a known cause\..* first error, 2 times/,
+    /first error, 2 times.* Result: No line matches a known cause/,
   );
 });
 
@@ -108,7 +107,7 @@ for (const release of ['4.9.7', '4.9.7-dledger', '5.1.4', '5.3.3'])
   test(`errors logged during the failovers of ${release} are not reported as causes`, async () => {
     const incident = await explain([path.join(golden, release)]);
     assert.deepEqual(causeIds(incident), []);
-    assert.match(incidentText(incident), /^broker-a ha/);
+    assert.match(verboseText(incident), /Result: broker-a ha/);
   });
 
 test('an error that continues after a failover is reported as a cause', async () => {
@@ -136,10 +135,10 @@ test('the first and the most frequent unexplained errors are shown, and a harmle
     `2026-01-05 10:00:01 ERROR t - odd ${name}\n`.repeat(3),
   );
   const first = '2026-01-05 10:00:00 ERROR t - rare\njava.lang.IllegalStateException: why\n';
-  const text = incidentText(await explainText(`${frequent.join('')}${first}WARN Load default HA Service: x\n`));
+  const text = verboseText(await explainText(`${frequent.join('')}${first}WARN Load default HA Service: x\n`));
   assert.match(
     text,
-    /^No line matches a known cause\.[^]*first error, once.*\n.* rare\n.* why\n.*3 times[^]*1 more kind of errors/,
+    /first error, once.*\n.* rare\n.* why\n.*3 times[^]*1 more kind of errors\n\nResult: No line matches a known cause/,
   );
 });
 
@@ -148,7 +147,7 @@ test('a secret in a matching line is masked', async () => {
     'The accessKey=app and secretKey=hunter cannot be null and length should longer than 6',
   );
   assert.deepEqual(causeIds(incident), ['acl-short-key']);
-  assert.doesNotMatch(incidentText(incident) + JSON.stringify(incidentJson(incident)), /hunter/);
+  assert.doesNotMatch(verboseText(incident) + JSON.stringify(incidentJson(incident)), /hunter/);
 });
 
 for (const [line, why] of [
@@ -198,7 +197,7 @@ for (const [text, first] of [
   });
 
 test('an empty log is accepted, but an unreadable archive is rejected', async () => {
-  assert.match(incidentText(await explainFiles({ 'broker.log': '' })), /^The input has no log lines\./);
+  assert.match(verboseText(await explainFiles({ 'broker.log': '' })), /Result: The input has no log lines\./);
   assert.deepEqual((await explainFiles({ 'broker.log': '', 'notes.txt': 'hello\n' })).unrecognized, ['notes.txt']);
   await assert.rejects(explainFiles({ 'logs.tgz': Buffer.from([0x1f, 0x8b, 0, 0]) }), /^SetupError: logs\.tgz/);
 });

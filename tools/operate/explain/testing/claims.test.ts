@@ -4,12 +4,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type LogLineSignature, signatures } from '../diagnosis/signatures.ts';
 import { incidentJson } from '../output/json.ts';
-import { incidentText } from '../output/text.ts';
-import { caseText, causeIds, explainFiles, explainText, logOf, verdicts } from './text.fixture.ts';
+import { caseText, causeIds, explainFiles, explainText, logOf, verdicts, verboseText } from './text.fixture.ts';
 
 const response = 'org.apache.rocketmq.client.exception.MQBrokerException: CODE: 1  DESC: unheard of';
 const textOf = async (log: string, version: string | null = null) =>
-  incidentText(await explainFiles({ 'pasted.txt': log }, version)).replaceAll(/\s+/g, ' ');
+  verboseText(await explainFiles({ 'pasted.txt': log }, version)).replaceAll(/\s+/g, ' ');
 const plainText = ({ fragments }: LogLineSignature) => fragments.find(({ pattern }) => pattern === undefined)?.text;
 
 test("a controller's refusal is the cause of a broker without a role, and the 140th retry is not called healthy", async () => {
@@ -64,7 +63,7 @@ test('every signature quotes a response below a later line, and then does not bl
   for (const signature of own) {
     const line = `10:00:00 WARN ${plainText(signature)}`;
     const incident = await explainText(logOf(line, line, response));
-    assert.match(incidentText(incident), /pasted\.txt:3 .*DESC: unheard of/, signature.id);
+    assert.match(verboseText(incident), /pasted\.txt:3 .*DESC: unheard of/, signature.id);
     for (const { signature: found, verdict, remedy } of incident.causes) {
       assert.ok(!verdict.candidates.some(({ unreachable }) => unreachable), found.id);
       if (found.candidates.length === 0 && (found.vague ?? found.unreachable))
@@ -123,9 +122,9 @@ test('no cause is likely on a release that its signature was not checked on, unl
 test('an unchecked release or client is stated even if no line matches', async () => {
   assert.match(
     await textOf(logOf('10:00:00 ERROR odd'), '4.4.0'),
-    /^No line matches .* not checked on release 4\.4\.0/,
+    /not checked on release 4\.4\.0.* Result: No line matches/,
   );
-  assert.match(await textOf('level=error msg="odd"\n'), /^No line matches .* not checked on this client/);
+  assert.match(await textOf('level=error msg="odd"\n'), /Result: No line matches .* not checked on this client/);
   assert.doesNotMatch(await textOf(logOf('10:00:00 ERROR odd'), '5.3.3'), /not checked/);
 });
 

@@ -13,7 +13,7 @@ import { findLogs } from '../input/log-files.ts';
 import { Matcher } from '../diagnosis/matcher.ts';
 import { readFiles } from '../input/read-files.ts';
 import { lineMax } from '../input/read-log.ts';
-import { incidentText } from '../output/text.ts';
+import { verboseText } from './text.fixture.ts';
 
 /** Returns the golden logs of a release, reduced to the lines that `explain` records as events. */
 async function realLogs(release: string): Promise<{ name: string; lines: string[] }[]> {
@@ -81,7 +81,7 @@ test('for randomly corrupted logs, explain either produces a report or throws a 
     }
     try {
       const incident = await explain([folder.path]);
-      assert.ok(incidentText(incident) !== '' && JSON.stringify(incidentJson(incident)) !== '');
+      assert.ok(verboseText(incident) !== '' && JSON.stringify(incidentJson(incident)) !== '');
       if (incident.groups.length > 0) incidents++;
     } catch (thrown) {
       if (!(thrown instanceof SetupError)) throw thrown;

@@ -3,8 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { incidentText } from '../output/text.ts';
-import { caseText, causeIds, explainFiles, explainText, logOf, verdicts } from './text.fixture.ts';
+import { caseText, causeIds, explainFiles, explainText, logOf, verdicts, verboseText } from './text.fixture.ts';
 
 const vote = (time: string) =>
   `${time} INFO [n1] [PARSE_VOTE_RESULT] cost=3 term=0 memberNum=3 allNum=1 acceptedNum=1 notReadyTermNum=0 biggerLedgerNum=0 alreadyHasLeader=false maxTerm=0`;
@@ -97,7 +96,7 @@ test('the starts of controllers and the calls of mqadmin during an upgrade do no
     ),
   });
   assert.deepEqual(causeIds(incident), []);
-  assert.match(incidentText(incident), /^broker-a had 2 failovers, .* was killed or crashed/);
+  assert.match(verboseText(incident), /Result: broker-a had 2 failovers, .* was killed or crashed/);
 });
 
 test('a failover is printed before a cause that is only possible', async () => {
@@ -105,5 +104,8 @@ test('a failover is printed before a cause that is only possible', async () => {
     ...failovers,
     'client.log': sameDay('12:00:00 WARN sendDefaultImpl call timeout'),
   });
-  assert.match(incidentText(incident), /^broker-a had 2 failovers[^]*\nSymptom: No broker responded/);
+  assert.match(
+    verboseText(incident),
+    /Result: broker-a had 2 failovers.*\n.* do not prove its cause\. No broker responded/,
+  );
 });

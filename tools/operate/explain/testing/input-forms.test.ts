@@ -7,9 +7,8 @@ import { gzipSync } from 'node:zlib';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { explain, type Incident } from '../explain.ts';
-import { incidentText } from '../output/text.ts';
 import { groupSummary } from '../output/timeline-text.ts';
-import { causeIds, explainFiles } from './text.fixture.ts';
+import { causeIds, explainFiles, verboseText } from './text.fixture.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs/5.3.3');
@@ -94,7 +93,7 @@ test('a compressed log with a long path inside a tar archive is read', async () 
 });
 
 test('a truncation is reported even if its broker is unknown', async () => {
-  const text = incidentText(await explainFiles(flat((log) => log.name.replace('.', ` (${logs.indexOf(log)}).`))));
+  const text = verboseText(await explainFiles(flat((log) => log.name.replace('.', ` (${logs.indexOf(log)}).`))));
   assert.match(text, /the broker that wrote store \(3\)\.log truncated 16610 bytes /);
 });
 
@@ -107,5 +106,5 @@ test('without store.log, the report says that data loss cannot be ruled out', as
 
 test("given only a container's standard output, the report says where the log files are", async () => {
   const incident = await explainFiles({ 'docker.txt': 'The Name Server boot success. serializeType=JSON\n' });
-  assert.match(incidentText(incident), /Missing logs\n[^]*~\/logs\/rocketmqlogs/);
+  assert.match(verboseText(incident), /missing logs[^]*~\/logs\/rocketmqlogs/);
 });

@@ -12,8 +12,7 @@ import { clusterFor } from '../../doctor/releases/affected-cluster.fixture.ts';
 import { knownIssueDiagnostics } from '../../doctor/rules/D19-versions/issues.ts';
 import { signatures } from '../diagnosis/signatures.ts';
 import { incidentJson } from '../output/json.ts';
-import { incidentText } from '../output/text.ts';
-import { caseText, explainFiles, logOf, verdicts } from './text.fixture.ts';
+import { caseText, explainFiles, logOf, verdicts, verboseText } from './text.fixture.ts';
 
 function textsOf({ files }: Deployment): Record<string, string> {
   return Object.fromEntries(
@@ -49,7 +48,7 @@ for (const issue of knownIssues().filter(
       if (issue.hits.beside === 'old-compressing-broker') return;
       assert.ok(renderRanking(adviceFor(cluster, version)!, 10_000).includes(title));
       const incident = await explainFiles({ ...textsOf(cluster), 'broker.log': unknownLine }, version);
-      assert.ok(incidentText(incident).replaceAll(/\s+/g, ' ').includes(title));
+      assert.ok(verboseText(incident).replaceAll(/\s+/g, ' ').includes(title));
       assert.ok(incidentJson(incident).possibleIssues.some(({ id }) => id === issue.id));
     });
 }
@@ -95,7 +94,7 @@ test('skipped timer messages are blamed on DLedger only in that mode, and before
     await caseText('timer-under-dledger', '5.1.0'),
     /^Likely cause: A DLedger broker .*timer.* fixed in 5\.1\.1/,
   );
-  assert.match(await caseText('timer-under-dledger', '5.1.1'), /^No line matches/);
+  assert.match(await caseText('timer-under-dledger', '5.1.1'), /Result: No line matches/);
   const { causes } = await explainFiles({ 'store.log': logOf(unreadTimer), 'broker.conf': 'brokerName=a\n' }, '5.1.0');
   assert.equal(causes[0]!.certainty, 'possible');
   assert.match(causes[0]!.remedy, /enableDLegerCommitLog=false, so this bug does not apply/);
@@ -120,6 +119,6 @@ test('a line that two issues log names each one that the release has', async () 
     );
     assert.equal(json.causes[0]!.knownIssue, only);
     assert.deepEqual(verdicts(incident), [`slave-on-former-master: ${certainty}`]);
-    assert.deepEqual(incidentText(incident).match(/(?<=^ {2}bug +)[a-z-]+/gm), ids);
+    assert.deepEqual(verboseText(incident).match(/(?<=^ {2}bug +)[a-z-]+/gm), ids);
   }
 });

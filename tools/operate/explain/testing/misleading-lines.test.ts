@@ -1,8 +1,7 @@
 // Lines that look like the cause of an incident, but that other lines of the same logs refute.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { incidentText } from '../output/text.ts';
-import { explainFiles, explainText, logOf } from './text.fixture.ts';
+import { explainFiles, explainText, logOf, verboseText } from './text.fixture.ts';
 
 const address = (id: number) => `10.0.0.${id}:10911`;
 const elected = (time: string, id: number, epoch: number) =>
@@ -60,7 +59,7 @@ test('a broker whose loss began no election is not taken for the former master',
 test('a full disk is over once the broker has marked the same disk ok, and not full again', async () => {
   const full = (time: string) => `${time} ERROR physic disk maybe full soon 0.95, so mark disk full`;
   const ok = (disk: string) => `10:00:10 INFO ${disk} disk space OK 0.15, so mark disk ok`;
-  const report = async (...lines: string[]) => incidentText(await explainText(logOf(...lines)));
+  const report = async (...lines: string[]) => verboseText(await explainText(logOf(...lines)));
   assert.match(await report(full('10:00:00'), ok('physic')), /Earlier problem/);
   assert.match(await report(full('10:00:00'), ok('logics')), /^Likely cause/);
   assert.match(await report(full('10:00:00'), ok('physic'), full('10:00:10')), /^Likely cause/);
@@ -70,14 +69,14 @@ test('a read at the very end of a full file is not a lost end of the log', async
   const line = (offset: number) =>
     `10:00:00 WARN Offset not matched. Request offset: ${offset}, firstOffset: 0, lastOffset: 1024, mappedFileSize: 1024`;
   const incident = (...offsets: number[]) => explainText(logOf(...offsets.map(line)));
-  assert.doesNotMatch(incidentText(await incident(1024)), /maybe +The log has lost its end/);
-  assert.match(incidentText(await incident(1024)), /maybe +The last file is full[^]*maybe +A message did not fit/);
-  assert.match(incidentText(await incident(1024, 1200)), /maybe +The log has lost its end/);
+  assert.doesNotMatch(verboseText(await incident(1024)), /maybe +The log has lost its end/);
+  assert.match(verboseText(await incident(1024)), /maybe +The last file is full[^]*maybe +A message did not fit/);
+  assert.match(verboseText(await incident(1024, 1200)), /maybe +The log has lost its end/);
 });
 
 test('an unexpected exception is quoted below an error that healthy brokers log', async () => {
   const error = '10:00:00 ERROR Error happen when change SyncStateSet, oldSyncStateSet:[1, 2], newSyncStateSet:[1, 2]';
-  const report = async (exception: string) => incidentText(await explainText(logOf(error, exception).repeat(15)));
+  const report = async (exception: string) => verboseText(await explainText(logOf(error, exception).repeat(15)));
   assert.match(await report('java.lang.ClassCastException: a'), /ClassCastException/);
   assert.doesNotMatch(await report('java.util.concurrent.TimeoutException: null'), /TimeoutException/);
 });

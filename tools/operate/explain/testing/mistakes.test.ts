@@ -7,8 +7,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { explain } from '../explain.ts';
-import { incidentText } from '../output/text.ts';
-import { causeIds } from './text.fixture.ts';
+import { causeIds, verboseText } from './text.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs/mistakes');
 
@@ -51,6 +50,6 @@ for (const name of readdirSync(golden)) {
 }
 
 test('the report names the faulty line of the configuration file', async () => {
-  const text = incidentText(await explain([path.join(golden, 'port-twice-5.3.3')]));
+  const text = verboseText(await explain([path.join(golden, 'port-twice-5.3.3')]));
   assert.match(text, /\n {2}config {2}line 11 of broker\.conf: HA port and listen port are both /);
 });

@@ -6,17 +6,17 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { signatures } from '../diagnosis/signatures.ts';
 import { explain } from '../explain.ts';
 import { incidentJson } from '../output/json.ts';
-import { incidentText } from '../output/text.ts';
+import { verboseText } from './text.fixture.ts';
 
 const logs = path.join(import.meta.dirname, 'cases/queue-out-of-step');
 
 test('consume queues that do not match the commit log get a procedure to back up, remove the checkpoint and rebuild', async () => {
-  const text = incidentText(await explain([logs], '5.3.3'));
+  const text = verboseText(await explain([logs], '5.3.3'));
   assert.match(text, /^Symptom: A consume queue does not match the commit log/);
   assert.match(text, /Procedure rebuild-queues: [^.]+\. Tested only for fixed roles /);
   assert.match(text, /cp -aL .*\n.*\n +rm -f "\$STORE\/checkpoint" &&\n.*\n +find "\$STORE\/consumequeue\/" .* rm -r /);
   assert.doesNotMatch(text, /commitLogRecoverMaxNum/);
-  assert.match(incidentText(await explain([logs], '5.5.1')), /commitLogRecoverMaxNum=/);
+  assert.match(verboseText(await explain([logs], '5.5.1')), /commitLogRecoverMaxNum=/);
 });
 
 for (const [setting, offered] of [

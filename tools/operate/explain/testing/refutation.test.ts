@@ -3,8 +3,7 @@ import { test } from 'node:test';
 import { signatures } from '../diagnosis/signatures.ts';
 import type { Incident } from '../explain.ts';
 import { incidentJson } from '../output/json.ts';
-import { incidentText } from '../output/text.ts';
-import { caseText, causeIds, explainFiles, explainText, logOf, verdicts } from './text.fixture.ts';
+import { caseText, causeIds, explainFiles, explainText, logOf, verdicts, verboseText } from './text.fixture.ts';
 
 function candidatesOf(incident: Incident): { open: string[]; out: string[] } {
   const { candidates, ruledOut } = incidentJson(incident).causes[0]!;
@@ -48,7 +47,7 @@ test('the top of the stack trace of a failed start lists its causes, each with a
 
 test("an unknown part of one of RocketMQ's stack traces is accepted as a log", async () => {
   const incident = await explainText('    at org.apache.rocketmq.store.Unheard.of(Unheard.java:1)');
-  assert.match(incidentText(incident), /^No line matches a known cause/);
+  assert.match(verboseText(incident), /Result: No line matches a known cause/);
 });
 
 const syncFailed = (exception: string) => logOf('10:00:00 ERROR SyncTopicConfig Exception, 10.0.0.1:10911', exception);
@@ -102,7 +101,7 @@ test('a failed start is an earlier problem only after a later start has succeede
   const again = [begin, failure, '11:00:00 INFO rocketmqHome=/opt/mq', `11:00:05 ${success}`];
   const incident = await explainText(logOf(...again, '12:00:00 WARN so do flow control'));
   assert.deepEqual(verdicts(incident), ['consumer-slow: likely', 'tls-context: ended']);
-  assert.match(incidentText(incident), /Earlier problem: The certificate[^]*over +as a later line shows\n.*:4 /);
+  assert.match(verboseText(incident), /Earlier problem: The certificate[^]*over +as a later line shows\n.*:4 /);
 });
 
 test('a registration ends only the failures of the same NameServer', async () => {

@@ -5,8 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { Incident } from '../explain.ts';
-import { incidentText } from '../output/text.ts';
-import { caseText, causeIds, explainFiles, explainText, logOf, verdicts } from './text.fixture.ts';
+import { caseText, causeIds, explainFiles, explainText, logOf, verdicts, verboseText } from './text.fixture.ts';
 
 const read = (file: string) => readFileSync(path.join(projectRoot, 'golden', file), 'utf8');
 const printed = JSON.parse(read('tools/mqadmin-pair-5.3.3.json')) as Record<
@@ -96,11 +95,11 @@ test('servers whose logs are missing, and keys that an excerpt lacks, are not re
 test('the output of getBrokerConfig is judged, and confirms a cause', async () => {
   const settings = '============Master: 10.0.0.5:10911============\nmessageDelayLevel      =  1s,5s\n';
   const incident = await explainFiles({ 'config.txt': settings, 'store.log': 'parse message delay level failed' });
-  assert.match(incidentText(incident), /^Likely cause: messageDelayLevel[^]*config {2}line 2 of config\.txt: /);
+  assert.match(verboseText(incident), /^Likely cause: messageDelayLevel[^]*config {2}line 2 of config\.txt: /);
 });
 
 test('findings in the settings ask for the release only if it was not given', async () => {
   const files = { 'broker.log': logOf('10:00:00 INFO tick'), 'broker.conf': 'brokerName=a\nbrokerRole=MASTER\n' };
-  assert.match(incidentText(await explainFiles(files)), /found in the settings \(give your release/);
-  assert.match(incidentText(await explainFiles(files, '5.3.3')), /found in the settings(?! \()/);
+  assert.match(verboseText(await explainFiles(files)), /found in the settings \(give your release/);
+  assert.match(verboseText(await explainFiles(files, '5.3.3')), /found in the settings(?! \()/);
 });

@@ -18,6 +18,8 @@ export async function explainFiles(
 
 export const explainText = (text: string) => explainFiles({ 'pasted.txt': text });
 
+export const verboseText = (incident: Incident) => incidentText(incident, true);
+
 export const causeIds = ({ causes }: Incident) => causes.map(({ signature }) => signature.id);
 
 /** Each cause as `id: certainty`. */
@@ -26,7 +28,7 @@ export const verdicts = ({ causes }: Incident) =>
 
 /** The report on a file or folder in `cases`, on one line. */
 export async function caseText(name: string, version: string | null = null): Promise<string> {
-  return incidentText(await explain([path.join(import.meta.dirname, 'cases', name)], version)).replaceAll(/\s+/g, ' ');
+  return verboseText(await explain([path.join(import.meta.dirname, 'cases', name)], version)).replaceAll(/\s+/g, ' ');
 }
 
 /** Lines such as `10:00:00 WARN text` in Apache's format. A line without a time continues the entry before it. */

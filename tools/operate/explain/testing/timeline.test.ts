@@ -21,9 +21,9 @@ import { findLogs } from '../input/log-files.ts';
 import { type EventLine, eventLines } from '../timeline/event-lines.ts';
 import { lineMax } from '../input/read-log.ts';
 import { writerOf } from '../input/writers.ts';
-import { incidentText } from '../output/text.ts';
 import { groupSummary } from '../output/timeline-text.ts';
 import { assertMatchesLabTimeline } from './lab-timeline.fixture.ts';
+import { verboseText } from './text.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs');
 const folder = path.join(golden, '5.3.3');
@@ -77,7 +77,7 @@ test('one log file per process gives the same result, regardless of the file nam
 
 test('with fixed roles, a killed master is reported as unavailable, without a failover', async () => {
   const away =
-    /^broker-a has fixed roles: its master (\S+) was unavailable from 16:53:1[345] to 16:53:(29|30), because it was killed or crashed\./;
+    /Result: broker-a has fixed roles: its master (\S+) was unavailable from 16:53:1[345] to 16:53:(29|30), because it was killed or crashed\./;
   assert.match((await answers(path.join(golden, '4.9.7')))[0]!, away);
   // The master's own logs give the same result without the NameServer's logs.
   assert.match((await answers(path.join(golden, '4.9.7/broker-a-0')))[0]!, away);
@@ -196,7 +196,7 @@ test('clock skew is corrected and reported', async () => {
   });
   const incident = await explain([shifted.path]);
   assert.deepEqual(incident.groups.map(groupSummary), [summary]);
-  assert.match(incidentText(incident), /\n {2}broker-a-1 is 3600 s ahead; its times are corrected in the timeline/);
+  assert.match(verboseText(incident), /\n {2}broker-a-1 is 3600 s ahead; its times are corrected in the timeline/);
 });
 
 test('epochs reused by controllers that lost their data are not mistaken for clock skew', async () => {
@@ -284,7 +284,7 @@ test('control characters in log lines are escaped, and secrets are masked', asyn
     const line = '2026-12-22 16:38:20 ERROR main - odd \u001b[2J\u202e: secretKey=abc123\n';
     if (file.endsWith('store.log')) writeFileSync(file, line.repeat(50) + text);
   });
-  const shown = incidentText(await explain([odd.path]));
+  const shown = verboseText(await explain([odd.path]));
   assert.match(shown, /odd \\u001b\[2J\\u202e:/);
   assert.ok(!shown.includes('abc123') && !shown.includes('\u001b'));
 });
@@ -322,7 +322,7 @@ test('input without any RocketMQ log line is rejected', async () => {
 
 test('lines with an invalid timestamp are ignored', async () => {
   await using odd = await changed((file, text) => writeFileSync(file, text.replaceAll(' 16:38:15', ' 16:38:75')));
-  assert.match((await answers(odd.path))[0]!, /^broker-a had one master: broker-a-0:14005\./);
+  assert.match((await answers(odd.path))[0]!, /Result: broker-a had one master: broker-a-0:14005\./);
 });
 
 test('a damaged file is read up to the damage, and files without log lines are reported', async () => {
@@ -330,7 +330,7 @@ test('a damaged file is read up to the damage, and files without log lines are r
     if (file.endsWith('controller.log')) writeFileSync(`${file}.gz`, gzipSync(text).subarray(0, 300));
   });
   writeFileSync(path.join(damaged.path, 'notes.txt'), 'nothing that a server writes\n');
-  const shown = incidentText(await explain([damaged.path]));
+  const shown = verboseText(await explain([damaged.path]));
   assert.match(shown, /controller\.log\.gz (can be read only up to line \d+|was not read): /);
   assert.match(shown, /no RocketMQ log lines in notes\.txt\n/);
 });

@@ -7,8 +7,7 @@ import { lossTraces } from '../../../model/known-issues/traces.ts';
 import { readRecording, recordingFiles } from '../../../suite/conformance/fixture/recording.ts';
 import { explain } from '../explain.ts';
 import { incidentJson } from '../output/json.ts';
-import { incidentText } from '../output/text.ts';
-import { causeIds, explainFiles, logOf } from './text.fixture.ts';
+import { causeIds, explainFiles, logOf, verboseText } from './text.fixture.ts';
 
 async function tracesIn(files: Record<string, string>, version: string | null = null): Promise<string[]> {
   return incidentJson(await explainFiles(files, version)).traces.map(({ knownIssue }) => knownIssue);
@@ -39,7 +38,7 @@ test('the steps of a trace count only in one broker, in order, in time, and on a
   const opened = logOf('10:00:00 INFO last shutdown normally');
   const skipped = (time: string) => logOf(`${time} WARN [BUG]logic queue order maybe wrong, Diff: 20`);
   const files = { 'a/store.log': opened, 'a/storeerror.log': skipped('10:00:00') };
-  assert.match(incidentText(await explainFiles(files)), /Traces of known[^]*docs\/causes\/restart-skips-first/);
+  assert.match(verboseText(await explainFiles(files)), /Traces of known[^]*docs\/causes\/restart-skips-first/);
   assert.deepEqual(await tracesIn(files, '5.3.1'), []);
   assert.deepEqual(await tracesIn({ 'a/store.log': opened, 'b/storeerror.log': skipped('10:00:00') }), []);
   const recovered = logOf('10:00:01 INFO recover physics file end');
@@ -98,7 +97,7 @@ for (const [name, page] of [
   ['checkpoint-ahead-of-queues', 'matrix/known-issues'],
 ] as const)
   test(`the report on ${name} refers to its file in ${page}`, async () => {
-    assert.ok(incidentText(await explainFiles(brokerLogs(name))).includes(`${page}/${name}.`));
+    assert.ok(verboseText(await explainFiles(brokerLogs(name))).includes(`${page}/${name}.`));
   });
 
 test('a replica whose whole store was removed leaves no trace', async () => {
@@ -123,5 +122,5 @@ test('a lone master counts only if it may have had allAckInSyncStateSet at the t
 test('topics that vanished in a failover are blamed on the failed copy, which is not called harmless', async () => {
   const incident = await explainFiles(brokerLogs('topics-with-attributes-vanish-from-slaves'), '5.3.3');
   assert.equal(causeIds(incident)[0], 'attributes-not-copied');
-  assert.doesNotMatch(incidentText(incident), /Harmless[^]*only add attribute/);
+  assert.doesNotMatch(verboseText(incident), /Harmless[^]*only add attribute/);
 });

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { incidentJson } from '../output/json.ts';
-import { incidentText } from '../output/text.ts';
-import { caseText, causeIds, explainFiles, explainText, logOf } from './text.fixture.ts';
+import { caseText, causeIds, explainFiles, explainText, logOf, verboseText } from './text.fixture.ts';
 
 const textOf = async (log: string, version: string | null = null) =>
-  incidentText(await explainFiles({ 'a.log': log }, version)).replaceAll(/\s+/g, ' ');
+  verboseText(await explainFiles({ 'a.log': log }, version)).replaceAll(/\s+/g, ' ');
 const thrown = (level: string, reason: string) =>
   logOf(`10:00:00 ${level} Unknown error`, `java.lang.IllegalStateException: ${reason}`, '\tat a.B.c(B.java:1)');
 
