@@ -55,7 +55,7 @@ test('a cluster outlives the up command, status reports its health, and down rem
   assert.equal(second.exitCode, 3);
   assert.match(second.stderr, /already running: .*down/);
 
-  const lines = up.stdout.matchAll(/^npm run mqadmin -- (.*)$/gm);
+  const lines = up.stdout.matchAll(/^ {2}npm run mqadmin -- (.*)$/gm);
   const results = [...lines].map(async ([, line]) => await run('reference-impl/bin/mqadmin.ts', ...line!.split(' ')));
   assert.equal(results.length, 5);
   for (const { exitCode, stderr } of await Promise.all(results)) assert.equal(exitCode, 0, stderr);

@@ -38,7 +38,7 @@ describe('conformance --simulated', { skip: await skipWithoutSimulator() }, () =
     writeFileSync(feature, `Feature: Own${faults.map((fault, i) => scenario(`number ${i}`, fault)).join('\n')}`);
     const { exitCode, stdout, all } = await conformance(out, feature, '--simulated', '--no-endings', '--name', 'own');
     assert.equal(exitCode, 1, all);
-    assert.match(stdout, /^In simulation: [^]*run it again: .* --simulated /m);
+    assert.match(stdout, /^Result: In simulation: [^]*To repeat it:\n.* --simulated /m);
     const { scenarios } = readReport(`${out}/own`).report;
     assert.deepEqual(
       scenarios.map(({ verdict }) => verdict),

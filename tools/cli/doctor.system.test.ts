@@ -9,14 +9,14 @@ const doctor = (...args: string[]) => runInProcess('doctor.ts', args);
 
 test('doctor exits with 0 on a sound configuration, and lists its assumptions and what it did not check', async () => {
   const { exitCode, stdout } = await doctor('configs/samples/production', '--strict');
-  assert.match(stdout, /^11 files: no problems found\.\nChecked: .*3 controllers.* as release 5\.3\.3/);
-  assert.match(stdout, /^Not checked: stores \(--store\)\.$/m);
-  assert.match(stdout, /^Not checked: known issues of the release\. .*--version/m);
+  assert.match(stdout, /^Result: 11 files: no problems found\.\nChecked: .*3 controllers.* as release 5\.3\.3/);
+  assert.match(stdout, /^Not tested: stores \(--store\); known issues of the release\. .*--version/m);
+  assert.match(stdout, /^Next: .*\n.* --cluster configs\/samples\/production /m);
   assert.equal(exitCode, 0);
 });
 
-test('doctor exits with 1 on an error, and prints its location, effect, remedy, source and scenario', async () => {
-  const { exitCode, stdout } = await doctor(`${samples}/D04-controller-addr/bad`);
+test('doctor exits with 1 on an error, and with --verbose prints its location, effect, remedy, source and scenario', async () => {
+  const { exitCode, stdout } = await doctor(`${samples}/D04-controller-addr/bad`, '--verbose');
   assert.equal(exitCode, 1);
   const places = [
     'broker-a-0.conf',
@@ -68,7 +68,7 @@ test('the entries that --strict offers accept its warnings once they have reason
   const args = ['configs/samples/production', '--version', '5.5.0', '--strict'];
   const before = await doctor(...args);
   assert.equal(before.exitCode, 1);
-  assert.doesNotMatch(before.stdout, /Not checked: known issues/);
+  assert.doesNotMatch(before.stdout, /known issues of the release/);
   const offered = before.stderr.match(/^- .*/gm)!.join('\n');
   await using folder = await folderWith({ 'empty.yaml': offered, 'all.yaml': offered.replaceAll('""', 'reviewed') });
   const refused = await doctor(...args, '--accept', `${folder.base}/empty.yaml`);

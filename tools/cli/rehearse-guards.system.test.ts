@@ -127,7 +127,7 @@ test(
 );
 
 test("--dry-run --json prints the plan's steps", async (t) => {
-  const says = [/^\[1\/13\] /m, /^runbook: /m];
+  const says = [/^\[1\/13\] /m, /^Runbook: /m];
   const stdout = await guarded(t, { plan: 'master-slave-aligned', more: ['--dry-run', '--json'], exitCode: 0, says });
   const { plan, steps } = JSON.parse(stdout) as Verdict;
   assert.equal(plan, 'master-slave-aligned');

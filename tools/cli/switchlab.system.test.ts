@@ -37,6 +37,7 @@ test('the help of every command has examples and fits a terminal', async () => {
       ? switchlab(command.name, '--help')
       : runInProcess(command.script, ['--help']));
     assert.equal(exitCode, 0, command.name);
+    if ((stdout.match(/^ {2}--/gm) ?? []).length > 12) assert.match(stdout.split(/^ {2}--/m)[0]!, /Common options:\n$/);
     if (isDispatched) assert.ok(stdout.endsWith(examples), command.name);
     if (!command.mute) assert.deepEqual(tooWide(`${stdout}${examples}`), []);
   }
@@ -53,6 +54,7 @@ test('switchlab without a command lists the commands; an unknown command gets a 
   const none = await switchlab();
   assert.equal(none.exitCode, 0);
   for (const { name } of commands) assert.match(none.stdout, new RegExp(`^  ${name} `, 'm'));
+  assert.deepEqual(none.stdout.match(/(?<=^ {2})[a-z]+/gm)?.slice(0, 3), ['conformance', 'matrix', 'rehearse']);
   assert.equal((await switchlab('--help')).stdout, none.stdout);
   const wrong = await switchlab('conformnce', '--target', 'reference');
   assert.equal(wrong.exitCode, 3);

@@ -86,7 +86,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
       '--save',
       'saved',
     );
-    assert.match(stdout, /^5 servers: 1 warning\.\nChecked: .*2 brokers as release 5\.3\.3\.$/m);
+    assert.match(stdout, /^Result: 5 servers: 1 warning\.\nChecked: .*2 brokers as release 5\.3\.3\.$/m);
     assert.match(stdout, /^warning .*broker-b-0\.conf:1\n +D36: no running server uses this file$/m);
     assert.match(
       stderr,

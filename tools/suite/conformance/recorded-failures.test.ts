@@ -11,12 +11,14 @@ import { baselineOfRun, compared } from '../published/compare.ts';
 import { readEvidence } from '../report/evidence.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
-import { printedRun } from '../report/fixture/printed.ts';
+import { printedRun, verboseRun } from '../report/fixture/printed.ts';
 import { renderStepSummary } from '../report/outputs/github.ts';
 import { runRemarks } from '../report/verdict.ts';
 import { readRecording, replay, restore } from './fixture/recording.ts';
 import { readHistory } from '../../lab/run/history-file.ts';
 import { Judge } from '../../lab/judge/judge.ts';
+import { renderHtml } from '../report/html/page.ts';
+import { busyText } from './busy.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -48,6 +50,44 @@ test('a bug that returns after its upstream fix is named with its class, and sti
       render(fixtureReport([result])).replaceAll(/\s+/g, ' '),
       /resembles checkpoint-ahead-of-queues, fixed in 5\.5\.0: .* See [A-Z][\w.]+\\?#/,
     );
+});
+
+test('a failed scenario is announced once, as its steps, on one screen', () => {
+  const { result } = replayedOn('apache:5.3.4', 'lone-master-acknowledges');
+  const text = printedRun(fixtureReport([result]));
+  assert.equal(text.split(result.name).length, 2);
+  assert.match(
+    text,
+    /^FAILED .*\n(?: {2}✓ .*\n)+ {2}✗ .*\n(?: {2}- .*\n)+ {2}✗ The final audit\n {6}[\d,]+ acknowledged messages/,
+  );
+  assert.match(text, /^Result: The scenario failed[^]*^Not tested: .*\nNext: .*\n {2}npm .*conformance/m);
+  assert.ok(text.split('\n').length <= 25, text);
+  assert.equal(
+    busyText(fixtureReport([{ ...result, failureDetails: { ...result.failureDetails!, busy: 'busy' } }])),
+    null,
+  );
+});
+
+test('a large run folds failures away, but no loss', () => {
+  const copies = (target: string, name: string, id: string) => {
+    const { result } = replayedOn(target, name);
+    return Array.from({ length: 20 }, (_, i) => ({ ...result, id: `${id}-${i}`, name: `${id}-${i}` }));
+  };
+  const losses = [
+    ...copies('apache:5.3.4', 'lone-master-acknowledges', 'new'),
+    ...copies('apache:5.5.1', 'lone-master-acknowledges', 'known'),
+  ];
+  const report = fixtureReport([...copies('reference', 'resumed-epoch-loses-its-start', 'stall'), ...losses]);
+  const text = printedRun(report);
+  for (const { id } of losses) assert.match(text, new RegExp(`${id}\\b`));
+  assert.match(text, /^… and 20 more, in the report$/m);
+  assert.equal(verboseRun(report).match(/^FAILED /gm)?.length, 40);
+});
+
+test('the timeline draws lost messages apart from the others', () => {
+  const { result, runFolder } = replayedOn('apache:5.5.1', 'lone-master-acknowledges');
+  const strip = `${result.messages!.lost.toLocaleString('en')} of them lost</span><div class="tr"><svg class="lost"`;
+  assert.ok(renderHtml(fixtureReport([result]), [], runFolder).includes(strip));
 });
 
 test('a failure without a loss names the last fault and the roles', () => {

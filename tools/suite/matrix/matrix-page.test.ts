@@ -41,19 +41,16 @@ test('each matrix cell has the documented, reference and observed behaviour, and
 
 test('the text report begins with the grid of the named releases, and has one line for the reference', () => {
   const text = resultText(matrixResult(sample()));
+  assert.match(text, /^ +documented +4\.9\.7 → 5\.3\.3\nold broker\n {2}old NameServer +works, no failover +✕\n/);
   assert.match(
     text,
-    /^1 of 1 combination does not work as documented\. 11 more were not tested\.\n\n +documented +4\.9\.7 → 5\.3\.3\nold broker\n {2}old NameServer +works, no failover +✕\n/,
+    /\nFAILED {2}old broker with old NameServer \(Apache RocketMQ 5\.3\.3 and 4\.9\.7\)\n {2}documented: works, no failover; seen: works, fails over\n {2}The slave took over\.\n\nResult: 1 of 1 combination does not work as documented\. 11 more were not tested\.\n/,
   );
+  assert.match(text, /\nWith Switchlab’s own server: All 12 combinations work as documented\.\n/);
+  assert.match(text, /^Not tested: .*apache:5\.3\.3 as controller.*\nNext: Open the report/m);
   assert.match(
     text,
-    /\nFAILED {2}old broker with old NameServer \(Apache RocketMQ 5\.3\.3 and 4\.9\.7\)\n {2}documented: works, no failover; seen: works, fails over\n {2}The slave took over\.\n {2}details: 2-x/,
-  );
-  assert.match(text, /\nWith Switchlab’s own server: All 12 combinations work as documented\.\n\n60 s were not enough/);
-  assert.match(text, /apache:5\.3\.3 as controller/);
-  assert.match(
-    text,
-    /\nCombinations: 1 tested now, 12 from an earlier run, 1 skipped for lack of time, 1 in another shard, 9 not reached; 1\.5 s$/,
+    /\nCombinations: 1 tested now, 12 from an earlier run, 1 skipped for lack of time, 1 in another shard, 9 not reached; 1\.5 s\.\n/,
   );
 });
 
@@ -61,7 +58,10 @@ test('on GitHub Actions the table is written to the step summary', async () => {
   await using folder = await temporaryFolder();
   const summary = path.join(folder.path, 'summary.md');
   reportMatrixToGitHub(sample(), { GITHUB_STEP_SUMMARY: summary });
-  assert.match(readFileSync(summary, 'utf8'), /^### Compatibility matrix\n\n```text\n1 of 1 combination[^]*```\n$/);
+  assert.match(
+    readFileSync(summary, 'utf8'),
+    /^### Compatibility matrix\n\n```text\n[^]*Result: 1 of 1 combination[^]*```\n$/,
+  );
   reportMatrixToGitHub(sample(), {});
 });
 

@@ -124,7 +124,7 @@ test('a build is compared with the nearest published release, and the summary be
   assert.equal(onTarget('5.6.0', { ...passed, uri: '../mine.feature' }).published, undefined);
   assert.match(
     printedRun(reportOf({ scenarios: [onTarget('5.6.0')] })),
-    /^Compared with the published results of 5\.5\.1: 0 new failures, 1 fixed, 0 unchanged\.\n {2}Fixed:\n.*the master is replaced \(x\)/,
+    /\nCompared with the published results of 5\.5\.1: 0 new failures, 1 fixed, 0 unchanged\.\n {2}Fixed: x\n/,
   );
 });
 

@@ -6,7 +6,7 @@ import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
 import { renderHtml } from '../report/html/page.ts';
-import { printedRun } from '../report/fixture/printed.ts';
+import { printedRun, verboseRun } from '../report/fixture/printed.ts';
 import { renderStepSummary } from '../report/outputs/github.ts';
 import { builtInScenarios, scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import { statementsOfRun } from '../report/statements/of-run.ts';
@@ -169,11 +169,16 @@ test('old records without progress blame the same step', () => {
 test('a run of the guide has its summary in the terminal, on GitHub and at the top of its page, and a small run has none', () => {
   const report = reportOf(guide);
   const page = renderHtml(report, [], '.');
-  for (const text of [printedRun(report), renderStepSummary(report), page])
+  for (const text of [verboseRun(report), renderStepSummary(report), page])
     assert.match(
       text,
       /\d+ hold, 1 does not hold\.[^]*Controller deployment[^]*Upgrade notes[^]*Unlike in 4\.x[^]*sync-master-1/,
     );
+  assert.match(printedRun(report), /1 does not hold\.\nDOES NOT HOLD .*\n .*Unlike in 4\.x/);
+  assert.match(
+    page,
+    /class="top deviates".*?"verdict">All \d+ scenarios passed\.[^<]* 1 statement about RocketMQ does not hold/,
+  );
   assert.match(page, /<\/header><section aria-labelledby="requirements">/);
   assert.doesNotMatch(printedRun(reportOf([resultOf(failover)])), /deployment guide/);
 });

@@ -128,8 +128,15 @@ test('sends are counted by outcome, and responses after the end of the axis coun
     send('unknown', 150),
   ] as unknown as Parameters<typeof sendDensity>[0];
   const { columns, totals } = sendDensity(attempts, { fromMs: 0, toMs: 100 }, 2);
-  assert.deepEqual(totals, { acknowledged: 2, warned: 1, refused: 1, unknown: 1 });
-  assert.deepEqual(columns, { acknowledged: [1, 1], warned: [1, 0], refused: [0, 1], unknown: [0, 0] });
+  assert.deepEqual(totals, { acknowledged: 2, lost: 0, allowed: 0, warned: 1, refused: 1, unknown: 1 });
+  assert.deepEqual(columns, {
+    acknowledged: [1, 1],
+    lost: [0, 0],
+    allowed: [0, 0],
+    warned: [1, 0],
+    refused: [0, 1],
+    unknown: [0, 0],
+  });
 });
 
 test('each broker group has its own lanes', () => {

@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { observeCell, readCompatibilityTable } from './compatibility.ts';
-import { printedRun } from './fixture/printed.ts';
+import { verboseRun } from './fixture/printed.ts';
 import { renderCompatibilityTable } from './outputs/console-table.ts';
 import { withEvidence } from './evidence.ts';
 import { fixtureReport, runFixture, withFixtureEvidence } from './fixture/run.ts';
@@ -86,15 +86,15 @@ test('a compatibility cell shows what its scenario observed, or null if it faile
   assert.equal(renderCompatibilityTable([report([])]), '');
 });
 
-test('the text report prints the result, then each failure with its reason and rerun command, then the totals', () => {
-  const text = printedRun(report(results));
-  assert.match(text, /^3 of 5 scenarios failed, the most serious one because /);
+test('the text report prints each failure as its steps with the reason, then the result and the command that repeats it', () => {
+  const text = verboseRun(report(results));
+  assert.match(text, /\nResult: 3 of 5 scenarios failed, the most serious one because /);
   assert.match(
     text,
-    /\n\nFAILED {2}a step that fails \(CTL-CMP-02, .*\n {2}Expected that the step “a step fails” succeeds, but it failed: 2 < 3 & "lost"\.\n {2}Not checked after this failure: the step “it is reported”\.\n {2}run it again: npm run .*--seed 7 tools\/suite\/report\/fixture\/verdicts.feature:17\n/,
+    /\n\nFAILED {2}a step that fails \(CTL-CMP-02, .*\n {2}✗ When a step fails\n {6}Expected that the step “a step fails” succeeds, but it failed: 2 < 3 & "lost"\.\n {6}Not checked after this failure: the step “it is reported”\.\n {2}- Then it is reported\n[^]*To repeat the first:\n {2}npm run .*--seed 7 tools\/suite\/report\/fixture\/verdicts.feature:17$/,
   );
   assert.match(text, /NOT SUPPORTED\n {2}1 scenario: The target has no such thing\./);
-  assert.match(text, /\n6 scenarios: 1 passed, 3 failed, 1 inconclusive, 1 not supported; Switchlab.*, 1\.5 s$/);
+  assert.match(text, /\n6 scenarios: 1 passed, 3 failed, 1 inconclusive, 1 not supported; Switchlab.*, 1\.5 s\.\n/);
   assert.doesNotMatch(text, /\n +at |Failure:|\{"/);
 });
 
@@ -183,7 +183,7 @@ test('the one-sentence summary does not count unsupported scenarios as passed', 
 test("a run's name includes any per-role targets, guest target or planted defect", () => {
   const run = { ...report(results), roles: { broker: 'apache:5.3.3' }, guest: 'apache:5.5.0' };
   assert.equal(reportName(run), 'reference, broker apache:5.3.3, beside apache:5.5.0');
-  assert.match(printedRun(run), /; Switchlab’s own server, brokers from Apache RocketMQ 5\.3\.3, together with Apache/);
+  assert.match(verboseRun(run), /; Switchlab’s own server, brokers from Apache RocketMQ 5\.3\.3, together with Apache/);
   assert.equal(reportName({ ...report(results), labDefect: 'X' }), 'reference, broken on purpose by X');
 });
 

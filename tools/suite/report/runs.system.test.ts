@@ -104,21 +104,24 @@ test('merging rejects reports that are not exactly the shards of one run', () =>
 
 test('a comparison lists the changes between two runs, and flags regressions', () => {
   const a = fixtureReport(results);
-  assert.equal(renderComparison(compareRuns(a, a)), 'The runs do not differ.');
+  assert.match(renderComparison(compareRuns(a, a)), /^Result: The runs do not differ\./);
   const changed = (index: number, change: Partial<ScenarioResult>) =>
     fixtureReport(results.map((one, i) => (i === index ? { ...one, ...change } : one)));
   const broken = compareRuns(a, changed(0, { verdict: 'fail' }));
   assert.equal(broken.worse, true);
   assert.match(
     renderComparison(broken),
-    /^The second run is worse: 1 scenario.*\n\nWorse\n {2}passed -> failed {2}tools\/.*: a step that passes/,
+    /^Worse\n {2}passed -> failed {2}tools\/.*: a step that passes[^]*Result: The second run is worse: 1 scenario/,
   );
   assert.equal(compareRuns(changed(0, { verdict: 'fail' }), a).worse, false);
   assert.equal(compareRuns(a, fixtureReport(results.slice(1))).worse, true);
   const elsewhere = changed(1, { steps: results[1]!.steps.slice(1) });
   assert.match(renderComparison(compareRuns(a, elsewhere)), /failed: at "a step fails".* -> /);
   const young = compareRuns(fixtureReport(results.filter(({ verdict }) => verdict !== 'inconclusive')), a);
-  assert.match(renderComparison(young), /^Nothing got worse[^]*Better, or new\n {2}not in this run -> inconclusive/);
+  assert.match(
+    renderComparison(young),
+    /^Better, or new\n {2}not in this run -> inconclusive[^]*Result: Nothing got worse/,
+  );
   assert.match(renderComparison(compareRuns(a, changed(0, { durationMs: 60_000 }))), /20\.0 s -> 60\.0 s/);
   const observations = results[0]!.observations.map((one) =>
     one.what === 'switches' ? Object.assign({}, one, { value: true }) : one,

@@ -78,7 +78,10 @@ test('the summary says that the check is incomplete', async () => {
   await using folder = await folderWith({ ...namesrv, 'all.yaml': `${manifest}x: [` });
   const found = readDeploymentIn(folder.base, { paths: ['.'] });
   const text = renderText(found, [], readReferences(), { colour: false, columns: 120 });
-  assert.match(text, /^Not checked: all\.yaml:5 .*\n1 file: no findings\. The check is incomplete: 1 item was not/);
+  assert.match(
+    text,
+    /^Not checked: all\.yaml:5 .*\n\nResult: 1 file: no findings\. The check is incomplete: 1 item was not/,
+  );
   assert.match(renderGithub([], found.leftOut), /^::warning title=The check is incomplete::Not checked: all\.yaml/);
   assert.equal((JSON.parse(renderJson(found, [], readReferences())) as { complete: boolean }).complete, false);
 });

@@ -67,7 +67,11 @@ test('the text names each server once, and has no placeholders', () => {
     scenario: () => 'a.feature:3',
     title: () => 'a scenario',
   } as unknown as References;
-  const text = renderText({ clusters: [], leftOut: [] }, findings, references, { colour: false, columns: 200 });
+  const text = renderText({ clusters: [], leftOut: [] }, findings, references, {
+    colour: false,
+    columns: 200,
+    isVerbose: true,
+  });
   assert.match(text, /rerun the doctor with --prove \(a\.feature:3\)\.$/m);
   assert.doesNotMatch(text, /^ +also |<role>/m);
 });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { stripVTControlCharacters } from 'node:util';
 import type { Log } from 'sarif';
 import { broker, controller, file } from '../testing/cluster.fixture.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
@@ -48,8 +49,10 @@ test('the text output shows the cause, its locations and the remedy, and explain
     text,
     /^Checked: 1 controller, 3 brokers as release 5\.3\.3 \(the default; use --version to specify yours\)\.$/m,
   );
-  assert.match(text, /^Not checked: NameServers \(no file given\), stores \(--store\)\.$/m);
-  assert.ok(text.split('\n').every((line) => line.length <= 101));
+  assert.match(text, /^Not tested: NameServers \(no file given\), stores \(--store\); /m);
+  assert.match(text, /^Next: Fix D\d+ at .* first/m);
+  const onTerminal = stripVTControlCharacters(renderText(read, findings, references, { ...plain, colour: true }));
+  assert.ok(onTerminal.split('\n').every((line) => line.length <= 101));
 });
 
 test('colours are used only on request', () => {
@@ -60,6 +63,7 @@ test('colours are used only on request', () => {
 test('no output format contains the value of a secret', () => {
   const outputs = [
     text,
+    renderText(read, findings, references, { ...plain, isVerbose: true }),
     renderJson(read, findings, references),
     renderGithub(findings),
     renderSarif(findings, references),

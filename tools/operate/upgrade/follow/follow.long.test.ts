@@ -121,7 +121,7 @@ test('follow detects a skipped installation step, and prints plain lines to a pi
   const { exitCode, stdout } = await run;
   assert.match(
     stdout,
-    /^\d\d:\d\d:\d\d Step 1 of \d+, Upgrade each NameServer:\n +On mq-ns-1\.example\.com, [^]*\n0 of \d+ steps are done\./m,
+    /^\d\d:\d\d:\d\d Step 1 of \d+, Upgrade each NameServer:\n +On mq-ns-1\.example\.com, [^]*\nResult: 0 of \d+ steps are done\./m,
   );
   assert.equal(exitCode, 1);
   assert.match(readFileSync(path.join(temporary.path, 'record.md'), 'utf8'), /^\| Step \| Host /m);

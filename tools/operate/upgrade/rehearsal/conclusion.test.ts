@@ -46,7 +46,7 @@ test('the offered entries settle the decisions and risks, each only its own, and
 
   const entries = offered.map((entry) => entry.replace('""', 'ticket 7'));
   const all = await rehearsedWith(entries);
-  assert.match(all.printed, /after these changes:\n- Rehearse all steps on Apache RocketMQ\.\n\n/);
+  assert.match(all.printed, /after these changes:\n- Rehearse all steps on Apache RocketMQ\.\nNothing was rehearsed/);
   assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/risks-of-5\.5\.1 \(ticket 7\)/);
   const one = await rehearsedWith(
     ['idle-failover-mixes-epochs', 'risks-of-5.3.3'].map((name) => `- { finding: upgrade/${name}, reason: ticket 8 }`),

@@ -65,7 +65,7 @@ test("the report's header shows the result, the target and the command for a rer
   await using opened = await open();
   const { page, complaints } = opened;
   assert.match(await page.title(), /^2 of 5 scenarios failed/);
-  await page.locator('header.top summary').click();
+  await page.locator('header.top .about summary').click();
   const top = await page.locator('header.top').innerText();
   for (const text of ['2 of 5', 'reference', 'compressed', '7', 'v24', 'npm run conformance -- --target reference'])
     assert.ok(top.includes(text), `${text} in ${top}`);
@@ -169,6 +169,8 @@ test('the skip link, search, filters, sections and theme switch all work by keyb
   await page.keyboard.type('ctl-cmp-02');
   assert.equal(await page.locator('details.sc:not([hidden])').count(), 1);
   assert.match(await page.locator('#shown').innerText(), /^1 of \d shown$/);
+  const topOf = async (selector: string) => (await page.locator(selector).boundingBox())!.y;
+  assert.ok((await topOf('#find')) < 120 && (await topOf('details.sc:not([hidden])')) < 400);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Space');
   for (let i = 0; i < 20 && !(await focused())?.includes('a step that'); i++) await page.keyboard.press('Tab');

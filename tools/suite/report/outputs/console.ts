@@ -31,15 +31,17 @@ export interface RunView {
   readonly isVerbose?: boolean;
 }
 
+/** The compatibility table is printed for a run that is mainly about it, such as one of `features/compatibility`. */
+const tableShareMin = 0.25;
+
 const wrapped = (text: string): string => wrapForTerminal(text, process.stdout);
 
 export function runResult(report: RunReport, view: RunView = {}): CommandResult {
   const { scenarios, profile, seed, durationMs } = report;
   const { others = [], table, runFolder, isVerbose = false } = view;
   const isSmall = isNarrated(report);
-  const isTable =
-    readCompatibilityTable().cells.filter((cell) => scenarios.some((one) => testsCell(one, cell))).length * 4 >
-    scenarios.length;
+  const cells = readCompatibilityTable().cells.filter((cell) => scenarios.some((one) => testsCell(one, cell)));
+  const isTable = cells.length > scenarios.length * tableShareMin;
   const isUntested = scenarios.every(({ verdict }) => verdict === 'unsupported');
   return {
     details: [
@@ -71,8 +73,8 @@ export function guideText(report: RunReport, isVerbose = false): string {
     .filter(({ verdict }) => isVerbose || verdict === 'does not hold')
     .flatMap(({ statement, verdict, reason, contradictions: [first] }) => {
       const title = wrapped(`${verdict.toUpperCase()}  ${statement.text} (${statement.id})`);
-      const command = first === undefined ? [] : [`  reproduce it: ${first.outcome.command}`];
-      return isVerbose ? [title, wrapped(`  ${reason}`)].concat(command) : title;
+      const command = !isVerbose || first === undefined ? [] : [`  reproduce it: ${first.outcome.command}`];
+      return [title, wrapped(`  ${reason}`)].concat(command);
     });
   const sections = isVerbose ? tableLines([summary.heading, ...summary.rows]) : [];
   return [wrapped(summary.headline), ...sections, ...exceptions].join('\n');

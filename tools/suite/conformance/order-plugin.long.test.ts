@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { locationKey } from '../../lab/settings/endings.ts';
+import { MessageStream } from '../report/messages.ts';
+import { pathsOf } from '../report/scenarios/scenario-ids.ts';
+import { runCucumber } from './cucumber.ts';
+import { guideOpening, planScenarios, selectScenarios } from './select-scenarios.ts';
+import { nullStream } from './silent.ts';
+import { cucumberEnvironment, loadSteps, runConfigurationOf } from './step-library.ts';
+
+test("a whole run begins with the guide's scenarios, although they share their files with others", async () => {
+  const planned = planScenarios(await selectScenarios(['features'], null), null, 'compressed');
+  const guide = planned.filter(({ tags }) => tags.includes('@guide'));
+  const configuration = await runConfigurationOf({
+    paths: pathsOf(planned),
+    first: guideOpening(planned).map(locationKey),
+  });
+  const dryRun = { ...configuration, runtime: { ...configuration.runtime, dryRun: true }, support: await loadSteps() };
+  const stream = new MessageStream();
+  const started: string[] = [];
+  await runCucumber(dryRun, { ...cucumberEnvironment, stdout: nullStream() }, (envelope) => {
+    stream.add(envelope);
+    if (envelope.testCaseStarted) started.push(locationKey(stream.resultOf(envelope.testCaseStarted.id)));
+  });
+  assert.equal(started.length, planned.length);
+  assert.deepEqual(new Set(started.slice(0, guide.length)), new Set(guide.map(locationKey)));
+  assert.deepEqual([guideOpening(guide), guideOpening(planned.slice(0, 50))], [[], []]);
+});
