@@ -41,7 +41,7 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
 <nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}${statements === '' ? '' : '<a href="#requirements">Statements</a>'}<a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
-<main id="verdict">${renderFind(report)}<div id="overview">${renderVerdict(report)}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${renderNarratives(report, runFolder)}${attention}${opening}
+<main id="verdict">${renderFind(report)}<div id="overview">${renderVerdict(report)}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${attention}${renderNarratives(report, runFolder)}${opening}
 ${matrix}${recoveries}${closing}</div>
 <section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${timelineKey}${renderScenarios(report, runFolder)}</section></main>
 <script>${reportScript}</script></body></html>
