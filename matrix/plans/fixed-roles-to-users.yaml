@@ -59,7 +59,6 @@ steps:
   - title: Upgrade each master
     for: each master
     steps:
-      - keep synchronous
       - stop: it
         before: [online, caught up, read from slaves]
         note: >-
@@ -68,6 +67,7 @@ steps:
           because only the master grants their queue locks.
       - upgrade
       - *users
+      - keep synchronous
       - start
       - { wait: offsets copied, on: slaves }
       - *rights

@@ -27,7 +27,6 @@ steps:
   - title: Upgrade each master
     for: each master
     steps:
-      - keep synchronous
       - stop: it
         before: [online, caught up, read from slaves]
         note: >-
@@ -35,4 +34,5 @@ steps:
           is ahead of its master stops replicating. While the master is down, ordered consumers (MessageListenerOrderly) get nothing from {group},
           because only the master grants their queue locks.
       - upgrade
+      - keep synchronous
       - start

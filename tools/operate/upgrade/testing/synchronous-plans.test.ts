@@ -157,3 +157,12 @@ test('no step waits for acknowledgements while the slaves that the master needs 
     ['stop broker-a1 broker-a2'],
   );
 });
+
+test('no plan keeps a broker synchronous before stopping it, since the rollback would start it with the new settings', () => {
+  for (const name of planNames())
+    for (const { steps } of readPlan(name).stages) {
+      const verbs = steps.map((step) => step.do.verb);
+      if (verbs.includes('keep synchronous'))
+        assert.ok(verbs.lastIndexOf('stop') < verbs.indexOf('keep synchronous'), name);
+    }
+});
