@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { locationKey } from '../../lab/settings/endings.ts';
 import { MessageStream } from '../report/messages.ts';
@@ -7,6 +8,9 @@ import { runCucumber } from './cucumber.ts';
 import { guideOpening, planScenarios, selectScenarios } from './select-scenarios.ts';
 import { nullStream } from './silent.ts';
 import { cucumberEnvironment, loadSteps, runConfigurationOf } from './step-library.ts';
+import { startCommand } from '../../base/command.fixture.ts';
+import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { isOfGuide, statementSections } from '../report/statements/sections.ts';
 
 test("a whole run begins with the guide's scenarios, although they share their files with others", async () => {
   const planned = planScenarios(await selectScenarios(['features'], null), null, 'compressed');
@@ -25,4 +29,23 @@ test("a whole run begins with the guide's scenarios, although they share their f
   assert.equal(started.length, planned.length);
   assert.deepEqual(new Set(started.slice(0, guide.length)), new Set(guide.map(locationKey)));
   assert.deepEqual([guideOpening(guide), guideOpening(planned.slice(0, 50))], [[], []]);
+});
+
+test("the guide's verdict is printed before the other scenarios end", async () => {
+  await using folder = await temporaryFolder();
+  const tags = statementSections()
+    .filter(isOfGuide)
+    .flatMap(({ statements }) => statements.map(({ id }) => `@${id}`));
+  const step = 'Given brokers that wait for every in-sync replica';
+  const feature = `${folder.path}/own.feature`;
+  writeFileSync(
+    feature,
+    ['Feature: F', 'Scenario: other', step, `@guide ${tags.join(' ')}`, 'Scenario: guide', step].join('\n'),
+  );
+  const args = ['tools/cli/conformance.ts', feature, '--parallel', '1', '--verbose', '--no-confirm'];
+  const { all } = await startCommand(args, {
+    env: { SWITCHLAB_OUTPUT: `${folder.path}/out` },
+    expectsInconclusive: true,
+  });
+  assert.match(all, /F › guide .*\n\nThe deployment guide has \d+ statements[^]*F › other /);
 });
