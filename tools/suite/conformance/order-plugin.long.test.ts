@@ -7,7 +7,7 @@ import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { runCucumber } from './cucumber.ts';
 import { guideOpening, planScenarios, selectScenarios } from './select-scenarios.ts';
 import { nullStream } from './silent.ts';
-import { cucumberEnvironment, loadSteps, runConfigurationOf } from './step-library.ts';
+import { cucumberEnvironment, runConfigurationOf } from './step-library.ts';
 import { startCommand } from '../../base/command.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { isOfGuide, statementSections } from '../report/statements/sections.ts';
@@ -19,7 +19,12 @@ test("a whole run begins with the guide's scenarios, although they share their f
     paths: pathsOf(planned),
     first: guideOpening(planned).map(locationKey),
   });
-  const dryRun = { ...configuration, runtime: { ...configuration.runtime, dryRun: true }, support: await loadSteps() };
+  // The order does not depend on the steps, and the real ones need the settings of a run.
+  const dryRun = {
+    ...configuration,
+    runtime: { ...configuration.runtime, dryRun: true },
+    support: { ...configuration.support, importPaths: [`${import.meta.dirname}/fixture/wrong.steps.ts`] },
+  };
   const stream = new MessageStream();
   const started: string[] = [];
   await runCucumber(dryRun, { ...cucumberEnvironment, stdout: nullStream() }, (envelope) => {

@@ -16,6 +16,7 @@ import {
   titleOf,
   untestedText,
 } from './summary.ts';
+import { notTestedIn } from './text.ts';
 
 const gridStyle = `.top{margin:1rem 0}.top .verdict{margin-bottom:0}.mx{table-layout:auto}.mx thead td{width:auto}
 .mx th[scope=row]{font-weight:400;background:none}.mx th[scope=rowgroup]{background:var(--dim-bg)}
@@ -30,7 +31,7 @@ export function renderMatrixHtml(matrix: Matrix): string {
   const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escape(title)}</title><style>${reportStyle}${gridStyle}</style></head><body>
-<main><header class="top ${color}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p></header>
+<main><header class="top ${color}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p><p class="rest">Not tested: ${escape(notTestedIn(matrix).join('; '))}.</p></header>
 ${renderGrid(named, 'The named releases')}<p class="legend">Columns are old → new. “Passed” means that the behaviour matches the documentation.</p>
 ${renderDiffering(named)}${renderComparisons({ ...matrix, lineUps: comparisons })}${renderLeftOut(matrix)}
 <h2>This run</h2>${renderFacts(matrix)}</main></body></html>

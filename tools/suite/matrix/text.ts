@@ -61,10 +61,10 @@ export function matrixResult(matrix: Matrix, folder?: string): CommandResult {
   };
 }
 
-function notTestedIn({ lineUps, budget }: Matrix): string[] {
+export function notTestedIn({ lineUps, budget }: Matrix): string[] {
   const uncovered = budget?.uncovered ?? [];
   return [
-    ...(lineUps.every(isOwnServer) ? ['Apache RocketMQ'] : []),
+    ...(lineUps.every(isOwnServer) ? ['Apache RocketMQ, because “reference” is Switchlab’s own server'] : []),
     ...uncovered.slice(0, untestedMax),
     ...(uncovered.length > untestedMax ? [counted(uncovered.length - untestedMax, 'more pairing')] : []),
     ...(lineUps.every(({ client }) => client === null) ? ['published clients'] : []),

@@ -23,7 +23,7 @@ export function renderStatements(report: RunReport): string {
       .join('');
   const [summary, others] = [guideSummary(report), render(false)];
   const cards = (summary?.exceptions ?? []).map(renderException).join('');
-  return `<section aria-labelledby="requirements"><h2 id="requirements">${escape(summary?.headline ?? 'Statements that were tested')}</h2>${render(true)}${cards}${others === '' ? '' : `<h3>Other sources</h3>${others}`}</section>`;
+  return `<section aria-labelledby="requirements"><h2 id="requirements">${escape(summary?.headline ?? 'Statements on the subjects of this run')}</h2>${render(true)}${cards}${others === '' ? '' : `<h3>Other sources</h3>${others}`}</section>`;
 }
 
 function renderException(judged: JudgedStatement): string {
