@@ -84,10 +84,12 @@ test('a large run folds failures away, but no loss', () => {
   assert.equal(verboseRun(report).match(/^FAILED /gm)?.length, 40);
 });
 
-test('the timeline draws lost messages apart from the others', () => {
+test('the page lists a known issue’s loss unfolded, and draws the lost messages apart from the others', () => {
   const { result, runFolder } = replayedOn('apache:5.5.1', 'lone-master-acknowledges');
   const strip = `${result.messages!.lost.toLocaleString('en')} of them lost</span><div class="tr"><svg class="lost"`;
-  assert.ok(renderHtml(fixtureReport([result]), [], runFolder).includes(strip));
+  const page = renderHtml(fixtureReport([result]), [], runFolder);
+  assert.ok(page.includes(strip));
+  assert.match(page, /Messages lost through known issues<\/h2><ul><li>/);
 });
 
 test('a failure without a loss names the last fault and the roles', () => {

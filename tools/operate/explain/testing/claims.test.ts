@@ -124,7 +124,7 @@ test('an unchecked release or client is stated even if no line matches', async (
     await textOf(logOf('10:00:00 ERROR odd'), '4.4.0'),
     /not checked on release 4\.4\.0.* Result: No line matches/,
   );
-  assert.match(await textOf('level=error msg="odd"\n'), /Result: No line matches .* not checked on this client/);
+  assert.match(await textOf('level=error msg="odd"\n'), /not checked on this client.* Result: No line matches/);
   assert.doesNotMatch(await textOf(logOf('10:00:00 ERROR odd'), '5.3.3'), /not checked/);
 });
 

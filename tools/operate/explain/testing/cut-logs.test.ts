@@ -46,7 +46,7 @@ const example = readFileSync(path.join(import.meta.dirname, 'cases/reason-above-
 
 test('a master that sends a heartbeat just after its connection closed has not exited', async () => {
   const wanted =
-    /Result: orders had 1 failover, starting from 10.4.0.20:10911: .* kept running.* closed-old-connection-causes-failover/;
+    /(?:^|Result: )orders had 1 failover, starting from 10.4.0.20:10911: .* kept running.* closed-old-connection-causes-failover/;
   assert.match(await caseText('reason-above-the-election', '5.5.1'), wanted);
   assert.match(groupSummary(groupOf(example.replace('14:20:16', '14:20:15'))), wanted);
   assert.match(groupSummary(groupOf(example.replace('14:20:16', '14:21:16'))), /exited or lost its connection/);

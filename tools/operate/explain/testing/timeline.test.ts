@@ -77,7 +77,7 @@ test('one log file per process gives the same result, regardless of the file nam
 
 test('with fixed roles, a killed master is reported as unavailable, without a failover', async () => {
   const away =
-    /Result: broker-a has fixed roles: its master (\S+) was unavailable from 16:53:1[345] to 16:53:(29|30), because it was killed or crashed\./;
+    /^broker-a has fixed roles: its master (\S+) was unavailable from 16:53:1[345] to 16:53:(29|30), because it was killed or crashed\./;
   assert.match((await answers(path.join(golden, '4.9.7')))[0]!, away);
   // The master's own logs give the same result without the NameServer's logs.
   assert.match((await answers(path.join(golden, '4.9.7/broker-a-0')))[0]!, away);
@@ -322,7 +322,7 @@ test('input without any RocketMQ log line is rejected', async () => {
 
 test('lines with an invalid timestamp are ignored', async () => {
   await using odd = await changed((file, text) => writeFileSync(file, text.replaceAll(' 16:38:15', ' 16:38:75')));
-  assert.match((await answers(odd.path))[0]!, /Result: broker-a had one master: broker-a-0:14005\./);
+  assert.match((await answers(odd.path))[0]!, /^broker-a had one master: broker-a-0:14005\./);
 });
 
 test('a damaged file is read up to the damage, and files without log lines are reported', async () => {

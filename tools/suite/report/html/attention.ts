@@ -2,21 +2,29 @@ import { realCommand, replayCommand } from '../replay.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { reasonWithClues, stepsHeading, verdictLabel } from '../verdict.ts';
-import { stepsToFailure } from '../text/reason.ts';
+import { severityRank, stepsToFailure } from '../text/reason.ts';
 import { counted } from '../../../base/text/units.ts';
 import { scenarioAnchor, badge, copyableCommand } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 import { realOnly, realOnlyText } from '../text/real-only.ts';
+import { mayHaveLost } from '../loss.ts';
 
 export function renderAttention(report: RunReport): string {
-  const of = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict);
+  const of = (verdict: Verdict) =>
+    report.scenarios
+      .filter((scenario) => scenario.verdict === verdict)
+      .sort((a, b) => severityRank(a) - severityRank(b));
   const [failed, open, known, left] = [of('fail'), of('inconclusive'), of('deviates'), realOnly(report.scenarios)];
   const lacking = of('unsupported').filter((one) => !left.includes(one));
+  const { losses = [], others = [] } = Object.groupBy(known, (one) => (mayHaveLost(one) ? 'losses' : 'others'));
   return [
     renderChanges(report),
     section('failed', 'What failed', failed, (one) => renderCard(report, one)),
     section('incomplete', 'What could not be completed', open, (one) => renderCard(report, one)),
-    folded(counted(known.length, 'known issue'), known),
+    losses.length === 0
+      ? ''
+      : `<section class="card" aria-labelledby="losses"><h2 id="losses">Messages lost through known issues</h2>${listOf(losses)}</section>`,
+    folded(counted(others.length, losses.length === 0 ? 'known issue' : 'other known issue'), others),
     folded(`${counted(lacking.length, 'scenario')} not supported by this release or machine`, lacking),
     folded(
       realOnlyText(left.length),

@@ -32,7 +32,7 @@ th{background:var(--card);font-weight:600}.scroll{overflow-x:auto}
 details.sc,details.fam{border:1px solid var(--line);border-radius:8px;margin:.4rem 0;padding:0 .8rem;scroll-margin-top:4rem}
 summary{cursor:pointer;padding:.45rem 0;overflow-wrap:anywhere}details[open]>summary{border-bottom:1px solid var(--line);margin-bottom:.5rem}.nm{font-weight:550}
 .sc:target{border-color:var(--link);box-shadow:0 0 0 1px var(--link)}
-.card{border:1px solid var(--line);border-left:4px solid var(--fail);border-radius:8px;padding:.6rem .9rem;margin:.6rem 0}.card.inconclusive{border-left-color:var(--deviates)}.card h3,.card p{margin:0 0 .35rem}.card .again,.why .again{margin:0}
+.card{border:1px solid var(--line);border-left:4px solid var(--fail);border-radius:8px;padding:.6rem .9rem;margin:.6rem 0}.card.inconclusive{border-left-color:var(--deviates)}.card h2,.card h3,.card p{margin:0 0 .35rem}.card .again,.why .again{margin:0}
 .fold{margin:.8rem 0}.top .fold{margin:0}.about summary,.key summary,.fold summary{color:var(--link)}details[open].about>summary,details[open].key>summary,details[open].fold>summary{border:0}
 .rule{color:var(--soft);margin:.8rem 0 .2rem}
 .why{border-left:4px solid var(--fail);padding-left:.8rem}[data-v=deviates] .why,[data-v=inconclusive] .why{border-color:var(--deviates)}

@@ -43,12 +43,12 @@ export function failureBlocks(report: RunReport, isVerbose: boolean): string[] {
 export function knownIssueBlocks(report: RunReport, isVerbose: boolean): string[] {
   const all = report.scenarios.filter(({ verdict }) => verdict === 'deviates');
   if (isVerbose || isNarrated(report)) return all.map(stepsBlock);
-  const issues = [...Map.groupBy(all, (one) => reasonFor(one)!.text)];
+  const issues = [...Map.groupBy(all, (one) => one.knownIssues?.join(', ') ?? one.knownIssue ?? reasonFor(one)!.text)];
   const { shown, folded } = fold(issues, linesMax, ([, own]) => own.some(hadMissingMessages));
-  const lines = shown.map(([title, own]) => {
+  const lines = shown.map(([issue, own]) => {
     const losses = own.filter(mayHaveLost).map((one) => `${lossText(lossOf(one).parts)} of ${nameOf(one)}`);
-    const where = losses.length === 0 ? `In ${listText(own.map(nameOf))}` : `Lost: ${losses.join('; ')}`;
-    return wrapped(`KNOWN ISSUE  ${title} ${where}.`);
+    const where = losses.length === 0 ? `in ${listText(own.map(nameOf))}` : `lost ${losses.join('; ')}`;
+    return wrapped(`KNOWN ISSUE  ${issue}: ${where}.`);
   });
   const more = folded.length === 0 ? [] : [`… and ${counted(folded.length, 'more known issue')}, in the report`];
   return [[...lines, ...more].join('\n')];
