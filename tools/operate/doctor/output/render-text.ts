@@ -26,7 +26,7 @@ const colours = { error: 'red', warning: 'yellow', note: 'cyan' } as const;
 /** Further locations, and further notes below a finding, are only counted. */
 const placesShown = 5;
 const notesShown = 8;
-/** Further warnings and notes get one sentence each. */
+/** Further warnings and notes get one paragraph each. */
 const detailedMax = 3;
 
 export interface TextStyle {
@@ -105,11 +105,12 @@ function nextStep(roots: readonly Finding[], [cluster]: readonly Deployment[], i
   return [`Write the settings with --save ${unsavedFolder}. ${text}`, ...command];
 }
 
-/** A finding without its effect and fix. */
+/** A finding in one paragraph, without its effect. A warning keeps its fix. */
 function briefFinding(finding: Finding, style: TextStyle): string {
-  const { severity, rule, text } = finding;
+  const { severity, rule, text, follows, about } = finding;
+  const fix = severity === 'warning' && follows === null ? ` ${about.remedy}` : '';
   const places = abridged([...new Set(placesOf(finding).map(placeText))], 1);
-  return `${paint(style, colours[severity], severity.padEnd(8))} ${wrap(`${rule.id}: ${text} (${places})`, style.columns - indent.length, indent)}`;
+  return `${paint(style, colours[severity], severity.padEnd(8))} ${wrap(`${rule.id}: ${text} (${places}).${fix}`, style.columns - indent.length, indent)}`;
 }
 
 /** The release advice and a count of the known issues, which are not findings about the files. */
