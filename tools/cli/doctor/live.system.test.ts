@@ -140,7 +140,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     const { exitCode: ended, stdout: seen } = await watching.end();
     assert.match(
       seen,
-      /\nWatched for .*\nbroker-a changed its master once: now .*\n[^]*broker-a: sending stopped for /,
+      /\nResult: Watched for .*\nbroker-a changed its master once: now .*\n[^]*broker-a: sending stopped for /,
     );
     assert.match(seen, /^\d+ messages acknowledged: 0 lost, 0 duplicated\.$/m);
     assert.equal(ended, 0);

@@ -105,10 +105,10 @@ function nextStep(roots: readonly Finding[], [cluster]: readonly Deployment[], i
   return [`Write the settings with --save ${unsavedFolder}. ${text}`, ...command];
 }
 
-/** A finding in one paragraph, without its effect. A warning keeps its fix. */
+/** A finding in one paragraph, with its fix but without its effect. */
 function briefFinding(finding: Finding, style: TextStyle): string {
   const { severity, rule, text, follows, about } = finding;
-  const fix = severity === 'warning' && follows === null ? ` ${about.remedy}` : '';
+  const fix = follows === null ? ` ${about.remedy}` : '';
   const places = abridged([...new Set(placesOf(finding).map(placeText))], 1);
   return `${paint(style, colours[severity], severity.padEnd(8))} ${wrap(`${rule.id}: ${text} (${places}).${fix}`, style.columns - indent.length, indent)}`;
 }

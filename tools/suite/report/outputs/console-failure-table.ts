@@ -21,10 +21,10 @@ export function tableResult(table: TableView, showsNotes: boolean): CommandResul
     evidence: summary.slice(1),
     notTested: [
       'your hosts and network, because the cluster is local',
-      ...(showsNotes || notes.length === 0 ? [] : [`the limits in the report's ${counted(notes.length, 'note')}`]),
+      ...(showsNotes || notes.length === 0 ? [] : [`what the report lists in ${counted(notes.length, 'note')}`]),
     ],
     next: [
-      remarks.length === 0
+      table.isHarmless || remarks.length === 0
         ? 'Check that your applications tolerate the stops in the table.'
         : 'Act on the numbered remarks, and run the affected rows again with --row.',
     ],
