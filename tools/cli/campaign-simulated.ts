@@ -187,7 +187,15 @@ export async function runSimulated(
   const outcome = (isWhole: boolean) => {
     if (gate === undefined) return resultText({ ...search!, next });
     const ofSearch = search === undefined ? [] : [`Random search: ${search.verdict}`, ...(search.evidence ?? [])];
-    return resultText({ ...search, verdict: renderGateSummary(gate, isWhole), evidence: ofSearch, next });
+    const details = [...(search?.details ?? []), renderGateSummary(gate, isWhole)];
+    return resultText({
+      notTested: ['real processes'],
+      ...search,
+      details,
+      verdict: gateVerdict(gate),
+      evidence: ofSearch,
+      next,
+    });
   };
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome(true)}\n`);
   console.log(`\n${outcome(false)}`);

@@ -19,6 +19,8 @@ export interface Recording {
   readonly phrases: readonly string[];
 }
 
+export type CommandOutput = Pick<Recording, 'command' | 'hardware'> & { readonly output: string };
+
 export const recordingsFolder = path.join(import.meta.dirname, 'recordings');
 const fileOf = (name: string, suffix: string) => path.join(recordingsFolder, `${name}.${suffix}`);
 
@@ -63,7 +65,7 @@ export async function outputOf({ name, command }: Example): Promise<string> {
 }
 
 /** Runs the command. Of a run or a matrix, it keeps the results and leaves out the progress. */
-export async function record(example: Example, product: ReadonlySet<string>): Promise<Recording> {
+export async function record(example: Example): Promise<CommandOutput> {
   const { name, command } = example;
   const printed = await outputOf(example);
   const run = storedRunOf(printed);
@@ -72,8 +74,7 @@ export async function record(example: Example, product: ReadonlySet<string>): Pr
   const isStored = result !== null && printed.endsWith(result);
   if (isStored) writeFileSync(fileOf(name, 'run.br'), brotliCompressSync(withoutOwnPaths(JSON.stringify(run))));
   else rmSync(fileOf(name, 'run.br'), { force: true });
-  const output = isStored ? result : printed;
-  return { command, hardware: hardwareText(), lines: output.split('\n'), phrases: phrasesIn(output, product) };
+  return { command, hardware: hardwareText(), output: isStored ? result : printed };
 }
 
 /**

@@ -1,9 +1,9 @@
 // Renews the outputs in the pages: `node tools/dev/outputs/renew.ts [NAME…]`. Named examples are run again. Without names, an example that
 // starts servers is run only if it is new, or if its command or wording has changed and its stored results cannot be printed instead.
 import { SetupError } from '../../base/errors.ts';
-import { allExamples, type Example, showOutput } from './examples.ts';
+import { allExamples, type Example, excerptOf, showOutput } from './examples.ts';
 import { phrasesIn, productPhrases } from './phrases.ts';
-import { isRepeatable, readRecording, record, type Recording, reprint, writeRecording } from './recording.ts';
+import { isRepeatable, readRecording, record, type CommandOutput, reprint, writeRecording } from './recording.ts';
 
 // The pages show what a pipe gets: no colours, and no wrapping to the width of this terminal.
 process.stdout.isTTY = false;
@@ -16,9 +16,11 @@ for (const name of named.length > 0 ? named : examples.keys()) {
     const own = examples.get(name);
     if (own === undefined)
       throw new SetupError(`No page has the example ${name}. Examples: ${[...examples.keys()].join(', ')}.`);
-    const recording = await renewed(own[0]!);
-    writeRecording(name, recording);
-    for (const example of own) showOutput(example, recording.lines.join('\n'));
+    const { output, ...run } = await renewed(own[0]!);
+    // A change in lines that no page shows must not require a new run.
+    const kept = excerptOf(output, Math.max(...own.map(({ linesMax }) => linesMax)));
+    writeRecording(name, { ...run, lines: kept.split('\n'), phrases: phrasesIn(kept, product) });
+    for (const example of own) showOutput(example, kept);
   } catch (thrown) {
     if (!(thrown instanceof SetupError)) throw thrown;
     console.error(thrown.message);
@@ -26,12 +28,12 @@ for (const name of named.length > 0 ? named : examples.keys()) {
   }
 }
 
-async function renewed(example: Example): Promise<Recording> {
+async function renewed(example: Example): Promise<CommandOutput> {
   const kept = named.length > 0 || isRepeatable(example) ? null : readRecording(example.name);
   if (kept?.command === example.command) {
     const { output, outdated } = await reprint(example.name, kept, product);
-    if (outdated.length === 0) return { ...kept, lines: output.split('\n'), phrases: phrasesIn(output, product) };
+    if (outdated.length === 0) return { command: kept.command, hardware: kept.hardware, output };
   }
   console.log(`${example.name}: ${example.command}`);
-  return await record(example, product);
+  return await record(example);
 }
