@@ -13,6 +13,7 @@ import { SetupError } from '../../base/errors.ts';
 
 /** Glob patterns of those files, relative to the project. */
 export const recordFiles = [
+  'matrix/comparison/*.ndjson',
   'matrix/failovers.ndjson',
   'matrix/searches.ndjson',
   'matrix/simulations.ndjson',

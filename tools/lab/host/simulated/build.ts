@@ -97,6 +97,17 @@ export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
   };
 }
 
+/** Adds classes that use the engine. They are not rewritten, so they must not have monitors, mutable static fields or the clocks of `System`. */
+export async function withProgram(build: SimulatorBuild, sources: readonly string[]): Promise<SimulatorBuild> {
+  const [jdk, digest] = [findJdk(), digestOf(sources, build.digest)];
+  const [base, classPath] = [await buildBase(jdk), build.options[build.options.lastIndexOf('-cp') + 1]!];
+  const folder = await cached(digest, async (into) => {
+    const run = toolRunner(jdk, `A program does not compile with ${build.release}`);
+    await run('javac', [...withKernel(base), '-cp', pathOf(...build.jars, classPath), '-d', into, ...sources]);
+  });
+  return { ...build, digest, options: [...build.options, '-cp', pathOf(classPath, folder)] };
+}
+
 /** The part that depends only on the JDK. */
 async function buildBase(jdk: string): Promise<string> {
   const [kernel, rewriter] = [javaSources('kernel'), javaSources('rewriter')];

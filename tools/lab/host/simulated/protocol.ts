@@ -23,10 +23,11 @@ export interface Links {
   readonly port?: number;
 }
 
-/** As behind a proxy, only `refuses` affects the opening of a connection. */
+/** Only `refuses` and `holdsOpen` affect the opening of a connection. */
 export interface LinkEffect {
   readonly refuses?: true;
   readonly dropsData?: true;
+  readonly holdsOpen?: true;
   readonly holdsData?: true;
   readonly holdsClose?: true;
   readonly delayMs?: number;

@@ -197,7 +197,7 @@ final class Connection {
 
   private boolean isHeld(Kind kind) {
     return switch (kind) {
-      case SYN, ACK -> false;
+      case SYN, ACK -> has(LinkRule::holdsOpen);
       case DATA -> has(LinkRule::holdsData);
       case FIN, RST -> has(LinkRule::holdsClose);
     };

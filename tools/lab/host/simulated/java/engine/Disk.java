@@ -51,6 +51,13 @@ final class Disk {
     Scheduler.after(WRITE_BACK_PERIOD, this::track);
   }
 
+  /** Unlike {@link #track}, it writes back only now. */
+  void setTracked(boolean tracked) {
+    isTracked = tracked;
+    close();
+    writeBack(false);
+  }
+
   void noteMapping(long address, Path file) throws IOException {
     mappings.put(address, file);
     preallocated.add(file.toRealPath());

@@ -75,7 +75,7 @@ public final class ServerHooks {
   /** No setting of RocketMQ makes these files smaller than 160 MB. */
   @Replaces(DLEDGER + "DLedgerConfig.getMappedFileSizeForEntryIndex")
   public static int raftIndexBytes() {
-    return 64 * 1024;
+    return Integer.getInteger("switchlab.raftIndexBytes", 64 * 1024);
   }
 
   /** A killed process would never return a pooled or direct buffer. */
