@@ -3,8 +3,8 @@ import { evidenceOf } from '../model/known-issues/evidence.ts';
 import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../operate/doctor/releases/advice.ts';
 import { adviceText, changesOf, unknownReleaseText } from '../operate/doctor/releases/advice-text.ts';
 import { hazardsOf } from '../operate/doctor/releases/hazards.ts';
-import { measurementOf } from '../operate/doctor/releases/ranking.ts';
-import { renderRanking } from '../operate/doctor/output/render-ranking.ts';
+import { type Layout, measuredChoices } from '../model/known-issues/failovers.ts';
+import { renderIssues } from '../operate/doctor/output/render-issues.ts';
 import { filesText, incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
 import { renderHazards, renderReleases } from '../operate/doctor/output/render-releases.ts';
@@ -72,7 +72,7 @@ function releases(
         : [renderReleases(advice, columns, assumed)]),
       ...folderHostsLines(cluster.files),
       ...(all || advice.isFromUnknown ? ['', renderHazards(hazardsOf(advice.releases), columns)] : []),
-      ...(all && !advice.isFromUnknown ? ['', renderRanking(advice, columns)] : []),
+      ...(all && !advice.isFromUnknown ? [renderIssues(advice, columns)] : []),
     ].join('\n'),
   );
   return [
@@ -105,7 +105,7 @@ function jsonOf(advice: Advice) {
       issues,
       adds: added.map(({ id }) => id),
       removes: removed.map(({ id }) => id),
-      failovers: layout === undefined ? null : (measurementOf(release) ?? null),
+      failovers: layout === undefined ? null : (failoversOf(version, layout) ?? null),
     };
   });
   const { version: take, settings, migrations } = advice.best;
@@ -118,6 +118,12 @@ function jsonOf(advice: Advice) {
     hazards: hazardsOf(advice.releases),
     releases: listed,
   };
+}
+
+/** The lab's own failovers, which feed no advice. If the user's layout has not had every kind of event, another stands in. */
+function failoversOf(version: string, layout: Layout | null) {
+  const own = measuredChoices().filter(({ release }) => release === version);
+  return own.find((one) => one.layout === layout && one.isLongLived) ?? own[0];
 }
 
 await createProgram('releases')

@@ -15,13 +15,13 @@ import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
 import { adviceFor } from './advice.ts';
 import { comparedReleases } from './better-release.ts';
 import { changesOf, upgradeVerdict } from './advice-text.ts';
-import { leastHarmful } from './ranking.ts';
+import { releaseToTake } from './severity.ts';
 import { showsUsage } from './shown-usages.ts';
 
 const pair = (facts: Facts) => [0, 1].map((i) => broker(i, { allAckInSyncStateSet: true }, facts));
 const withProxy = (facts: Facts, keys: Keys = {}) =>
   new Deployment([...pair(facts), file('rmq-proxy.json', 'proxy', keys, facts)]);
-const chosen = (cluster: Deployment, from: string) => leastHarmful(comparedReleases(cluster, from))!.version;
+const chosen = (cluster: Deployment, from: string) => releaseToTake(comparedReleases(cluster, from))!.version;
 const startingPoints = listedReleases().filter((version) => gte(version, '4.9.7'));
 
 test('the answer gives the hazard and remedy of the running release and of the move', () => {
@@ -117,7 +117,7 @@ test('a move that removes no confirmed issue and adds data loss is not recommend
 test('the issues of controller mode count as added for a cluster that enters it', () => {
   const version = '5.1.4';
   const present = new Deployment([0, 1].map((i) => fixedBroker(i, {}, { version })));
-  const best = leastHarmful(comparedReleases(new Deployment(pair({ version })), version, present))!;
+  const best = releaseToTake(comparedReleases(new Deployment(pair({ version })), version, present))!;
   assert.ok(changesOf(best).added.some(({ id }) => id === 'truncated-messages-come-back'));
 });
 

@@ -16,7 +16,7 @@ import {
   isTested,
   isUnsupportedSetting,
   remainingIssues,
-} from './ranking.ts';
+} from './severity.ts';
 import type { Migration, ReleaseHits } from './release-hits.ts';
 import type { PlanGap } from './plan-gaps.ts';
 

@@ -7,7 +7,7 @@ import { dataKeysOf } from '../analysis/moved-data.ts';
 import { comparedReleases } from './better-release.ts';
 import { asRelease, loneMastersOf } from './known-issues.ts';
 import { type PlanGap, planGapsOf } from './plan-gaps.ts';
-import { leastHarmful } from './ranking.ts';
+import { releaseToTake } from './severity.ts';
 import type { ReleaseHits } from './release-hits.ts';
 import { asControllerModeDeployment, entersControllerMode, withPreparedMode } from './upgraded-files.ts';
 
@@ -53,7 +53,7 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
   const after = planned.controllerModeBrokers.length > 0;
   const controllerMode = after ? (before ? 'kept' : 'entered') : 'unused';
   const oldest = oldestRelease(present.files);
-  const best = leastHarmful(releases)!;
+  const best = releaseToTake(releases)!;
   return {
     from,
     best,

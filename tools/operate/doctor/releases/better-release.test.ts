@@ -6,11 +6,11 @@ import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
 import { broker, dledgerGroup, file, fixedBroker } from '../testing/cluster.fixture.ts';
-import { isTested, leastHarmful, scoresOf } from './ranking.ts';
+import { isTested, releaseToTake, scoresOf } from './severity.ts';
 import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
 import { adviceFor } from './advice.ts';
 import { adviceWithCommand, changeTexts } from './advice-text.ts';
-import { renderRanking } from '../output/render-ranking.ts';
+import { renderIssues } from '../output/render-issues.ts';
 import { laterReleases } from './better-release.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
@@ -24,7 +24,7 @@ function groupOf(size: number, learners = 0, more = {}): Deployment {
 }
 
 const recommendations = (cluster: Deployment) => changeTexts(laterReleases(cluster, '5.5.1')[0]!).flatMap(sentencesOf);
-const ranking = (cluster: Deployment, from: string) => renderRanking(adviceFor(cluster, from)!, 1000);
+const ranking = (cluster: Deployment, from: string) => renderIssues(adviceFor(cluster, from)!, 1000);
 
 test('minInSyncReplicas=2 is recommended only to a group with a spare replica', () => {
   assert.deepEqual([groupOf(1), groupOf(2), groupOf(2, 1)].flatMap(recommendations), []);
@@ -109,7 +109,7 @@ test('advice for fixed roles says that it does not hold for controller mode', ()
 test('no tested release is better than the recommended one in a column without being worse in an earlier one', () => {
   for (const cluster of [groupOf(2), withAccounts]) {
     const releases = laterReleases(cluster, '4.9.7');
-    const best = scoresOf(leastHarmful(releases)!);
+    const best = scoresOf(releaseToTake(releases)!);
     for (const other of releases.filter(isTested)) {
       const differences = scoresOf(other).map((count, i) => count - best[i]!);
       assert.ok((differences.find((difference) => difference !== 0) ?? 1) > 0, other.version);

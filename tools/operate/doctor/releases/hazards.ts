@@ -1,7 +1,7 @@
 import { minVersion } from 'semver';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
-import { classOf, remainingIssues } from './ranking.ts';
+import { classOf, remainingIssues } from './severity.ts';
 import type { ReleaseHits } from './release-hits.ts';
 
 /** The most serious issue of one or more releases for a user's files. These fields appear in the JSON output. */

@@ -6,7 +6,7 @@ import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { releaseAdvice } from './advice.fixture.ts';
 import { laterReleases, releasesCommand } from './better-release.ts';
 import { changesOf } from './advice-text.ts';
-import { compareHarm, isTested, leastHarmful } from './ranking.ts';
+import { compareHarm, isTested, releaseToTake } from './severity.ts';
 import { broker, fixedBroker, type Keys, namesrv } from '../testing/cluster.fixture.ts';
 import { clusterFor } from './affected-cluster.fixture.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
@@ -72,7 +72,7 @@ for (const sample of ['production', 'production-4.9']) {
       const isPointless = named === from && changesOf(later.toSorted(compareHarm)[0]!).removed.length === 0;
       for (const other of isPointless ? [] : later)
         assert.ok(compareHarm(taken, other) <= 0, `from ${from}: ${named}, not ${other.version}`);
-      assert.equal(compareHarm(taken, leastHarmful(later)!), 0);
+      assert.equal(compareHarm(taken, releaseToTake(later)!), 0);
     }
   });
 }

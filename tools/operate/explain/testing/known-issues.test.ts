@@ -6,7 +6,7 @@ import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { isConfirmed } from '../../../model/known-issues/evidence.ts';
 import { hasLastingHarm, isGrave, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { lossTraces } from '../../../model/known-issues/traces.ts';
-import { renderRanking } from '../../doctor/output/render-ranking.ts';
+import { renderIssues } from '../../doctor/output/render-issues.ts';
 import { adviceFor } from '../../doctor/releases/advice.ts';
 import { clusterFor } from '../../doctor/releases/affected-cluster.fixture.ts';
 import { knownIssueDiagnostics } from '../../doctor/rules/D19-versions/issues.ts';
@@ -47,7 +47,7 @@ for (const issue of knownIssues().filter(
       assert.ok([...signatures(), ...lossTraces()].some((one) => one.issue === issue.id));
       // These commands take one release for all servers.
       if (issue.hits.beside === 'old-compressing-broker') return;
-      assert.ok(renderRanking(adviceFor(cluster, version)!, 10_000).includes(title));
+      assert.ok(renderIssues(adviceFor(cluster, version)!, 10_000).includes(title));
       const incident = await explainFiles({ ...textsOf(cluster), 'broker.log': unknownLine }, version);
       assert.ok(incidentText(incident).replaceAll(/\s+/g, ' ').includes(title));
       assert.ok(incidentJson(incident).possibleIssues.some(({ id }) => id === issue.id));
