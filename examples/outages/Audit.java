@@ -9,7 +9,7 @@ import java.util.stream.*;
 /** What one event has cost the clients. */
 final class Audit {
   /** The limit for a recovery, and then for deliveries. It covers several transaction checks and POP redeliveries. */
-  private static final int PATIENCE_SECONDS = 180;
+  private static final int PATIENCE_SECONDS = 300;
 
   private final Group group;
   private final Traffic traffic;
@@ -34,6 +34,7 @@ final class Audit {
     // A message becomes readable shortly after its acknowledgement.
     Thread.sleep(1000);
     if (!Tasks.await(30, this::readMaster)) return;
+    Tasks.say("Awaiting deliveries: " + undelivered().collect(Collectors.groupingBy(Ack::topic, Collectors.counting())));
     Tasks.await(PATIENCE_SECONDS, () -> undelivered().findAny().isEmpty());
     if (!unreadable.isEmpty()) Tasks.await(30, this::readMaster);
     lost.put("skipped", undelivered().filter(ack -> ack.topic().equals(ORDINARY)).count());

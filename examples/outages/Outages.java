@@ -41,6 +41,7 @@ public final class Outages {
   }
 
   private static boolean measure(Group group, Traffic traffic, String event, Random random) throws Exception {
+    traffic.isFaultNear = true;
     Thread.sleep(random.nextInt(PERIOD_MS));
     int master = group.master();
     List<Integer> candidates = group.hosts().stream().filter(one -> (one == master) == event.startsWith("master")).toList();
@@ -51,6 +52,7 @@ public final class Outages {
     Thread.sleep(1000);
     say(event + " begins on host " + host + ".");
     Audit audit = new Audit(group, traffic, now());
+    traffic.isFaultNear = false;
     inject(group, host, fault);
     say(event + " has ended.");
     audit.run();

@@ -19,8 +19,8 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
   static final List<String> OTHER_KINDS = List.of("timer", "transaction", "retry", "pop");
   static final List<String> BACKLOG = Group.oldTopics().subList(0, 50);
   static final int PRODUCERS = 3;
-  private static final int BACKLOG_PER_QUEUE = 100;
-  private static final int PEAK_FACTOR = 20;
+  private static final int BACKLOG_PER_QUEUE = 50;
+  private static final int PEAK_FACTOR = 50;
   private static final String TAG = "tag";
 
   /** A send that returned SEND_OK. */
@@ -33,6 +33,7 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
 
   final Queue<Long> backlogReads = new ConcurrentLinkedQueue<>();
   volatile long peakUntil;
+  volatile boolean isFaultNear;
 
   private final Group group;
   private final AtomicInteger lastKey = new AtomicInteger();
@@ -55,9 +56,9 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
       producer.start();
       if (id == 0) {
         writeBacklog(producer);
-        for (String kind : OTHER_KINDS) produce(producer, id, kind, 1000);
+        for (String kind : OTHER_KINDS) produce(producer, id, kind, 2500);
       }
-      produce(producer, id, ORDINARY, 200);
+      produce(producer, id, ORDINARY, 500);
       // The producers' route refreshes are spread over their period of 30 s.
       Thread.sleep(Math.max(0, began + 30_000 / PRODUCERS - now()));
     }
@@ -83,8 +84,10 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
   @Override
   public ConsumeConcurrentlyStatus consumeMessage(List<MessageExt> messages, ConsumeConcurrentlyContext context) {
     MessageExt message = messages.get(0);
-    if (message.getReconsumeTimes() == 0 && List.of("retry", "pop").contains(message.getTopic()))
-      return ConsumeConcurrentlyStatus.RECONSUME_LATER;
+    // A POP redelivery can take over a minute, so POP messages fail only at the start and before a fault.
+    boolean fails = message.getTopic().equals("retry")
+        || (message.getTopic().equals("pop") && (message.getQueueOffset() == 0 || isFaultNear));
+    if (fails && message.getReconsumeTimes() == 0) return ConsumeConcurrentlyStatus.RECONSUME_LATER;
     delivered.putIfAbsent(keyOf(message), now());
     return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
   }
@@ -102,7 +105,7 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
   private void produce(TransactionMQProducer producer, int id, String kind, int pauseMs) {
     Tasks.repeat(() -> {
       long due = now() + pauseMs;
-      do Thread.sleep(now() < peakUntil ? pauseMs / PEAK_FACTOR : 200);
+      do Thread.sleep(now() < peakUntil ? pauseMs / PEAK_FACTOR : 250);
       while (now() < due && now() >= peakUntil);
       Message message = messageFor(kind);
       if (kind.equals("timer")) message.setDelayTimeSec(10);
@@ -138,7 +141,7 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
     consumer.start();
     MessageQueue queue = queuesOf(BACKLOG).get(0);
     Tasks.repeat(() -> {
-      Thread.sleep(500);
+      Thread.sleep(1000);
       if (consumer.pull(queue, TAG, backlogReads.size() % BACKLOG_PER_QUEUE, 1).getPullStatus() == PullStatus.FOUND)
         backlogReads.add(now());
     });

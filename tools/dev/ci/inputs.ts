@@ -5,7 +5,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 
 const kinds = {
   pages: /^(?:docs\/.*\.(?:md|png)|(?:features\/)?[^/]*\.md)$/,
-  measurements: /^matrix\/(?:results\/)?[^/]*\.ndjson$/,
+  measurements: /^matrix\/(?:results\/|comparison\/)?[^/]*\.ndjson$/,
   tests: /^(?:reference-impl|tools)\/.*\.test\.ts$/,
 };
 export type InputKind = keyof typeof kinds;

@@ -1,14 +1,11 @@
 import { existsSync, globSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
-import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { buildSimulator, type SimulatorBuild, withProgram } from '../../lab/host/simulated/build.ts';
 import { cacheFolder } from '../../lab/machine/folders.ts';
-import { buildPatchedRelease } from '../../lab/targets/patched-release.ts';
+import { buildWithPatches } from '../../lab/targets/patched-release.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
 import { type Configuration, configurations, patchesOf } from '../../model/comparison/configurations.ts';
-import { selectPatches } from '../../model/known-issues/patches.ts';
 
 export const exampleFolder = path.join(projectRoot, 'examples/outages');
 const dledgerIndexBytes = 160 << 20;
@@ -18,9 +15,7 @@ export async function jarsOf(configuration: Configuration): Promise<string> {
   const [target, patches] = [parseOneTarget(configuration.release), patchesOf(configuration)];
   await target.prepare();
   if (patches.length === 0) return target.jars!;
-  const fixes = patches.flatMap((patch) => patch.fixes);
-  assert(isDeepStrictEqual(selectPatches(fixes), patches), 'the patches of a configuration need no others');
-  return path.join(await buildPatchedRelease(target, fixes), 'lib');
+  return path.join(await buildWithPatches(target.jars!, patches), 'lib');
 }
 
 export async function simulatorOf(configuration: Configuration): Promise<SimulatorBuild> {
@@ -42,4 +37,7 @@ async function withEngineLibrary(configuration: Configuration): Promise<string> 
   return folder;
 }
 
-const filesIn = (cwd: string, pattern: string) => globSync(pattern, { cwd }).sort().map((file) => path.join(cwd, file));
+const filesIn = (cwd: string, pattern: string) =>
+  globSync(pattern, { cwd })
+    .sort()
+    .map((file) => path.join(cwd, file));

@@ -1,5 +1,13 @@
 import { createHash } from 'node:crypto';
-import { type ConfigurationName, configurations, type EventName, events, type Method, methods, settingLines } from '../../model/comparison/configurations.ts';
+import {
+  type ConfigurationName,
+  configurations,
+  type EventName,
+  events,
+  type Method,
+  methods,
+  settingLines,
+} from '../../model/comparison/configurations.ts';
 import { currentEvents, type EventRecord } from '../../model/comparison/records.ts';
 
 /** Events for one cluster. It ends at the first that does harm, and the rest is a job for a new cluster. */
@@ -10,19 +18,31 @@ export interface Job {
 }
 
 /** What the full sample lacks, seed by seed. A seed has each event once, in an order that is the same for all configurations. */
-export function missingJobs(method: Method, names: readonly ConfigurationName[], records: readonly EventRecord[]): Job[] {
+export function missingJobs(
+  method: Method,
+  names: readonly ConfigurationName[],
+  records: readonly EventRecord[],
+): Job[] {
   const jobs = names.flatMap((name) => {
     const done = new Set(currentEvents(name, method, records).map(({ seed, event }) => `${seed} ${event}`));
     const seeds = Array.from({ length: methods[method].sample }, (_, i) => i + 1);
-    return seeds.map((seed) => ({ name, seed, events: orderOf(seed).filter((event) => !done.has(`${seed} ${event}`)) }));
+    return seeds.map((seed) => ({
+      name,
+      seed,
+      events: orderOf(seed).filter((event) => !done.has(`${seed} ${event}`)),
+    }));
   });
-  return jobs.filter((job) => job.events.length > 0).sort((a, b) => a.seed - b.seed || b.events.length - a.events.length);
+  return jobs
+    .filter((job) => job.events.length > 0)
+    .sort((a, b) => a.seed - b.seed || b.events.length - a.events.length);
 }
 
 /** The arguments of `Outages.java`. */
 export function argumentsOf(job: Job): string[] {
   const configuration = configurations[job.name];
-  return [configuration.mode, configuration.replicas, job.seed, ...settingLines(configuration), ...job.events].map(String);
+  return [configuration.mode, configuration.replicas, job.seed, ...settingLines(configuration), ...job.events].map(
+    String,
+  );
 }
 
 function orderOf(seed: number): EventName[] {

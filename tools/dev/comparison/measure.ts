@@ -5,8 +5,23 @@ import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { preferMemoryForScratch } from '../../lab/host/simulated/simulator.ts';
-import { conditions, type ConfigurationName, configurationNames, configurations, type Method, methods, setupOf } from '../../model/comparison/configurations.ts';
-import { type CostRecord, costSchema, type EventRecord, outcomeSchema, recordedEvents, recordsFolder } from '../../model/comparison/records.ts';
+import {
+  conditions,
+  type ConfigurationName,
+  configurationNames,
+  configurations,
+  type Method,
+  methods,
+  setupOf,
+} from '../../model/comparison/configurations.ts';
+import {
+  type CostRecord,
+  costSchema,
+  type EventRecord,
+  outcomeSchema,
+  recordedEvents,
+  recordsFolder,
+} from '../../model/comparison/records.ts';
 import { appendRecords } from '../../model/known-issues/record-lines.ts';
 import { hardwareText, switchlabCommit } from '../../suite/conformance/provenance.ts';
 import { argumentsOf, type Job, missingJobs } from './jobs.ts';
@@ -31,12 +46,18 @@ async function measureEvents(method: Method, { minutes, only, parallel, records:
   /** The jobs that are running, or have failed. */
   const taken = new Set<string>();
   const idOf = ({ name, seed }: Job) => `${name}-seed-${seed}`;
-  const next = () => missingJobs(method, names, records).find((job) => !taken.has(idOf(job)));
+
+  function next(simulators: Simulators): Job | undefined {
+    const open = missingJobs(method, names, records).filter((job) => !taken.has(idOf(job)));
+    return open.find((job) => job.seed === open[0]!.seed && simulators.isWarmFor(job)) ?? open[0];
+  }
 
   async function play(job: Job, simulators: Simulators, logs: string): Promise<void> {
     const configuration = configurations[job.name];
     const shared = { setup: setupOf(configuration), faultModel: methods[method].faultModel, seed: job.seed };
-    const results = isSimulated ? simulators.play(job, logs) : inNamespaces(configuration, ['Outages', ...argumentsOf(job)], logs);
+    const results = isSimulated
+      ? simulators.play(job, logs)
+      : inNamespaces(configuration, ['Outages', ...argumentsOf(job)], logs);
     let position = 0;
     for await (const result of results) {
       const record: EventRecord = { ...shared, position: position++, ...outcomeSchema.parse(result), ...origin };
@@ -51,8 +72,8 @@ async function measureEvents(method: Method, { minutes, only, parallel, records:
   }
 
   async function work(): Promise<void> {
-    await using simulators = new Simulators(minutes * 60);
-    for (let job = next(); job !== undefined && Date.now() < endMs; job = next()) {
+    await using simulators = new Simulators((minutes * 60) / 2);
+    for (let job = next(simulators); job !== undefined && Date.now() < endMs; job = next(simulators)) {
       taken.add(idOf(job));
       const logs = path.join(logsFolder, method, `${idOf(job)}-${job.events[0]}`);
       await play(job, simulators, logs).catch((thrown: unknown) => {
@@ -83,9 +104,20 @@ const numberLike = (pattern: RegExp, what: string) => (text: string) => {
 
 await new Command('measure.ts')
   .addArgument(new Argument('<what>').choices([...Object.keys(methods), 'costs']))
-  .option('--minutes <n>', 'begin no work after this time; 0 only prints what is missing', numberLike(/^\d+(\.\d+)?$/, 'a number'), 0)
+  .option(
+    '--minutes <n>',
+    'begin no work after this time; 0 only prints what is missing',
+    numberLike(/^\d+(\.\d+)?$/, 'a number'),
+    0,
+  )
   .addOption(new Option('--only <configurations...>').choices(configurationNames))
-  .option('--parallel <n>', 'clusters at a time (default: one for each core)', numberLike(/^[1-9]\d*$/, 'a positive integer'))
+  .option(
+    '--parallel <n>',
+    'clusters at a time (default: one for each core)',
+    numberLike(/^[1-9]\d*$/, 'a positive integer'),
+  )
   .option('--records <folder>', 'where the records are', recordsFolder)
-  .action((what: Method | 'costs', options: Options) => (what === 'costs' ? measureCosts(options) : measureEvents(what, options)))
+  .action((what: Method | 'costs', options: Options) =>
+    what === 'costs' ? measureCosts(options) : measureEvents(what, options),
+  )
   .parseAsync();

@@ -18,16 +18,21 @@ export class Simulators implements AsyncDisposable {
   readonly #byBuild = new Map<string, Simulator>();
   readonly #seconds: number;
 
-  /** @param seconds how long they will run */
+  /** @param seconds about how long each will run */
   constructor(seconds: number) {
     this.#seconds = seconds;
+  }
+
+  isWarmFor(job: Job): boolean {
+    return this.#byBuild.has(buildOf(job));
   }
 
   /** Yields the program's results, and copies all logs to `logFolder`. */
   async *play(job: Job, logFolder: string): AsyncGenerator {
     const configuration = configurations[job.name];
-    const key = [configuration.release, configuration.patches].join();
-    const simulator = this.#byBuild.get(key) ?? (await Simulator.start(tunedFor(this.#seconds, await simulatorOf(configuration))));
+    const key = buildOf(job);
+    const simulator =
+      this.#byBuild.get(key) ?? (await Simulator.start(tunedFor(this.#seconds, await simulatorOf(configuration))));
     this.#byBuild.set(key, simulator);
     let hasEnded = false;
     try {
@@ -45,11 +50,25 @@ export class Simulators implements AsyncDisposable {
 }
 
 /** Yields the program's results, and copies all logs to `logFolder`. Leaving the loop ends the cluster. */
-export async function* inNamespaces(configuration: Configuration, args: readonly string[], logFolder: string): AsyncGenerator {
+export async function* inNamespaces(
+  configuration: Configuration,
+  args: readonly string[],
+  logFolder: string,
+): AsyncGenerator {
   await using folder = await temporaryFolder();
-  const command = [path.join(exampleFolder, 'run.sh'), await jarsOf(configuration), path.join(folder.path, 'run'), ...args];
+  const command = [
+    path.join(exampleFolder, 'run.sh'),
+    await jarsOf(configuration),
+    path.join(folder.path, 'run'),
+    ...args,
+  ];
   const log = { file: path.join(folder.path, `${server}.log`) };
-  const program = execa('sh', command, { stdin: 'ignore', stdout: ['pipe', log], killSignal: 'SIGKILL', timeout: longestMs });
+  const program = execa('sh', command, {
+    stdin: 'ignore',
+    stdout: ['pipe', log],
+    killSignal: 'SIGKILL',
+    timeout: longestMs,
+  });
   const lines = program[Symbol.asyncIterator]();
   try {
     // `for await` would wait for the program's end before it lets the caller leave.
@@ -80,6 +99,8 @@ async function* simulate(simulator: Simulator, job: Job): AsyncGenerator {
     if (existsSync(file)) yield* resultsIn(readFileSync(file, 'utf8'));
   }
 }
+
+const buildOf = ({ name }: Job) => [configurations[name].release, configurations[name].patches].join();
 
 function resultsIn(output: string): unknown[] {
   return Array.from(output.matchAll(/(?<=^| OUT main - )\{".*/gm), ([line]): unknown => JSON.parse(line));

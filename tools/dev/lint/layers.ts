@@ -44,6 +44,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/model/cluster': [...base, ...server('remoting message client admin')],
   'tools/model/procedures': base,
   'tools/model/known-issues': [...base, ...model('procedures')],
+  'tools/model/comparison': [...base, ...model('known-issues')],
   'tools/model/deployment': [...base, ...server('config tls access'), ...model('cluster')],
 
   'tools/lab/settings': [...base, ...server('config')],
@@ -71,7 +72,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/report': wholeLab,
   'tools/suite/bench': wholeLab,
   'tools/suite/matrix': [...wholeLab, ...suite('report')],
-  'tools/suite/published': [...wholeLab, ...model('procedures'), ...suite('report')],
+  'tools/suite/published': [...wholeLab, ...model('procedures comparison'), ...suite('report')],
   'tools/suite/conformance': [...wholeLab, ...suite('report matrix published')],
   'tools/suite/failures': [...wholeLab, ...suite('report conformance')],
   'tools/suite/planted': [...wholeLab, ...suite('report conformance')],
@@ -83,7 +84,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/operate/doctor': [
     ...base,
     ...server('config access'),
-    ...model('cluster deployment known-issues procedures'),
+    ...model('cluster deployment known-issues procedures comparison'),
     ...lab('access'),
   ],
   'tools/operate/explain': [
@@ -93,15 +94,26 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
     ...operate('doctor'),
   ],
   'tools/operate/watch': [...base, ...clients, ...model('cluster deployment'), ...lab('machine')],
-  'tools/operate/upgrade': [...wholeLab, ...server('access'), ...model('deployment procedures'), ...operate('doctor')],
+  'tools/operate/upgrade': [
+    ...wholeLab,
+    ...server('access'),
+    ...model('deployment procedures comparison'),
+    ...operate('doctor'),
+  ],
 
   'tools/cli': [
     ...wholeLab,
-    ...model('deployment'),
+    ...model('deployment comparison'),
     ...suite('report bench matrix planted published track-record conformance failures bisect campaign'),
     ...operate('convert doctor explain watch upgrade'),
   ],
   'tools/dev/ci': [...base, ...lab('machine'), ...suite('report')],
+  'tools/dev/comparison': [
+    ...base,
+    ...model('known-issues comparison'),
+    ...lab('machine targets host'),
+    ...suite('conformance'),
+  ],
   'tools/dev/golden-logs': [...base, ...lab('judge run targets'), ...suite('report conformance')],
   'tools/dev/verbs': [...base, ...server('admin'), ...lab('upgrade')],
   'tools/dev/keys': [...base, ...server('config'), ...lab('machine targets'), ...operate('doctor')],

@@ -26,8 +26,12 @@ export function patchesFor({ name }: Target, fixes: readonly string[]): SourcePa
 
 /** Returns the folder of the build. Throws `SetupError`. @param target the unchanged release, prepared */
 export async function buildPatchedRelease(target: Target, fixes: readonly string[]): Promise<string> {
-  const [lib, patches] = [target.jars!, patchesFor(target, fixes)];
-  const selection = patches.flatMap((patch) => patch.fixes);
+  return await buildWithPatches(target.jars!, patchesFor(target, fixes));
+}
+
+/** @param patches must include those that they need */
+export async function buildWithPatches(lib: string, patches: readonly SourcePatch[]): Promise<string> {
+  const selection = patches.map(({ number }) => String(number));
   const hash = createHash('sha256').update(readdirSync(lib).join());
   for (const file of [script, ...patches.map((patch) => patch.file)])
     hash.update(readFileSync(path.join(projectRoot, file)));

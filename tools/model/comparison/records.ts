@@ -3,7 +3,15 @@ import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { recordFile } from '../known-issues/record-file.ts';
-import { conditions, type ConfigurationName, configurations, events, type Method, methods, setupOf } from './configurations.ts';
+import {
+  conditions,
+  type ConfigurationName,
+  configurations,
+  events,
+  type Method,
+  methods,
+  setupOf,
+} from './configurations.ts';
 
 export const otherKinds = ['timer', 'transaction', 'retry', 'pop'] as const;
 export const stopKinds = ['writes', 'deliveries', 'backlog'] as const;
@@ -27,7 +35,12 @@ export const costSchema = z.strictObject({
   perSecond: z.int(),
 });
 
-const origin = { conditions: z.string(), started: z.iso.datetime(), commit: z.string().nullable(), hardware: z.string() };
+const origin = {
+  conditions: z.string(),
+  started: z.iso.datetime(),
+  commit: z.string().nullable(),
+  hardware: z.string(),
+};
 
 const eventRecord = outcomeSchema.extend({
   ...origin,
@@ -44,8 +57,14 @@ export type EventRecord = z.output<typeof eventRecord>;
 export type CostRecord = z.output<typeof costRecord>;
 
 export const recordsFolder = path.join(projectRoot, 'matrix/comparison');
-export const { read: recordedEvents } = recordFile(eventRecord, path.join(recordsFolder, 'events.ndjson'));
-export const { read: recordedCosts } = recordFile(costRecord, path.join(recordsFolder, 'costs.ndjson'));
+export const { read: recordedEvents, schema: eventRecordSchema } = recordFile(
+  eventRecord,
+  path.join(recordsFolder, 'events.ndjson'),
+);
+export const { read: recordedCosts, schema: costRecordSchema } = recordFile(
+  costRecord,
+  path.join(recordsFolder, 'costs.ndjson'),
+);
 
 /** The records of today's conditions, fault model, code and settings. */
 export function currentEvents(name: ConfigurationName, method: Method, all = recordedEvents()): EventRecord[] {

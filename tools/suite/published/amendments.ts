@@ -15,10 +15,13 @@ import {
 } from '../../model/known-issues/record-lines.ts';
 import { readResult } from '../../model/known-issues/recorded-results.ts';
 import { searchSchema } from '../../model/known-issues/searches.ts';
+import { costRecordSchema, eventRecordSchema } from '../../model/comparison/records.ts';
 import { simulationSchema } from '../../model/known-issues/simulations.ts';
 import { markdownText } from '../report/text/markdown.ts';
 
 const readers: Readonly<Record<string, (value: object) => unknown>> = {
+  'matrix/comparison/costs.ndjson': (value) => costRecordSchema.parse(value),
+  'matrix/comparison/events.ndjson': (value) => eventRecordSchema.parse(value),
   'matrix/failovers.ndjson': (value) => failoverSchema.parse(value),
   'matrix/searches.ndjson': (value) => searchSchema.parse(value),
   'matrix/simulations.ndjson': (value) => simulationSchema.parse(value),

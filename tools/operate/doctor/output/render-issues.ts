@@ -7,7 +7,9 @@ import type { ReleaseHits } from '../releases/release-hits.ts';
 
 /** What `releases --all` adds: the issues of the current and the advised release. */
 export function renderIssues({ best }: Advice, columns: number): string {
-  return issueLists(best).map((line) => wrap(line, columns, '  ')).join('\n');
+  return issueLists(best)
+    .map((line) => wrap(line, columns, '  '))
+    .join('\n');
 }
 
 function issueLists(best: ReleaseHits): string[] {
@@ -17,7 +19,9 @@ function issueLists(best: ReleaseHits): string[] {
   const withWorkaround = (issue: KnownIssue) => {
     const isNew = !before.includes(issue);
     const severity = isUnseen(issue) ? null : `[${classOf(issue)}]`;
-    return [isNew ? '(new)' : null, severity, titleWithEvidence(issue), workaroundText(issue)].filter(Boolean).join(' ');
+    return [isNew ? '(new)' : null, severity, titleWithEvidence(issue), workaroundText(issue)]
+      .filter(Boolean)
+      .join(' ');
   };
   const list = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : ['', title, ...items.map((item) => `- ${item}`)];
