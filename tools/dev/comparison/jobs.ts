@@ -22,6 +22,7 @@ export function missingJobs(
   method: Method,
   names: readonly ConfigurationName[],
   records: readonly EventRecord[],
+  wanted: readonly EventName[] = events,
 ): Job[] {
   const jobs = names.flatMap((name) => {
     const done = new Set(currentEvents(name, method, records).map(({ seed, event }) => `${seed} ${event}`));
@@ -29,7 +30,7 @@ export function missingJobs(
     return seeds.map((seed) => ({
       name,
       seed,
-      events: orderOf(seed).filter((event) => !done.has(`${seed} ${event}`)),
+      events: orderOf(seed).filter((event) => wanted.includes(event) && !done.has(`${seed} ${event}`)),
     }));
   });
   return jobs

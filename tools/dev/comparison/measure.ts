@@ -10,6 +10,8 @@ import {
   type ConfigurationName,
   configurationNames,
   configurations,
+  type EventName,
+  events,
   type Method,
   methods,
   setupOf,
@@ -30,6 +32,7 @@ import { inNamespaces, Simulators } from './players.ts';
 interface Options {
   readonly minutes: number;
   readonly only?: readonly ConfigurationName[];
+  readonly events?: readonly EventName[];
   readonly parallel?: number;
   readonly records: string;
 }
@@ -38,7 +41,7 @@ const logsFolder = path.join(projectRoot, '.cache/comparison');
 const origin = { conditions, started: new Date().toISOString(), commit: switchlabCommit(), hardware: hardwareText() };
 const costRounds = 5;
 
-async function measureEvents(method: Method, { minutes, only, parallel, records: folder }: Options): Promise<void> {
+async function measureEvents(method: Method, { minutes, only, events: wanted, parallel, records: folder }: Options): Promise<void> {
   const [file, isSimulated] = [path.join(folder, 'events.ndjson'), method === 'simulated'];
   const names = only ?? configurationNames;
   const records = [...recordedEvents(file)];
@@ -48,7 +51,7 @@ async function measureEvents(method: Method, { minutes, only, parallel, records:
   const idOf = ({ name, seed }: Job) => `${name}-seed-${seed}`;
 
   function next(simulators: Simulators): Job | undefined {
-    const open = missingJobs(method, names, records).filter((job) => !taken.has(idOf(job)));
+    const open = missingJobs(method, names, records, wanted).filter((job) => !taken.has(idOf(job)));
     return open.find((job) => job.seed === open[0]!.seed && simulators.isWarmFor(job)) ?? open[0];
   }
 
@@ -111,6 +114,7 @@ await new Command('measure.ts')
     0,
   )
   .addOption(new Option('--only <configurations...>').choices(configurationNames))
+  .addOption(new Option('--events <names...>').choices(events))
   .option(
     '--parallel <n>',
     'clusters at a time (default: one for each core)',

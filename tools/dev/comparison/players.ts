@@ -12,6 +12,8 @@ import { argumentsOf, type Job } from './jobs.ts';
 
 const server = 'outages';
 const longestMs = 2 * 3_600_000;
+/** A slave of 5.3.3 rewrites its table for each topic that it deletes, all within one step. */
+const longestStepMs = 900_000;
 
 /** Keeps a JVM for each build, because a cold one is several times slower. */
 export class Simulators implements AsyncDisposable {
@@ -32,7 +34,7 @@ export class Simulators implements AsyncDisposable {
     const configuration = configurations[job.name];
     const key = buildOf(job);
     const simulator =
-      this.#byBuild.get(key) ?? (await Simulator.start(tunedFor(this.#seconds, await simulatorOf(configuration))));
+      this.#byBuild.get(key) ?? (await Simulator.start(tunedFor(this.#seconds, await simulatorOf(configuration)), longestStepMs));
     this.#byBuild.set(key, simulator);
     let hasEnded = false;
     try {
