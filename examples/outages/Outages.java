@@ -35,7 +35,7 @@ public final class Outages {
     if (!control.isClean()) throw new IllegalStateException("The cluster fails without a fault.");
     for (String event : args.stream().filter(one -> one.matches(EVENT)).toList()) {
       Random random = new Random(new SplittableRandom(Long.parseLong(args.get(2)) + event.hashCode()).nextLong());
-      // Damage from one event must not be blamed on the next.
+      // A loss must not be counted again for the next event.
       if (!measure(group, traffic, event, random)) break;
     }
   }

@@ -159,28 +159,54 @@
   "{0}（{1}）。"
 "Failovers of {0} were not measured with these settings.":
   "没有用这些配置实测过 {0} 的主备切换。"
-"With {0}, {1} {2}.":
-  "采用 {0} 时，{1} {2}。"
 "{0} See {1}.":
   "{0}见 {1}。"
-"{0}; unexplained failures: {1}":
-  "{0}（原因不明的失败：{1} 次）"
-"allAckInSyncStateSet = true, timerEnableRetryUntilSuccess = true and {0}":
-  "allAckInSyncStateSet = true、timerEnableRetryUntilSuccess = true 和{0}"
-"allAckInSyncStateSet = true and {0}":
-  "allAckInSyncStateSet = true 和{0}"
-"lost no message in {0} measured failovers":
-  "在 {0} 次实测的主备切换中没有丢消息"
-"lost data in {0} of {1} measured failovers":
-  "在 {1} 次实测的主备切换中有 {0} 次丢失了数据"
-"{0}, and replicas diverged in {1}":
-  "{0}，有 {1} 次切换后同步副本之间不一致"
-"{0} ({1} unknown)":
-  "{0}，有 {1} 次结果未知"
-"had no proven loss in {0} measured failovers":
-  "在 {0} 次实测的主备切换中未证实丢消息"
-"{0}, and writes did not resume in {1}":
-  "{0}，有 {1} 次写入没有恢复"
+"Outage not measured.":
+  "停写时间未实测。"
+"Writes stopped for {0} s.":
+  "实测停写 {0} 秒。"
+"You need":
+  "你的需求"
+"Run":
+  "部署"
+"It costs":
+  "代价"
+"What can still go wrong":
+  "仍可能出现的问题"
+"row {0} from {1}":
+  "第 {0} 行与 {1}"
+"The advice is provisional: the sample is short of {0} simulated events of each kind.":
+  "建议是暂定的：样本尚未达到每种事件模拟 {0} 次。"
+"The evidence cannot separate {0}.":
+  "现有证据无法区分{0}。"
+"Rows without an independent trial: {0}.":
+  "尚未经独立试验的行：{0}。"
+"{0} with SYNC_FLUSH and {1}: {2}":
+  "{0} 采用 SYNC_FLUSH 和{1}：{2}"
+"Losses not measured.":
+  "丢失情况未实测。"
+"{0} of {1} simulated":
+  "{1} 次模拟事件中的 {0} 次"
+"{0} of {1} real":
+  "{1} 次真实事件中的 {0} 次"
+"Losses in {0} events.":
+  "{0}有丢失。"
+"Losses in {0} events, {1} with ordinary messages.":
+  "{0}有丢失，其中 {1} 次涉及普通消息。"
+"No recovery in {0}.":
+  "{0} 次未能恢复。"
+"not measured":
+  "未实测"
+"Seconds without writes (events)":
+  "停写秒数（事件次数）"
+"Costs not measured.":
+  "代价未实测。"
+"Rate, as a ratio":
+  "吞吐量之比"
+"Latency, as a ratio":
+  "延迟之比"
+"One flush of this disk, in ms":
+  "该磁盘一次刷盘（毫秒）"
 "{0} to {1}":
   "{0} 至 {1}"
 "Avoid {0} if {1}: {2}.":
@@ -3073,8 +3099,8 @@
   "{0} 没有 Master：{1} 正在与之前不同的存储目录上运行。它现在的 Broker id 是 {2}，而 SyncStateSet 中是它原来的 id {3}"
 "Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. Otherwise never start the former store again.":
   "请检查两个存储目录中哪一个的 commitlog 目录有你的消息。停止该 Broker，不要删除任何东西，也不要执行 cleanBrokerMetadata。如果是先前的存储目录，请用它启动 Broker；否则绝不要再用先前的存储目录启动。"
-"With three replicas, that setting stopped writes for 31 to 71 s after a master was cut off: see docs/analysis.md.":
-  "三副本时，该设置在 Master 被隔离后曾使写入中断 31 至 71 秒，见 docs/analysis.zh-CN.md。"
+"With three replicas, that setting can stop writes for over a minute after a failover: see docs/analysis.md.":
+  "三副本时，该设置可能使主备切换后的写入中断超过一分钟，见 docs/analysis.zh-CN.md。"
 "a group of two brokers then refuses writes after a failover until its second replica is back":
   "两副本的副本组在主备切换后会拒绝写入，直到第二个副本恢复"
 "message":

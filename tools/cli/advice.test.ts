@@ -119,7 +119,7 @@ test('a runbook that raises minInSyncReplicas states the stall, and can be told 
     const { written } = await dryRun([caseNamed('loss-without-a-scenario'), ...controllers], options);
     return String(written.get('runbook.md'));
   };
-  assert.match(await pageWith(), /minInSyncReplicas will be above 1.* stopped writes for 31 to 71 s/);
+  assert.match(await pageWith(), /minInSyncReplicas will be above 1.* can stop writes for over a minute/);
   assert.doesNotMatch(await pageWith('minInSyncReplicas=1'), /minInSyncReplicas will be above 1/);
 });
 

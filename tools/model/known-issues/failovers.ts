@@ -214,11 +214,6 @@ function choiceOf(line: readonly Failover[]): MeasuredChoice {
   };
 }
 
-/** The runs with data loss or diverged replicas, and all runs. */
-export function damageFraction({ losing, diverging, total }: FailoverCounts): [damaged: number, of: number] {
-  return [losing + diverging, total];
-}
-
 /** Leaves out the runs with an unknown outcome, which would otherwise rank as harmless. */
 export function damageRate({ losing, diverging, runs }: FailoverCounts): number {
   return (losing + diverging) / (runs + diverging);

@@ -33,9 +33,8 @@ npm run releases -- configs/samples/production --from 5.3.3
 \`\`\`
 
 The command judges your files as the upgrade would leave them. Issues that always occur weigh most, and then a loss through one
-ordinary failure, whatever its timing. Only these two can make an older release than yours the better one. Next, a release with
-[published results](apache-results.md) is preferred, because few issues have been observed on the others. Then come the
-[measured failovers](failovers.md), and the confirmed issues by their harm. Suspected ones break ties, and \`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows
+ordinary failure, whatever its timing. No move is advised that adds such an issue and removes none as serious, nor one to an older release, or to one without
+[published results](apache-results.md). The number of issues decides nothing; \`--all\` lists them. A workaround counts only if a recorded run shows
 that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` give the same advice.
 
 "Releases" lists the releases whose code has the issue. Unless "Upstream" has a report or a fix, we know of none. Where the evidence is Apache's

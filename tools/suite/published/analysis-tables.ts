@@ -4,16 +4,12 @@ import { isStock, isSuperseded } from '../../model/known-issues/builds.ts';
 import {
   countFailovers,
   dropsTypedTopics,
-  type EventName,
-  eventNames,
   type Failover,
   hasCurrentFault,
-  measuredEvents,
 } from '../../model/known-issues/failovers.ts';
 import { fixedRelease } from '../../model/known-issues/patches.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
-import { longestStop } from './failover-tables.ts';
 import { earlierBuilds, presentBuilds } from './shown-builds.ts';
 import { isDecided, type ScenarioHashes } from './standing.ts';
 
@@ -26,8 +22,6 @@ const words = {
     earlier: ' with an earlier series of our patches',
     unmeasured: 'not measured',
     typed: ', if a topic has a `message.type`',
-    stops: 'Longest stop, in seconds',
-    events: measuredEvents,
     dledger: [`DLedger mode on ${dledgerRelease}`, 'Runs', 'With loss', 'Of those, unexplained', 'Inconclusive'],
   },
   zh: {
@@ -36,16 +30,6 @@ const words = {
     earlier: '（打上较早一版补丁）',
     unmeasured: '未实测',
     typed: '（有 Topic 设置了 `message.type`）',
-    stops: '最长停写时间（秒）',
-    events: {
-      'master killed': '进程被杀',
-      'master paused': '进程暂停',
-      'master disconnected': '网络断开',
-      'site east isolated, master in east': '机房隔离',
-      'planned switch': '计划内切换',
-      'master loses power': '断电',
-      'rolling restart': '滚动重启',
-    } satisfies Record<EventName, string>,
     dledger: [`${dledgerRelease} 的 DLedger 模式`, '运行次数', '丢消息的次数', '其中原因不明', '无结论'],
   },
 };
@@ -72,19 +56,6 @@ export function findingsTable(all: readonly Failover[], language: PageLanguage =
   const present = presentBuilds(pairs).flat();
   const pending = [[fixedRelease + patched, unmeasured, '-', '-', '-'], ...rowsOf(earlierBuilds(pairs)[0] ?? [])];
   return table(failovers, [...rowsOf(present), ...(present.every(isStock) ? pending : [])]);
-}
-
-/** The longest stop of writes after each event, for the pairs that keep their topics. */
-export function stopsTable(all: readonly Failover[], language: PageLanguage): string {
-  const { stops, events } = words[language];
-  const builds = byName(presentBuilds(all.filter((one) => isOfPair(one) && !losesTopics(one))).flat(), language);
-  const cell = (own: readonly Failover[]) => (countFailovers(own).stalling > 0 ? '∞' : String(longestStop(own)));
-  const cellsOf = (name: EventName) =>
-    Array.from(builds.values(), (own) => cell(own.filter(({ failure }) => failure === name)));
-  return table(
-    [stops, ...builds.keys()],
-    eventNames.map((name) => [events[name]].concat(cellsOf(name))),
-  );
 }
 
 /** The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is irrelevant. */

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { patchedBuild } from '../../model/known-issues/builds.ts';
-import { measuredOutcome } from '../../model/known-issues/failover-advice.ts';
 import {
   eventNames,
   type Failover,
@@ -15,7 +14,7 @@ import {
 } from '../../model/known-issues/failovers.ts';
 import type { RunReport } from '../report/types.ts';
 import { failoversPage } from './failovers-page.ts';
-import { findingsTable, stopsTable } from './analysis-tables.ts';
+import { findingsTable } from './analysis-tables.ts';
 import { lineTable } from './failover-tables.ts';
 import { publishableFailovers } from './publishable.ts';
 
@@ -50,13 +49,6 @@ test('a release with fixes is no choice, and one with an unchecked failure ranks
   );
 });
 
-test('the advice says so if a release lost messages, or if the settings were not measured', () => {
-  const all = [...measured('1', { lost: 9 }, { lost: 1 }), ...measured('2', { lost: 1, stopped: 'unending' })];
-  assert.match(measuredOutcome('2', 'pair', all), / in 1 of 5 .*did not resume in 1\.$/);
-  assert.match(measuredOutcome('1', 'pair', all), /^With allAck.* two replicas, 1 lost data in 2 of 5 /);
-  assert.match(measuredOutcome('2', 'three', all), /^Failovers of 2 were not measured/);
-});
-
 /** The cells of a line's first event, by their headings. */
 function firstRow(line: readonly Failover[]): Record<string, string> {
   const [headings, , cells] = lineTable(line).map((row) => row.slice(2, -2).split(' | '));
@@ -77,7 +69,7 @@ const events = (release: string, times: number, fields: Partial<Failover> = {}):
   );
 const patched = { patches: ['x'], series: patchedBuild().series };
 
-test('runs on new clusters count for the advice until long-lived ones have had every event', () => {
+test('runs on new clusters count for the summary until long-lived ones have had every event', () => {
   const summary = (count: number) =>
     measuredChoices([...measured('1', { lost: 1 }), ...events('1', 1).slice(0, count)]).map(({ runs, losing }) => [
       runs,
@@ -89,30 +81,30 @@ test('runs on new clusters count for the advice until long-lived ones have had e
 test('a line that only new clusters have tested does not outrank one that lost a message on long-lived ones', () => {
   const all = [...measured('1'), ...events('2', 1), ...events('2', 1, { lost: 1 }).slice(0, 1)];
   assert.equal(measuredChoices(all)[0]!.release, '2');
-  assert.match(measuredOutcome('2', 'pair', all), /timerEnableRetry.* in 1 of 8 /);
+  assert.partialDeepStrictEqual(measuredChoices(all)[0], { total: 8, losing: 1, isLongLived: true });
 });
 
-test('the advice counts an unexplained failure, although its messages were not checked', () => {
+test('the summary counts an unexplained failure, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', unexplained: true })[0]!];
-  assert.match(measuredOutcome('1', 'pair', all), /had no proven loss in 8 .*unexplained failures: 1/);
+  assert.partialDeepStrictEqual(measuredChoices(all)[0], { total: 8, losing: 0, unchecked: 1, unexplained: 1 });
 });
 
-test('the advice counts a stop of writes, although its messages were not checked', () => {
+test('the summary counts a stop of writes, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', stopped: 'unending', issues: ['x'] })[0]!];
-  assert.match(measuredOutcome('1', 'pair', all), /in 8 .*\(1 unknown\), and writes did not resume in 1\./);
+  assert.partialDeepStrictEqual(measuredChoices(all)[0], { total: 8, unchecked: 1, stalling: 1 });
 });
 
-test('replicas that differ rank like a loss, and the advice and the table name them', () => {
+test('replicas that differ rank like a loss, and the summary and the table name them', () => {
   const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
   const own = [...events('1', 1), ...diverged];
-  assert.match(measuredOutcome('1', 'pair', own), / in 9 .* replicas diverged in 2\.$/);
+  assert.partialDeepStrictEqual(measuredChoices(own)[0], { total: 9, diverging: 2 });
   assert.partialDeepStrictEqual(firstRow(own), { Failovers: '3', 'With loss': '0', Diverged: '2' });
   assert.equal(measuredChoices([...own, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
 });
 
 test('events with an unknown stop do not displace a run in which writes did not resume', () => {
   const all = [...measured('1', { stopped: 'unending' }), ...events('1', 1, { stopped: 'unknown' })];
-  assert.match(measuredOutcome('1', 'pair', all), /did not resume in 1/);
+  assert.partialDeepStrictEqual(measuredChoices(all)[0], { stalling: 1 });
 });
 
 test('only typed topics rank a release that is known to drop them, and they have a row of their own', () => {
@@ -122,10 +114,9 @@ test('only typed topics rank a release that is known to drop them, and they have
   assert.match(findingsTable(all), /`message\.type` \| 7 \| 7 .*\n\| 5\.3\.3 \| 7 \| 0 /);
 });
 
-test('tables and advice omit the power losses of a superseded disk model', () => {
+test('tables and summaries omit the power losses of a superseded disk model', () => {
   const all = events('1', 1, { started: '2026-12-31T00:00:00Z' });
   assert.match(findingsTable(all), /^\| 1 \| 6 /m);
-  assert.match(stopsTable(all, 'en'), /Power loss \| - /);
   assert.doesNotMatch(failoversPage(all), /\| master loses power/);
   assert.equal(measuredChoices(all)[0]!.total, 6);
 });
@@ -139,16 +130,11 @@ test('the failovers of an earlier series never pass for those of the present one
     '| 5.5.1 with our patches | not measured | - | - | - |',
     '| 5.5.1 with an earlier series of our patches | 14 | 0 | 0 | 0 |',
   ]);
-  assert.doesNotMatch(stopsTable(earlier, 'en'), /patches/);
   assert.match(failoversPage(earlier), /last \(an earlier series\)[^#]*has no measured failover/);
   const all = [...earlier, ...events('5.5.1', 1, patched)];
   assert.deepEqual(findingsTable(all).split('\n').slice(2), ['| 5.5.1 with our patches | 7 | 0 | 0 | 0 |']);
   assert.doesNotMatch(failoversPage(all), /has no measured failover/);
   assert.equal(failoversPage([...all, ...events('5.5.1', 1, { fixes: ['x'] })]), failoversPage(all));
-});
-
-test('a stop that never ended is the longest', () => {
-  assert.match(stopsTable([...events('1', 1), ...events('1', 1, { stopped: 'unending' })], 'en'), /Killed \| ∞/);
 });
 
 test('a row of long-lived clusters sums the losses, and shows what is unknown or never ended', () => {

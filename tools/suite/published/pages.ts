@@ -2,6 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { inLanguage } from '../../base/text/language.ts';
+import { comparisonPagePath } from '../../model/comparison/choice-text.ts';
 import { recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from '../../model/known-issues/page.ts';
 import { allRecordedRuns, referenceRuns } from '../../model/known-issues/recorded-results.ts';
@@ -10,9 +12,10 @@ import { recordedSimulations } from '../../model/known-issues/simulations.ts';
 import { trackRecordFile, trackRecordPage } from '../../model/known-issues/track-record-page.ts';
 import { proceduresFile, proceduresPage } from '../../model/procedures/page.ts';
 import { causePages } from './cause-pages.ts';
+import { choicesTable, comparisonPage, costsTable, outagesTable } from './comparison-page.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
-import { dledgerResults, dledgerTable, findingsTable, type PageLanguage, stopsTable } from './analysis-tables.ts';
+import { dledgerResults, dledgerTable, findingsTable, type PageLanguage } from './analysis-tables.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from './standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
@@ -33,6 +36,7 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [trackRecordFile, trackRecordPage()],
     [resultsPageFile, resultsPage(hashes.apache, allRecordedRuns(), recordedSearches(), recordedSimulations())],
     [failoversPageFile, failoversPage()],
+    [path.join(projectRoot, comparisonPagePath), comparisonPage()],
     ...causePages(),
     [seriesPageFile, seriesPage()],
     [statementsPageFile, statementsPage(columns)],
@@ -46,7 +50,7 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
 function writtenPages(pages: readonly string[], language: PageLanguage, hashes: CurrentHashes): [string, string][] {
   const tables = {
     failovers: findingsTable(recordedFailovers(), language),
-    stops: stopsTable(recordedFailovers(), language),
+    ...inLanguage(language === 'en' ? 'en' : 'zh-CN', () => ({ choices: choicesTable(), outages: outagesTable(), costs: costsTable() })),
     cautions: cautionsTable(),
     dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
   };

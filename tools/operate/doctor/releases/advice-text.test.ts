@@ -8,7 +8,7 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { hasTopicAttributes } from '../../../model/deployment/store/store-tables.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
-import { adviceAfterDledger } from '../../../model/known-issues/failover-advice.ts';
+import { adviceAfterDledger } from '../../../model/comparison/choice-text.ts';
 import { diagnose } from '../diagnose.ts';
 import { broker, type Facts, file, fixedBroker, type Keys, store } from '../testing/cluster.fixture.ts';
 import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';

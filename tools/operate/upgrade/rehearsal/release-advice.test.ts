@@ -20,7 +20,7 @@ test('if no release is named, one is recommended for the upgraded cluster, with 
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
   assert.match(
     advice!,
-    /^You can rehearse controller mode on 5\.5\.1\. Compared with 4\.9\.7, .*timerEnableRetryUntilSuccess = true.* measured failovers.* docs\/reference\/failovers\.md/,
+    /^You can rehearse controller mode on 5\.5\.1\. Compared with 4\.9\.7, .*timerEnableRetryUntilSuccess = true.* losses in \d+ of \d+ simulated.* docs\/reference\/comparison\.md/,
   );
   assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.5\.1$/);
 });

@@ -1,6 +1,5 @@
 import { t } from '../../../base/text/language.ts';
-import { measuredOutcome } from '../../../model/known-issues/failover-advice.ts';
-import { failoversPagePath } from '../../../model/known-issues/failovers.ts';
+import { comparisonPagePath, measuredOutcome } from '../../../model/comparison/choice-text.ts';
 import { adviceText, graveTexts, unknownReleaseText, upgradeVerdict } from '../../doctor/releases/advice-text.ts';
 import { type Advice, adviceFor } from '../../doctor/releases/advice.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
@@ -66,7 +65,7 @@ export function releaseAdviceFor(
 
 function withMeasurement(text: string, advice: Advice | null): string {
   if (advice?.best.layout === undefined) return text;
-  return t`${[text, measuredOutcome(advice.best.version, advice.best.layout)].join(' ')} See ${failoversPagePath}.`;
+  return t`${[text, measuredOutcome(advice.best.version, advice.best.layout)].join(' ')} See ${comparisonPagePath}.`;
 }
 
 /** Waiting for slaves costs latency, so a plan leaves an asynchronous group asynchronous unless the user asks. */
