@@ -115,7 +115,7 @@ test('every format of the doctor has the order and the remedies of the text', as
 
 test('without files, releases answers for pairs in controller mode, and says so', async () => {
   const { take } = await comparison(sample('production'));
-  for (const from of [[], ['--from', '4.9.7'], ['--from', '5.5.1']]) {
+  for (const from of [['--all'], ['--from', '4.9.7'], ['--from', '5.5.1']]) {
     assert.equal((await comparison(...from)).take, take);
     assert.match(await printed('releases', ...from), /Assumed:? Pairs /);
   }
@@ -124,6 +124,21 @@ test('without files, releases answers for pairs in controller mode, and says so'
     /^You can rehearse a move to 5\.5\.1\. .*inSyncReplicas = 2/,
   );
   assert.match(await printed('releases', '--all', '--from', '5.5.1'), /Known issues of /);
+});
+
+test('without arguments, releases prints the choices of its JSON, with their counts', async () => {
+  const { choices } = JSON.parse(await printed('releases', '--json')) as { choices: { simulated: { events: number } }[] };
+  const { stdout } = await runInProcess('releases.ts', []);
+  assert.match(stdout, /^No release is known to be safe[^]*You need +Run +It costs[^]*\nNot tested: .*\nNext: /);
+  assert.equal(stdout.match(/^\d {2}/gm)!.length, choices.length);
+  assert.match(stdout, new RegExp(`\\s${choices[0]!.simulated.events}\\s`));
+  assert.ok(stdout.split('\n').length <= 28, stdout);
+});
+
+test('the next step of releases is a rehearsal that has a plan', async () => {
+  const text = await printed('releases', sample('production'), '--from', '5.3.3');
+  const [, files, from, to] = /rehearse -- (\S+) --from (\S+) --to (\S+) --goal new-release/.exec(text)!;
+  assert.ok((await dryRun([files!], { from, to, goal: 'new-release' })).written.has('runbook.md'));
 });
 
 test('releases takes the current release from an image, as the doctor does', async () => {

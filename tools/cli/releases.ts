@@ -1,17 +1,21 @@
 import { major, valid } from 'semver';
+import { advisedChoices } from '../model/comparison/choices.ts';
+import { configurations } from '../model/comparison/configurations.ts';
+import { tallyOf } from '../model/comparison/figures.ts';
+import { renderChoices } from '../operate/doctor/output/render-choices.ts';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
 import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../operate/doctor/releases/advice.ts';
-import { adviceText, changesOf, unknownReleaseText } from '../operate/doctor/releases/advice-text.ts';
+import { adviceText, canRehearse, changesOf, unknownReleaseText } from '../operate/doctor/releases/advice-text.ts';
 import { hazardsOf } from '../operate/doctor/releases/hazards.ts';
 import { type Layout, measuredChoices } from '../model/known-issues/failovers.ts';
 import { renderIssues } from '../operate/doctor/output/render-issues.ts';
 import { filesText, incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
-import { renderHazards, renderReleases } from '../operate/doctor/output/render-releases.ts';
+import { renderClosing, renderHazards, renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
 import { SetupError } from '../base/errors.ts';
 import type { Deployment } from '../model/deployment/deployment.ts';
-import { switchlabCommand } from '../base/text/own-command.ts';
+import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 import { folderHostsLines } from '../model/deployment/read/folder-hosts.ts';
@@ -56,29 +60,49 @@ function releases(
   const answers = agree ? [whole] : separate;
   if (json) {
     const each = separate.map(({ files, advice, assumed }) => Object.assign({ files, assumed }, jsonOf(advice)));
-    const result = { ...jsonOf(whole.advice), assumed: whole.assumed, leftOut, clusters: agree ? undefined : each };
+    const result = { ...jsonOf(whole.advice), assumed: whole.assumed, leftOut, clusters: agree ? undefined : each, choices: choicesJson() };
     return JSON.stringify(result, null, 1);
   }
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
-  const screens = answers.map(({ cluster, advice, assumed, files }) =>
+  const screenOf = ({ cluster, advice, assumed, files }: typeof whole) =>
     [
       ...(agree ? [] : [`The cluster of ${filesText(files)}:`]),
-      ...(advice.isFromUnknown
-        ? [
-            standIn === undefined
-              ? unknownReleaseText()
-              : `Name your files and --from for advice. Assumed: ${standIn.text}`,
-          ]
-        : [renderReleases(advice, columns, assumed)]),
+      advice.isFromUnknown ? (standIn === undefined ? unknownReleaseText() : `Assumed: ${standIn.text}`) : renderReleases(advice, columns, assumed),
       ...folderHostsLines(cluster.files),
       ...(all || advice.isFromUnknown ? ['', renderHazards(hazardsOf(advice.releases), columns)] : []),
       ...(all && !advice.isFromUnknown ? [renderIssues(advice, columns)] : []),
-    ].join('\n'),
-  );
+    ].join('\n');
+  const isGeneral = standIn !== undefined && named === undefined;
+  const screens = [...(isGeneral && !all ? [] : answers.map(screenOf)), ...(isGeneral || all ? [renderChoices(columns)] : [])];
+  const input = [...given, ...host.flatMap((one) => ['--host', one]), ...(hostsByFolder ? ['--hosts-by-folder'] : [])];
   return [
     screens.join('\n\n'),
     ...(leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)]),
+    closingOf(whole.advice, standIn === undefined && agree ? input.map(shellQuoted).join(' ') : null),
   ].join('\n');
+}
+
+/** @param input the arguments that name the user's one cluster */
+function closingOf(advice: Advice, input: string | null): string {
+  if (input === null || advice.isFromUnknown)
+    return renderClosing('name the files of one cluster, and its release.', switchlabCommand('releases', `${input ?? 'conf/'} --from <version>`));
+  if (!canRehearse(advice)) return renderClosing('compare the modes, or add --all for every release and issue.', switchlabCommand('releases'));
+  const goal: Goal = advice.controllerMode === 'entered' ? 'controller-mode' : 'new-release';
+  return renderClosing('rehearse the move, or add --all for every mode, release and issue.', switchlabCommand('rehearse', `${input} --from ${advice.from} --to ${advice.best.version} --goal ${goal}`));
+}
+
+function choicesJson() {
+  return advisedChoices().map(({ need, advised: { id, cost, risk, trial, simulated, real }, rivals }) => ({
+    need: need.en,
+    run: id,
+    configuration: configurations[id],
+    cost: cost.en,
+    risk: risk.en,
+    trial: trial?.en ?? null,
+    simulated: tallyOf(simulated),
+    real: tallyOf(real),
+    notSeparatedFrom: rivals.map((one) => one.id),
+  }));
 }
 
 /** The samples that stand in for the user's files. */
@@ -128,9 +152,9 @@ function failoversOf(version: string, layout: Layout | null) {
 
 await createProgram('releases')
   .description(
-    'Gives the main hazard of each RocketMQ release for your configuration files, its remedy, and a move that you can rehearse.',
+    'Says what to run for each need. With your files, it gives the main hazard of your release, its remedy, and a move to rehearse.',
   )
-  .argument('[paths...]', 'configuration files or folders, as for doctor (default: a sample with pairs)')
+  .argument('[paths...]', 'configuration files or folders, as for doctor (default with --from: a sample with pairs)')
   .option('--from <version>', "the current release (default: that of the files' image or folder)")
   .option(
     '--goal <name>',
@@ -138,7 +162,7 @@ await createProgram('releases')
   )
   .option(...hostOption)
   .option(...hostsByFolderOption)
-  .option('--all', 'list every release and every issue, also those that were only read in the source')
+  .option('--all', 'list every choice, release and issue, also those that were only read in the source')
   .option('--json', 'print the result as JSON; clusters that need different advice are also listed under "clusters"')
   .addHelpText('after', '\nExit codes: 0 success, 3 usage error.')
   .action((paths: string[], options: Options) =>

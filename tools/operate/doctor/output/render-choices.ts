@@ -16,7 +16,7 @@ export function renderChoices(columns: number): string {
     columns < narrowest
       ? rows.slice(1).map(([number, need, run, cost, risk]) => wrap(`${number} ${need}: run ${run}. ${cost} ${risk}`, columns - 2, '  '))
       : tableLines(rows.flatMap((cells) => wrapped(cells, columns)));
-  return [...lines, wrap(notes.join(' '), columns, '')].join('\n');
+  return ['No release is known to be safe. Choose by what you need:', ...lines, wrap(notes.join(' '), columns, '')].join('\n');
 }
 
 function wrapped(cells: readonly string[], columns: number): string[][] {

@@ -1,5 +1,6 @@
 // The output of `releases`.
 import { wrap } from '../../../base/text/wrap.ts';
+import { measuredOutcome } from '../../../model/comparison/choice-text.ts';
 import { answerText, cautionTexts, changeTexts, dataTexts } from '../releases/advice-text.ts';
 import type { Advice } from '../releases/advice.ts';
 import { dataHazardsOf, type Hazard, hazardsOf } from '../releases/hazards.ts';
@@ -20,8 +21,13 @@ export function renderReleases(advice: Advice, columns: number, assumed: readonl
     ...row('Change', [...dataTexts(advice), ...changeTexts(best)], columns),
     ...row('Caution', cautionTexts(advice), columns),
     renderHazards(shownOf([best.current, best, releases[0]!]), columns, best.current.version),
-    '--all lists every release and issue.',
+    ...row('Evidence', [measuredOutcome(best.version, advice.shape)], columns),
   ].join('\n');
+}
+
+/** The last lines. The command stays whole. */
+export function renderClosing(next: string, command: string): string {
+  return `Not tested: your cluster, real power cuts, several faults at once.\nNext: ${next}\n  ${command}`;
 }
 
 export function renderHazards(hazards: readonly Hazard[], columns: number, running?: string): string {

@@ -23,7 +23,7 @@ import type { PlanGap } from './plan-gaps.ts';
 /** The answer, what to change, and its conditions. */
 export function adviceText(advice: Advice): string {
   return [
-    answerText(advice),
+    answerText(advice, moveText(advice.best)),
     ...dataTexts(advice),
     ...changeTexts(advice.best),
     ...graveTexts(advice.best),
@@ -41,11 +41,11 @@ export function adviceWithCommand(deployment: Deployment): string | null {
 }
 
 /** Names no winner: every measured release has lost data, so a move exchanges one set of issues for another. */
-export function answerText(advice: Advice): string {
+export function answerText(advice: Advice, comparison: string | null = null): string {
   const { best } = advice;
   return [
     nextMoveText(advice),
-    moveText(best) ?? [],
+    comparison ?? [],
     isTested(best) ? [] : t`Switchlab has no published results for it.`,
     t`No release is known to be safe.`,
   ]
@@ -53,19 +53,17 @@ export function answerText(advice: Advice): string {
     .reduce(followedBy);
 }
 
-function nextMoveText({
-  best: { version },
-  from,
-  isFromUnknown,
-  hasOlderServers,
-  controllerMode,
-  planGaps,
-}: Advice): string {
-  if (version === from && !isFromUnknown && !hasOlderServers && controllerMode !== 'entered')
-    return t`No move from ${version} is advised.`;
-  // Missing controllers take only an option of `rehearse`.
-  if (planGaps.some((gap) => gap !== 'controllers' && gap !== 'controller files'))
-    return t`No plan takes these files to ${version} yet.`;
+const stays = ({ best, from, isFromUnknown, hasOlderServers, controllerMode }: Advice) =>
+  best.version === from && !isFromUnknown && !hasOlderServers && controllerMode !== 'entered';
+
+/** Missing controllers take only an option of `rehearse`. */
+export const canRehearse = (advice: Advice): boolean =>
+  !stays(advice) && advice.planGaps.every((gap) => gap === 'controllers' || gap === 'controller files');
+
+function nextMoveText(advice: Advice): string {
+  const { best: { version }, controllerMode } = advice;
+  if (stays(advice)) return t`No move from ${version} is advised.`;
+  if (!canRehearse(advice)) return t`No plan takes these files to ${version} yet.`;
   if (controllerMode === 'entered') return t`You can rehearse controller mode on ${version}.`;
   return t`You can rehearse a move to ${version}.`;
 }

@@ -1,6 +1,7 @@
 // The one place that chooses a release. `releases`, the doctor and `rehearse` only print its result.
 import { compare, lt, major } from 'semver';
 import { memoized } from '../../../base/memoized.ts';
+import type { Shape } from '../../../model/comparison/choice-text.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { dataKeysOf } from '../analysis/moved-data.ts';
@@ -24,6 +25,8 @@ export interface Advice {
   readonly releases: readonly ReleaseHits[];
   /** Whether the brokers use controller mode now, will after the upgrade, or stay outside it. */
   readonly controllerMode: 'kept' | 'entered' | 'unused';
+  /** The measured kind of group that the files resemble after the move. */
+  readonly shape: Shape | null;
   readonly hasBrokers: boolean;
   /** True if another server runs an older release than the brokers, so that it cannot stay as it is. */
   readonly hasOlderServers: boolean;
@@ -59,12 +62,18 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
     best,
     releases,
     controllerMode,
+    shape: best.layout === undefined ? shapeWithoutControllers(planned) : best.layout,
     hasBrokers: planned.brokers.length > 0,
     hasOlderServers: oldest !== null && lt(oldest, runningRelease(present) ?? from),
     loneMasters: controllerMode === 'entered' ? [] : loneMastersOf(present),
     dataKeys: dataKeysFor(present, from, best.version),
     planGaps: planGapsOf(present, best, migrates && controllerMode === 'entered'),
   };
+}
+
+function shapeWithoutControllers({ brokers }: Deployment): Shape | null {
+  if (brokers.some((one) => one.flag('enableDLegerCommitLog'))) return 'dledger';
+  return brokers.some((one) => one.text('brokerRole') === 'SYNC_MASTER') ? 'fixed' : null;
 }
 
 function dataKeysFor(present: Deployment, from: string, version: string): string[] {

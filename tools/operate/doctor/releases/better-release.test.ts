@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { measuredChoices } from '../../../model/known-issues/failovers.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
 import { broker, dledgerGroup, file, fixedBroker } from '../testing/cluster.fixture.ts';
-import { isTested, releaseToTake, scoresOf } from './severity.ts';
+import { classOf, releaseToTake } from './severity.ts';
 import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
 import { adviceFor } from './advice.ts';
 import { adviceWithCommand, changeTexts } from './advice-text.ts';
@@ -24,7 +23,7 @@ function groupOf(size: number, learners = 0, more = {}): Deployment {
 }
 
 const recommendations = (cluster: Deployment) => changeTexts(laterReleases(cluster, '5.5.1')[0]!).flatMap(sentencesOf);
-const ranking = (cluster: Deployment, from: string) => renderIssues(adviceFor(cluster, from)!, 1000);
+const issuesOf = (cluster: Deployment, from: string) => renderIssues(adviceFor(cluster, from)!, 1000);
 
 test('minInSyncReplicas=2 is recommended only to a group with a spare replica', () => {
   assert.deepEqual([groupOf(1), groupOf(2), groupOf(2, 1)].flatMap(recommendations), []);
@@ -70,35 +69,15 @@ test('following the advice does not change it', () => {
   }
 });
 
-test('the legend explains only the columns and marks that the table has', () => {
-  const text = ranking(groupOf(2), '4.9.7');
-  const [headings] = /^release .*/m.exec(text)!;
-  const [legend] = /^.*The leftmost column.*/m.exec(text)!;
-  for (const heading of ['always', '1 fault', 'tested', 'lossy', 'unseen'])
-    assert.equal(legend.includes(`${heading}: `), headings.includes(heading), heading);
-  assert.doesNotMatch(legend, /your release/);
-});
-
-test('the share of harmful failovers is that of the records, and names the measured layout', () => {
-  const { losing, diverging, total } = measuredChoices().find(
-    (one) => one.release === '5.3.3' && one.layout === 'pair',
-  )!;
-  const text = ranking(groupOf(2), '5.3.3');
-  assert.equal(/^5\.3\.3\* .* (\d+\/\d+) /m.exec(text)![1], `${losing + diverging}/${total}`);
-  // The advice for 5.5.1 adds a replica, but three replicas have not had every event.
-  assert.match(text, /lossy: failovers of pairs with/);
+test('the evidence is that of the advised release in the layout of the files', () => {
+  assert.match(screenOf(groupOf(2), '5.3.3'), /^Evidence 5\.5\.1 .* two replicas: losses in \d+ of \d+ simulated/m);
+  assert.match(screenOf(new Deployment(dledgerGroup()), '5.5.1'), /^Evidence .* DLedger: losses in/m);
+  assert.match(screenOf(groupOf(2), '5.3.1'), /^Evidence .*5\.3\.1 were not measured/m);
 });
 
 test('issues that were only read in the source are listed only on request', () => {
   assert.doesNotMatch(screenOf(groupOf(3), '5.3.3'), /found in the source code/);
-  assert.match(ranking(groupOf(3), '5.3.3'), /only read in the source:\n- .*found in the source code/);
-});
-
-test('each listed issue names the column that counts it', () => {
-  const text = ranking(groupOf(2), '5.5.1');
-  const [headings, best] = text.match(/^(release|5\.5\.1\*) .*/gm) as [string, string];
-  const counted = Number.parseInt(best.slice(headings.indexOf('data loss')));
-  assert.equal(text.match(/^- \[data loss\] /gm)!.length, counted);
+  assert.match(issuesOf(groupOf(3), '5.3.3'), /only read in the source:\n- .*found in the source code/);
 });
 
 test('advice for fixed roles says that it does not hold for controller mode', () => {
@@ -106,15 +85,12 @@ test('advice for fixed roles says that it does not hold for controller mode', ()
   assert.doesNotMatch(adviceWithCommand(groupOf(2))!, /--goal/);
 });
 
-test('no tested release is better than the recommended one in a column without being worse in an earlier one', () => {
-  for (const cluster of [groupOf(2), withAccounts]) {
-    const releases = laterReleases(cluster, '4.9.7');
-    const best = scoresOf(releaseToTake(releases)!);
-    for (const other of releases.filter(isTested)) {
-      const differences = scoresOf(other).map((count, i) => count - best[i]!);
-      assert.ok((differences.find((difference) => difference !== 0) ?? 1) > 0, other.version);
-    }
-  }
+test('the number of issues does not decide a move', () => {
+  const newest = laterReleases(groupOf(2), '5.5.1')[0]!;
+  const [first, ...others] = newest.hits.filter(({ issue }) => classOf(issue) === 'outage');
+  const older = { ...newest, version: '5.3.3', hits: [first!] };
+  assert.ok(others.length > 1);
+  assert.equal(releaseToTake([{ ...newest, hits: others }, older])!.version, '5.5.1');
 });
 
 test('a loss through one failure outweighs rarer ones, even with a workaround that reduces it', () => {

@@ -5,8 +5,7 @@ import { knownIssues, type Mode } from '../../../model/known-issues/known-issue.
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { releaseAdvice } from './advice.fixture.ts';
 import { laterReleases, releasesCommand } from './better-release.ts';
-import { changesOf } from './advice-text.ts';
-import { compareHarm, isTested, releaseToTake } from './severity.ts';
+import { graveIssues, isTested, releaseToTake } from './severity.ts';
 import { broker, fixedBroker, type Keys, namesrv } from '../testing/cluster.fixture.ts';
 import { clusterFor } from './affected-cluster.fixture.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
@@ -68,11 +67,9 @@ for (const sample of ['production', 'production-4.9']) {
       const taken = later.find(({ version }) => version === named);
       // Skip releases without controller mode if the files use it.
       if (taken === undefined) continue;
-      // Staying is also right if the best ranked release removes no confirmed issue.
-      const isPointless = named === from && changesOf(later.toSorted(compareHarm)[0]!).removed.length === 0;
-      for (const other of isPointless ? [] : later)
-        assert.ok(compareHarm(taken, other) <= 0, `from ${from}: ${named}, not ${other.version}`);
-      assert.equal(compareHarm(taken, releaseToTake(later)!), 0);
+      const grave = graveIssues(taken);
+      if (later.some((other) => graveIssues(other).length === 0)) assert.deepEqual(grave, [], `from ${from}`);
+      assert.equal(taken, releaseToTake(later));
     }
   });
 }
