@@ -8,7 +8,10 @@ import java.util.stream.*;
 
 /** What one event has cost the clients. */
 final class Audit {
-  /** The limit for a recovery, and then for deliveries. It covers several transaction checks and POP redeliveries. */
+  /**
+   * The limit for a recovery, and then for deliveries. It covers several transaction checks and POP
+   * redeliveries.
+   */
   private static final int PATIENCE_SECONDS = 300;
 
   private final Group group;
@@ -34,11 +37,14 @@ final class Audit {
     // A message becomes readable shortly after its acknowledgement.
     Thread.sleep(1000);
     if (!Tasks.await(30, this::readMaster)) return;
-    Tasks.say("Awaiting deliveries: " + undelivered().collect(Collectors.groupingBy(Ack::topic, Collectors.counting())));
+    Tasks.say(
+        "Awaiting deliveries: "
+            + undelivered().collect(Collectors.groupingBy(Ack::topic, Collectors.counting())));
     Tasks.await(PATIENCE_SECONDS, () -> undelivered().findAny().isEmpty());
     if (!unreadable.isEmpty()) Tasks.await(30, this::readMaster);
     lost.put("skipped", undelivered().filter(ack -> ack.topic().equals(ORDINARY)).count());
-    for (String kind : OTHER_KINDS) lost.put(kind, undelivered().filter(ack -> ack.topic().equals(kind)).count());
+    for (String kind : OTHER_KINDS)
+      lost.put(kind, undelivered().filter(ack -> ack.topic().equals(kind)).count());
     isRecovered = Tasks.await(30, this::isHealthy);
   }
 
@@ -47,7 +53,8 @@ final class Audit {
   }
 
   Map<String, Object> result() {
-    List<Long> writes = IntStream.range(0, PRODUCERS).mapToObj(id -> longestGap(writes(id))).toList();
+    List<Long> writes =
+        IntStream.range(0, PRODUCERS).mapToObj(id -> longestGap(writes(id))).toList();
     Map<String, Long> stops = new LinkedHashMap<>();
     stops.put("writes", writes.contains(null) ? null : Collections.max(writes));
     stops.put("deliveries", longestGap(deliveries()));
@@ -61,17 +68,27 @@ final class Audit {
   }
 
   private boolean isHealthy() throws Exception {
-    return group.isInSync() && IntStream.range(0, PRODUCERS).allMatch(id -> longestGap(writes(id)) != null)
-        && longestGap(deliveries()) != null && longestGap(traffic.backlogReads.stream()) != null;
+    return group.isInSync()
+        && IntStream.range(0, PRODUCERS).allMatch(id -> longestGap(writes(id)) != null)
+        && longestGap(deliveries()) != null
+        && longestGap(traffic.backlogReads.stream()) != null;
   }
 
   private boolean readMaster() throws Exception {
     if (group.master() == 0) return false;
-    Set<String> topics = group.admin().getAllTopicConfig(group.address(group.master()), 10_000).getTopicConfigTable().keySet();
-    Set<String> found = traffic.readAll(Stream.concat(BACKLOG.stream(), Stream.of(ORDINARY)).filter(topics::contains).toList());
+    Set<String> topics =
+        group
+            .admin()
+            .getAllTopicConfig(group.address(group.master()), 10_000)
+            .getTopicConfigTable()
+            .keySet();
+    Set<String> found =
+        traffic.readAll(
+            Stream.concat(BACKLOG.stream(), Stream.of(ORDINARY)).filter(topics::contains).toList());
     unreadable.clear();
     for (Ack ack : expected)
-      if (!OTHER_KINDS.contains(ack.topic()) && !found.contains(ack.key())) unreadable.add(ack.key());
+      if (!OTHER_KINDS.contains(ack.topic()) && !found.contains(ack.key()))
+        unreadable.add(ack.key());
     lost = new LinkedHashMap<>();
     lost.put("topics", Group.oldTopics().stream().filter(topic -> !topics.contains(topic)).count());
     lost.put(ORDINARY, (long) unreadable.size());
@@ -79,13 +96,17 @@ final class Audit {
   }
 
   private Stream<Ack> undelivered() {
-    return expected.stream().filter(ack -> ack.topic().equals(ORDINARY) || OTHER_KINDS.contains(ack.topic()))
-        .filter(ack -> !traffic.delivered.containsKey(ack.key()) && !unreadable.contains(ack.key()));
+    return expected.stream()
+        .filter(ack -> ack.topic().equals(ORDINARY) || OTHER_KINDS.contains(ack.topic()))
+        .filter(
+            ack -> !traffic.delivered.containsKey(ack.key()) && !unreadable.contains(ack.key()));
   }
 
   /** An acknowledgement of a message that is then lost does not end an outage. */
   private Stream<Long> writes(int producer) {
-    return ordinary().filter(ack -> ack.producer() == producer && !unreadable.contains(ack.key())).map(Ack::at);
+    return ordinary()
+        .filter(ack -> ack.producer() == producer && !unreadable.contains(ack.key()))
+        .map(Ack::at);
   }
 
   private Stream<Long> deliveries() {

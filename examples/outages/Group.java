@@ -11,20 +11,37 @@ import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /** The replicas of one broker. Timeouts and file sizes have their defaults. */
-record Group(Machines machines, DefaultMQAdminExt admin, String name, String mode, List<Integer> hosts, List<String> settings) {
+record Group(
+    Machines machines,
+    DefaultMQAdminExt admin,
+    String name,
+    String mode,
+    List<Integer> hosts,
+    List<String> settings) {
   static final int TOPICS = 2000;
   static final int QUEUES = 4;
 
   /** The NameServer embeds the controller. */
-  static DefaultMQAdminExt startNameServer(Machines machines, boolean hasController) throws Exception {
+  static DefaultMQAdminExt startNameServer(Machines machines, boolean hasController)
+      throws Exception {
     String controller = machines.ip(NAMESRV) + ":9878";
-    start(machines, NAMESRV, "namesrv.NamesrvStartup", List.of("enableControllerInNamesrv=" + hasController,
-        "controllerDLegerGroup=g", "controllerDLegerSelfId=n0", "controllerDLegerPeers=n0-" + controller));
+    start(
+        machines,
+        NAMESRV,
+        "namesrv.NamesrvStartup",
+        List.of(
+            "enableControllerInNamesrv=" + hasController,
+            "controllerDLegerGroup=g",
+            "controllerDLegerSelfId=n0",
+            "controllerDLegerPeers=n0-" + controller));
     DefaultMQAdminExt admin = new DefaultMQAdminExt();
     admin.setNamesrvAddr(machines.ip(NAMESRV) + ":9876");
     admin.start();
-    Tasks.require("the NameServer answers", () -> admin.examineBrokerClusterInfo() != null
-        && (!hasController || admin.getControllerMetaData(controller).isLeader()));
+    Tasks.require(
+        "the NameServer answers",
+        () ->
+            admin.examineBrokerClusterInfo() != null
+                && (!hasController || admin.getControllerMetaData(controller).isLeader()));
     return admin;
   }
 
@@ -33,21 +50,40 @@ record Group(Machines machines, DefaultMQAdminExt admin, String name, String mod
       writeTopics(host);
       start(host);
     }
-    Tasks.require("all replicas have registered", () -> registered().size() == hosts.size() && master() > 0);
+    Tasks.require(
+        "all replicas have registered", () -> registered().size() == hosts.size() && master() > 0);
   }
 
   void start(int host) throws Exception {
-    List<String> lines = new ArrayList<>(List.of("brokerName=" + name, "listenPort=" + port(host),
-        "haListenPort=" + (port(host) + 1),
-        "brokerIP1=" + machines.ip(host), "brokerIP2=" + machines.ip(host), "namesrvAddr=" + admin.getNamesrvAddr(),
-        "storePathRootDir=" + Machines.folder(host).resolve("store"), "autoCreateTopicEnable=false"));
-    lines.addAll(switch (mode) {
-      case "fixed" -> List.of("brokerId=" + hosts.indexOf(host), "totalReplicas=" + hosts.size(),
-          "brokerRole=" + (host == hosts.get(0) ? "SYNC_MASTER" : "SLAVE"));
-      case "dledger" -> List.of("enableDLegerCommitLog=true", "dLegerGroup=" + name, "dLegerSelfId=n" + host,
-          "dLegerPeers=" + hosts.stream().map(one -> "n" + one + "-" + machines.ip(one) + ":" + (port(one) + 5)).collect(joining(";")));
-      default -> List.of("enableControllerMode=true", "controllerAddr=" + controller());
-    });
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "brokerName=" + name,
+                "listenPort=" + port(host),
+                "haListenPort=" + (port(host) + 1),
+                "brokerIP1=" + machines.ip(host),
+                "brokerIP2=" + machines.ip(host),
+                "namesrvAddr=" + admin.getNamesrvAddr(),
+                "storePathRootDir=" + Machines.folder(host).resolve("store"),
+                "autoCreateTopicEnable=false"));
+    lines.addAll(
+        switch (mode) {
+          case "fixed" ->
+              List.of(
+                  "brokerId=" + hosts.indexOf(host),
+                  "totalReplicas=" + hosts.size(),
+                  "brokerRole=" + (host == hosts.get(0) ? "SYNC_MASTER" : "SLAVE"));
+          case "dledger" ->
+              List.of(
+                  "enableDLegerCommitLog=true",
+                  "dLegerGroup=" + name,
+                  "dLegerSelfId=n" + host,
+                  "dLegerPeers="
+                      + hosts.stream()
+                          .map(one -> "n" + one + "-" + machines.ip(one) + ":" + (port(one) + 5))
+                          .collect(joining(";")));
+          default -> List.of("enableControllerMode=true", "controllerAddr=" + controller());
+        });
     lines.addAll(settings);
     start(machines, host, "broker.BrokerStartup", lines);
   }
@@ -76,8 +112,10 @@ record Group(Machines machines, DefaultMQAdminExt admin, String name, String mod
   boolean isInSync() throws Exception {
     if (registered().size() < hosts.size() || master() == 0) return false;
     if (mode.equals("controller")) {
-      var state = admin.getInSyncStateData(controller(), List.of(name)).getReplicasInfoTable().get(name);
-      if (state.getInSyncReplicas().size() < hosts.size() || !address(master()).equals(state.getMasterAddress())) return false;
+      var state =
+          admin.getInSyncStateData(controller(), List.of(name)).getReplicasInfoTable().get(name);
+      if (state.getInSyncReplicas().size() < hosts.size()
+          || !address(master()).equals(state.getMasterAddress())) return false;
     }
     long end = logEnd(master());
     Thread.sleep(1000);
@@ -94,7 +132,8 @@ record Group(Machines machines, DefaultMQAdminExt admin, String name, String mod
   }
 
   private long logEnd(int host) throws Exception {
-    return Long.parseLong(admin.fetchBrokerRuntimeStats(address(host)).getTable().get("commitLogMaxOffset"));
+    return Long.parseLong(
+        admin.fetchBrokerRuntimeStats(address(host)).getTable().get("commitLogMaxOffset"));
   }
 
   private Map<Long, String> registered() throws Exception {
@@ -112,13 +151,18 @@ record Group(Machines machines, DefaultMQAdminExt admin, String name, String mod
 
   /** Creating the topics by requests would rewrite this file for each of them. */
   private static void writeTopics(int host) throws Exception {
-    String entry = "'%s':{'topicName':'%<s','readQueueNums':%d,'writeQueueNums':%<d,'perm':6,'attributes':{'message.type':'NORMAL'}}";
-    String table = oldTopics().stream().map(topic -> entry.formatted(topic, QUEUES)).collect(joining(",", "{'topicConfigTable':{", "}}"));
+    String entry =
+        "'%s':{'topicName':'%<s','readQueueNums':%d,'writeQueueNums':%<d,'perm':6,'attributes':{'message.type':'NORMAL'}}";
+    String table =
+        oldTopics().stream()
+            .map(topic -> entry.formatted(topic, QUEUES))
+            .collect(joining(",", "{'topicConfigTable':{", "}}"));
     Path folder = Files.createDirectories(Machines.folder(host).resolve("store/config"));
     Files.writeString(folder.resolve("topics.json"), table.replace('\'', '"'));
   }
 
-  private static void start(Machines machines, int host, String main, List<String> lines) throws Exception {
+  private static void start(Machines machines, int host, String main, List<String> lines)
+      throws Exception {
     Path config = Files.createDirectories(Machines.folder(host)).resolve("server.conf");
     machines.start(host, "org.apache.rocketmq." + main, Files.write(config, lines));
   }

@@ -18,33 +18,49 @@ public final class Outages {
   }
 
   public static void run(Machines machines, List<String> args) throws Exception {
-    if (!String.join(" ", args).matches("(fixed|dledger|controller) [23] \\d+( \\w+=\\S+)*( " + EVENT + ")+"))
-      throw new IllegalArgumentException("Usage: fixed|dledger|controller 2|3 SEED [KEY=VALUE]... " + EVENT + "...");
+    if (!String.join(" ", args)
+        .matches("(fixed|dledger|controller) [23] \\d+( \\w+=\\S+)*( " + EVENT + ")+"))
+      throw new IllegalArgumentException(
+          "Usage: fixed|dledger|controller 2|3 SEED [KEY=VALUE]... " + EVENT + "...");
     List<Integer> hosts = IntStream.rangeClosed(1, Integer.parseInt(args.get(1))).boxed().toList();
     var admin = Group.startNameServer(machines, args.get(0).equals("controller"));
-    Group group = new Group(machines, admin, "a", args.get(0), hosts, args.stream().filter(one -> one.contains("=")).toList());
+    Group group =
+        new Group(
+            machines,
+            admin,
+            "a",
+            args.get(0),
+            hosts,
+            args.stream().filter(one -> one.contains("=")).toList());
     group.start();
     say("The brokers have started.");
     Traffic traffic = new Traffic(group);
     traffic.start();
-    // The first event comes when every queue is older than a minute, and has therefore been flushed.
+    // The first event comes when every queue is older than a minute, and has therefore been
+    // flushed.
     Audit control = new Audit(group, traffic, now());
     Thread.sleep(PERIOD_MS);
     control.run();
     say("Without a fault: " + control.result());
     if (!control.isClean()) throw new IllegalStateException("The cluster fails without a fault.");
     for (String event : args.stream().filter(one -> one.matches(EVENT)).toList()) {
-      Random random = new Random(new SplittableRandom(Long.parseLong(args.get(2)) + event.hashCode()).nextLong());
+      Random random =
+          new Random(
+              new SplittableRandom(Long.parseLong(args.get(2)) + event.hashCode()).nextLong());
       // A loss must not be counted again for the next event.
       if (!measure(group, traffic, event, random)) break;
     }
   }
 
-  private static boolean measure(Group group, Traffic traffic, String event, Random random) throws Exception {
+  private static boolean measure(Group group, Traffic traffic, String event, Random random)
+      throws Exception {
     traffic.isFaultNear = true;
     Thread.sleep(random.nextInt(PERIOD_MS));
     int master = group.master();
-    List<Integer> candidates = group.hosts().stream().filter(one -> (one == master) == event.startsWith("master")).toList();
+    List<Integer> candidates =
+        group.hosts().stream()
+            .filter(one -> (one == master) == event.startsWith("master"))
+            .toList();
     int host = candidates.get(random.nextInt(candidates.size()));
     String fault = event.split("-", 2)[1];
     if (fault.equals("power-loss")) group.machines().expectPowerLoss(host);
@@ -58,7 +74,11 @@ public final class Outages {
     audit.run();
     Map<String, Object> result = audit.result();
     result.put("failedOver", group.master() != master && group.master() != 0);
-    System.out.println("{\"event\":\"" + event + "\", " + result.toString().replaceAll("(\\w+)=", "\"$1\":").substring(1));
+    System.out.println(
+        "{\"event\":\""
+            + event
+            + "\", "
+            + result.toString().replaceAll("(\\w+)=", "\"$1\":").substring(1));
     return audit.isClean();
   }
 

@@ -32,20 +32,23 @@ final class Tasks {
   }
 
   static void require(String what, Callable<Boolean> condition) throws Exception {
-    if (!await(180, condition) && !condition.call()) throw new TimeoutException("Waited in vain until " + what);
+    if (!await(180, condition) && !condition.call())
+      throw new TimeoutException("Waited in vain until " + what);
   }
 
   /** Runs a client's request until the program ends. */
   static void repeat(Task request) {
-    new Thread(() -> {
-      while (true) {
-        try {
-          request.run();
-        } catch (Exception failed) {
-          // A failure shows as a gap between two successes.
-        }
-      }
-    }).start();
+    new Thread(
+            () -> {
+              while (true) {
+                try {
+                  request.run();
+                } catch (Exception failed) {
+                  // A failure shows as a gap between two successes.
+                }
+              }
+            })
+        .start();
   }
 
   /** The clients' threads would keep the JVM alive. */

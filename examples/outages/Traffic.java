@@ -12,7 +12,10 @@ import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.*;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 
-/** Apache's Java clients, with their default timeouts, retries and route refreshes. Each kind of message has a topic of its name. */
+/**
+ * Apache's Java clients, with their default timeouts, retries and route refreshes. Each kind of
+ * message has a topic of its name.
+ */
 @SuppressWarnings("deprecation") // Only DefaultMQPullConsumer reads without a cache.
 final class Traffic implements TransactionListener, MessageListenerConcurrently {
   static final String ORDINARY = "ordinary";
@@ -45,9 +48,15 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
   void start() throws Exception {
     group.createTopic(ORDINARY, Group.QUEUES, "NORMAL");
     for (String kind : OTHER_KINDS)
-      group.createTopic(kind, 1, Map.of("timer", "DELAY", "transaction", "TRANSACTION").getOrDefault(kind, "NORMAL"));
+      group.createTopic(
+          kind,
+          1,
+          Map.of("timer", "DELAY", "transaction", "TRANSACTION").getOrDefault(kind, "NORMAL"));
     consume("push", List.of(ORDINARY, "timer", "transaction", "retry"));
-    group.admin().setMessageRequestMode(group.address(group.master()), "pop", "pop", MessageRequestMode.POP, 0, 10_000);
+    group
+        .admin()
+        .setMessageRequestMode(
+            group.address(group.master()), "pop", "pop", MessageRequestMode.POP, 0, 10_000);
     consume("pop", List.of("pop"));
     for (int id = 0; id < PRODUCERS; id++) {
       long began = now();
@@ -73,7 +82,8 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
     for (MessageQueue queue : queuesOf(topics)) {
       for (long offset = 0, end = consumer.maxOffset(queue); offset < end; ) {
         PullResult result = consumer.pull(queue, TAG, offset, 32);
-        if (result.getMsgFoundList() != null) result.getMsgFoundList().forEach(one -> keys.add(keyOf(one)));
+        if (result.getMsgFoundList() != null)
+          result.getMsgFoundList().forEach(one -> keys.add(keyOf(one)));
         offset = Math.max(offset + 1, result.getNextBeginOffset());
       }
     }
@@ -82,11 +92,14 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
   }
 
   @Override
-  public ConsumeConcurrentlyStatus consumeMessage(List<MessageExt> messages, ConsumeConcurrentlyContext context) {
+  public ConsumeConcurrentlyStatus consumeMessage(
+      List<MessageExt> messages, ConsumeConcurrentlyContext context) {
     MessageExt message = messages.get(0);
-    // A POP redelivery can take over a minute, so POP messages fail only at the start and before a fault.
-    boolean fails = message.getTopic().equals("retry")
-        || (message.getTopic().equals("pop") && (message.getQueueOffset() == 0 || isFaultNear));
+    // A POP redelivery can take over a minute, so POP messages fail only at the start and before a
+    // fault.
+    boolean fails =
+        message.getTopic().equals("retry")
+            || (message.getTopic().equals("pop") && (message.getQueueOffset() == 0 || isFaultNear));
     if (fails && message.getReconsumeTimes() == 0) return ConsumeConcurrentlyStatus.RECONSUME_LATER;
     delivered.putIfAbsent(keyOf(message), now());
     return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
@@ -103,15 +116,20 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
   }
 
   private void produce(TransactionMQProducer producer, int id, String kind, int pauseMs) {
-    Tasks.repeat(() -> {
-      long due = now() + pauseMs;
-      do Thread.sleep(now() < peakUntil ? pauseMs / PEAK_FACTOR : 250);
-      while (now() < due && now() >= peakUntil);
-      Message message = messageFor(kind);
-      if (kind.equals("timer")) message.setDelayTimeSec(10);
-      SendResult result = kind.equals("transaction") ? producer.sendMessageInTransaction(message, null) : producer.send(message);
-      if (result.getSendStatus() == SendStatus.SEND_OK) acks.add(new Ack(kind, keyOf(message), id, now()));
-    });
+    Tasks.repeat(
+        () -> {
+          long due = now() + pauseMs;
+          do Thread.sleep(now() < peakUntil ? pauseMs / PEAK_FACTOR : 250);
+          while (now() < due && now() >= peakUntil);
+          Message message = messageFor(kind);
+          if (kind.equals("timer")) message.setDelayTimeSec(10);
+          SendResult result =
+              kind.equals("transaction")
+                  ? producer.sendMessageInTransaction(message, null)
+                  : producer.send(message);
+          if (result.getSendStatus() == SendStatus.SEND_OK)
+            acks.add(new Ack(kind, keyOf(message), id, now()));
+        });
   }
 
   private void consume(String name, List<String> topics) throws Exception {
@@ -131,7 +149,9 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
     for (MessageQueue queue : queuesOf(BACKLOG)) {
       List<Message> batch = new ArrayList<>();
       while (batch.size() < BACKLOG_PER_QUEUE) batch.add(messageFor(queue.getTopic()));
-      Tasks.require("the backlog is stored", () -> producer.send(batch, queue).getSendStatus() == SendStatus.SEND_OK);
+      Tasks.require(
+          "the backlog is stored",
+          () -> producer.send(batch, queue).getSendStatus() == SendStatus.SEND_OK);
       for (Message message : batch) acks.add(new Ack(queue.getTopic(), keyOf(message), 0, now()));
     }
   }
@@ -140,17 +160,19 @@ final class Traffic implements TransactionListener, MessageListenerConcurrently 
     var consumer = group.connect(new DefaultMQPullConsumer("backlog"), "backlog");
     consumer.start();
     MessageQueue queue = queuesOf(BACKLOG).get(0);
-    Tasks.repeat(() -> {
-      Thread.sleep(1000);
-      if (consumer.pull(queue, TAG, backlogReads.size() % BACKLOG_PER_QUEUE, 1).getPullStatus() == PullStatus.FOUND)
-        backlogReads.add(now());
-    });
+    Tasks.repeat(
+        () -> {
+          Thread.sleep(1000);
+          if (consumer.pull(queue, TAG, backlogReads.size() % BACKLOG_PER_QUEUE, 1).getPullStatus()
+              == PullStatus.FOUND) backlogReads.add(now());
+        });
   }
 
   private List<MessageQueue> queuesOf(List<String> topics) {
     List<MessageQueue> queues = new ArrayList<>();
     for (String topic : topics)
-      for (int id = 0; id < Group.QUEUES; id++) queues.add(new MessageQueue(topic, group.name(), id));
+      for (int id = 0; id < Group.QUEUES; id++)
+        queues.add(new MessageQueue(topic, group.name(), id));
     return queues;
   }
 

@@ -127,7 +127,9 @@ test('without files, releases answers for pairs in controller mode, and says so'
 });
 
 test('without arguments, releases prints the choices of its JSON, with their counts', async () => {
-  const { choices } = JSON.parse(await printed('releases', '--json')) as { choices: { simulated: { events: number } }[] };
+  const { choices } = JSON.parse(await printed('releases', '--json')) as {
+    choices: { simulated: { events: number } }[];
+  };
   const { stdout } = await runInProcess('releases.ts', []);
   assert.match(stdout, /^No release is known to be safe[^]*You need +Run +It costs[^]*\nNot tested: .*\nNext: /);
   assert.equal(stdout.match(/^\d {2}/gm)!.length, choices.length);

@@ -60,20 +60,33 @@ function releases(
   const answers = agree ? [whole] : separate;
   if (json) {
     const each = separate.map(({ files, advice, assumed }) => Object.assign({ files, assumed }, jsonOf(advice)));
-    const result = { ...jsonOf(whole.advice), assumed: whole.assumed, leftOut, clusters: agree ? undefined : each, choices: choicesJson() };
+    const result = {
+      ...jsonOf(whole.advice),
+      assumed: whole.assumed,
+      leftOut,
+      clusters: agree ? undefined : each,
+      choices: choicesJson(),
+    };
     return JSON.stringify(result, null, 1);
   }
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const screenOf = ({ cluster, advice, assumed, files }: typeof whole) =>
     [
       ...(agree ? [] : [`The cluster of ${filesText(files)}:`]),
-      advice.isFromUnknown ? (standIn === undefined ? unknownReleaseText() : `Assumed: ${standIn.text}`) : renderReleases(advice, columns, assumed),
+      advice.isFromUnknown
+        ? standIn === undefined
+          ? unknownReleaseText()
+          : `Assumed: ${standIn.text}`
+        : renderReleases(advice, columns, assumed),
       ...folderHostsLines(cluster.files),
       ...(all || advice.isFromUnknown ? ['', renderHazards(hazardsOf(advice.releases), columns)] : []),
       ...(all && !advice.isFromUnknown ? [renderIssues(advice, columns)] : []),
     ].join('\n');
   const isGeneral = standIn !== undefined && named === undefined;
-  const screens = [...(isGeneral && !all ? [] : answers.map(screenOf)), ...(isGeneral || all ? [renderChoices(columns)] : [])];
+  const screens = [
+    ...(isGeneral && !all ? [] : answers.map(screenOf)),
+    ...(isGeneral || all ? [renderChoices(columns)] : []),
+  ];
   const input = [...given, ...host.flatMap((one) => ['--host', one]), ...(hostsByFolder ? ['--hosts-by-folder'] : [])];
   return [
     screens.join('\n\n'),
@@ -85,10 +98,17 @@ function releases(
 /** @param input the arguments that name the user's one cluster */
 function closingOf(advice: Advice, input: string | null): string {
   if (input === null || advice.isFromUnknown)
-    return renderClosing('name the files of one cluster, and its release.', switchlabCommand('releases', `${input ?? 'conf/'} --from <version>`));
-  if (!canRehearse(advice)) return renderClosing('compare the modes, or add --all for every release and issue.', switchlabCommand('releases'));
+    return renderClosing(
+      'name the files of one cluster, and its release.',
+      switchlabCommand('releases', `${input ?? 'conf/'} --from <version>`),
+    );
+  if (!canRehearse(advice))
+    return renderClosing('compare the modes, or add --all for every release and issue.', switchlabCommand('releases'));
   const goal: Goal = advice.controllerMode === 'entered' ? 'controller-mode' : 'new-release';
-  return renderClosing('rehearse the move, or add --all for every mode, release and issue.', switchlabCommand('rehearse', `${input} --from ${advice.from} --to ${advice.best.version} --goal ${goal}`));
+  return renderClosing(
+    'rehearse the move, or add --all for every mode, release and issue.',
+    switchlabCommand('rehearse', `${input} --from ${advice.from} --to ${advice.best.version} --goal ${goal}`),
+  );
 }
 
 function choicesJson() {

@@ -32,13 +32,17 @@ public final class SimulatedMachines implements Machines {
 
   @Override
   public void start(int host, String mainClass, Path config) throws InterruptedException {
-    betweenThreads(() -> {
-      Machine machine = machine(host);
-      machine.log.file = Path.of(machine.name + ".log");
-      machine.start(mainClass, List.of("-c", config.toString()), random.nextLong(1_000, 3_000) * MILLISECOND);
-      running.add(host);
-      machine.process.closeAtExit(() -> running.remove(host), () -> true);
-    });
+    betweenThreads(
+        () -> {
+          Machine machine = machine(host);
+          machine.log.file = Path.of(machine.name + ".log");
+          machine.start(
+              mainClass,
+              List.of("-c", config.toString()),
+              random.nextLong(1_000, 3_000) * MILLISECOND);
+          running.add(host);
+          machine.process.closeAtExit(() -> running.remove(host), () -> true);
+        });
   }
 
   @Override
@@ -48,18 +52,20 @@ public final class SimulatedMachines implements Machines {
 
   @Override
   public void signal(int host, String name) throws InterruptedException {
-    betweenThreads(() -> {
-      switch (name) {
-        case "KILL" -> machine(host).kill();
-        case "TERM" -> machine(host).terminate();
-        default -> machine(host).process.setPaused(name.equals("STOP"));
-      }
-    });
+    betweenThreads(
+        () -> {
+          switch (name) {
+            case "KILL" -> machine(host).kill();
+            case "TERM" -> machine(host).terminate();
+            default -> machine(host).process.setPaused(name.equals("STOP"));
+          }
+        });
   }
 
   /**
-   * Tracking a disk is slow, and only the time since the last write-back matters. That is up to 30 s for logs and queues, and up to 5 s
-   * for the other files, as for those that are rewritten on ext4.
+   * Tracking a disk is slow, and only the time since the last write-back matters. That is up to 30
+   * s for logs and queues, and up to 5 s for the other files, as for those that are rewritten on
+   * ext4.
    */
   @Override
   public void expectPowerLoss(int host) throws InterruptedException {
@@ -74,10 +80,11 @@ public final class SimulatedMachines implements Machines {
 
   @Override
   public void powerOff(int host) throws InterruptedException {
-    betweenThreads(() -> {
-      machine(host).losePower(0);
-      machine(host).disk.setTracked(false);
-    });
+    betweenThreads(
+        () -> {
+          machine(host).losePower(0);
+          machine(host).disk.setTracked(false);
+        });
   }
 
   @Override
@@ -101,13 +108,15 @@ public final class SimulatedMachines implements Machines {
 
   /** A process can be started or ended only while no thread runs. */
   private static void betweenThreads(ServerProcess.Task task) throws InterruptedException {
-    Scheduler.after(0, () -> {
-      try {
-        task.run();
-      } catch (Throwable thrown) {
-        Scheduler.fail(thrown);
-      }
-    });
+    Scheduler.after(
+        0,
+        () -> {
+          try {
+            task.run();
+          } catch (Throwable thrown) {
+            Scheduler.fail(thrown);
+          }
+        });
     Thread.sleep(1);
   }
 }

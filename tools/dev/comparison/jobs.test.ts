@@ -6,7 +6,10 @@ import { missingJobs } from './jobs.ts';
 
 test('all configurations get a seed before any gets the next, with the same order of events', () => {
   const jobs = missingJobs('simulated', ['fixed', 'pair'], []);
-  assert.deepEqual(jobs.slice(0, 3).map(({ name, seed }) => `${name} ${seed}`), ['fixed 1', 'pair 1', 'fixed 2']);
+  assert.deepEqual(
+    jobs.slice(0, 3).map(({ name, seed }) => `${name} ${seed}`),
+    ['fixed 1', 'pair 1', 'fixed 2'],
+  );
   assert.deepEqual(jobs[0]!.events, jobs[1]!.events);
   assert.notDeepEqual(jobs[0]!.events, jobs[2]!.events);
   for (const event of events) assert.equal(jobs.filter((job) => job.events.includes(event)).length, 60);

@@ -6,7 +6,10 @@ import { skipWithoutSimulator } from '../../lab/host/simulated/simulator.fixture
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { recordedEvents } from '../../model/comparison/records.ts';
 
-test('a simulated partition loses messages on 5.5.1, and is recorded', { skip: await skipWithoutSimulator(), timeout: 600_000 }, async () => {
+test('a simulated partition loses messages on 5.5.1, and is recorded', {
+  skip: await skipWithoutSimulator(),
+  timeout: 600_000,
+}, async () => {
   await using folder = await temporaryFolder();
   const args = 'simulated --minutes 0.05 --parallel 1 --only pair --events master-cut-off --records'.split(' ');
   await execa(process.execPath, [path.join(import.meta.dirname, 'measure.ts'), ...args, folder.path]);

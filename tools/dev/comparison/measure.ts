@@ -41,7 +41,10 @@ const logsFolder = path.join(projectRoot, '.cache/comparison');
 const origin = { conditions, started: new Date().toISOString(), commit: switchlabCommit(), hardware: hardwareText() };
 const costRounds = 5;
 
-async function measureEvents(method: Method, { minutes, only, events: wanted, parallel, records: folder }: Options): Promise<void> {
+async function measureEvents(
+  method: Method,
+  { minutes, only, events: wanted, parallel, records: folder }: Options,
+): Promise<void> {
   const [file, isSimulated] = [path.join(folder, 'events.ndjson'), method === 'simulated'];
   const names = only ?? configurationNames;
   const records = [...recordedEvents(file)];
@@ -94,7 +97,8 @@ async function measureEvents(method: Method, { minutes, only, events: wanted, pa
 
 async function measureCosts({ records: folder }: Options): Promise<void> {
   const results = inNamespaces(configurations.pair, ['Costs', String(costRounds)], path.join(logsFolder, 'costs'));
-  const samples = await Array.fromAsync(results, (result) => costSchema.parse(result));
+  const samples: CostRecord['samples'] = [];
+  for await (const result of results) samples.push(costSchema.parse(result));
   const record: CostRecord = { ...origin, release: configurations.pair.release, samples };
   appendRecords(path.join(folder, 'costs.ndjson'), [record]);
   console.table(samples);

@@ -34,7 +34,8 @@ export class Simulators implements AsyncDisposable {
     const configuration = configurations[job.name];
     const key = buildOf(job);
     const simulator =
-      this.#byBuild.get(key) ?? (await Simulator.start(tunedFor(this.#seconds, await simulatorOf(configuration)), longestStepMs));
+      this.#byBuild.get(key) ??
+      (await Simulator.start(tunedFor(this.#seconds, await simulatorOf(configuration)), longestStepMs));
     this.#byBuild.set(key, simulator);
     let hasEnded = false;
     try {

@@ -3,7 +3,15 @@ import { currentLanguage, t } from '../../base/text/language.ts';
 import type { Layout } from '../known-issues/failovers.ts';
 import { usageIssuesOf, usageWarning } from '../known-issues/usages.ts';
 import type { Choice } from './choices.ts';
-import { type ConfigurationName, configurationNames, configurations, events, methods, settingLines, setupOf } from './configurations.ts';
+import {
+  type ConfigurationName,
+  configurationNames,
+  configurations,
+  events,
+  methods,
+  settingLines,
+  setupOf,
+} from './configurations.ts';
 import { stopRange, tallyOf } from './figures.ts';
 import { currentEvents, type Outcome, recordedEvents } from './records.ts';
 
@@ -17,7 +25,8 @@ export function choiceRows(choices: readonly Choice[]): string[][] {
   const rows = choices.map(({ need, advised: { id, name, cost, risk, trial, simulated, real } }) => {
     const ofMaster = real.filter(({ event }) => event.startsWith('master'));
     const settings = settingLines(configurations[id]).filter((line) => replicationKeys.test(line));
-    const stop = ofMaster.length === 0 ? t`Outage not measured.` : t`Writes stopped for ${stopRange(ofMaster, 'writes')} s.`;
+    const stop =
+      ofMaster.length === 0 ? t`Outage not measured.` : t`Writes stopped for ${stopRange(ofMaster, 'writes')} s.`;
     return [
       local(need),
       [local(name), ...settings].join(', '),
@@ -33,13 +42,18 @@ export function choiceDoubts(choices: readonly Choice[]): string[] {
   const isComplete = choices.every(({ advised, rivals }) =>
     [advised, ...rivals].every(({ simulated }) => simulated.length >= methods.simulated.sample * events.length),
   );
-  const rowsWhere = (test: (choice: Choice) => boolean) => choices.flatMap((one, i) => (test(one) ? i + 1 : [])).join(', ');
+  const rowsWhere = (test: (choice: Choice) => boolean) =>
+    choices.flatMap((one, i) => (test(one) ? i + 1 : [])).join(', ');
   const untried = rowsWhere(({ advised }) => advised.trial === null);
   const open = choices.flatMap(({ rivals }, i) =>
     rivals.length === 0 ? [] : t`row ${i + 1} from ${rivals.map(({ name }) => `"${local(name)}"`).join(t` or `)}`,
   );
   return [
-    ...(isComplete ? [] : [t`The advice is provisional: the sample is short of ${methods.simulated.sample} simulated events of each kind.`]),
+    ...(isComplete
+      ? []
+      : [
+          t`The advice is provisional: the sample is short of ${methods.simulated.sample} simulated events of each kind.`,
+        ]),
     ...(open.length === 0 ? [] : [t`The evidence cannot separate ${open.join('; ')}.`]),
     ...(untried === '' ? [] : [t`Rows without an independent trial: ${untried}.`]),
   ];
@@ -67,7 +81,8 @@ export function measuredOutcome(release: string, shape: Shape | null, all = reco
 
 /** Advice for a former DLedger group, which has three replicas and waited for two of them. */
 export function adviceAfterDledger(release: string | undefined): string {
-  if (release === undefined) return 'No release is known to be safe. The releases command gives the main hazard of each.';
+  if (release === undefined)
+    return 'No release is known to be safe. The releases command gives the main hazard of each.';
   const warnings = usageIssuesOf(release).map((issue) => usageWarning(release, issue));
   return [...warnings, measuredOutcome(release, 'three'), `See ${comparisonPagePath}.`].join(' ');
 }
@@ -80,7 +95,9 @@ function lossText(simulated: readonly Outcome[], real: readonly Outcome[]): stri
     ...(ofReal.events === 0 ? [] : [t`${ofReal.losing} of ${ofReal.events} real`]),
   ].join(t` and `);
   return sentences([
-    both.losing === 0 ? t`Losses in ${counts} events.` : t`Losses in ${counts} events, ${both.losingOrdinary} with ordinary messages.`,
+    both.losing === 0
+      ? t`Losses in ${counts} events.`
+      : t`Losses in ${counts} events, ${both.losingOrdinary} with ordinary messages.`,
     ...(both.unrecovered === 0 ? [] : [t`No recovery in ${both.unrecovered}.`]),
   ]);
 }

@@ -12,8 +12,12 @@ const losingRetries = { lost: { ...noLoss, retry: 1 } };
 const firstRow = (all: readonly EventRecord[]) => choiceRows(advisedChoices(all))[1]!.join(' | ');
 
 test('six differing events change the advice, and five cannot separate two choices', () => {
-  const after = (count: number) => advisedChoices([...partitions('three-min-2', count, skipping), ...partitions('dledger', 30)]);
-  assert.deepEqual([5, 6].map((count) => after(count)[1]!.advised.id), ['three-min-2', 'dledger']);
+  const after = (count: number) =>
+    advisedChoices([...partitions('three-min-2', count, skipping), ...partitions('dledger', 30)]);
+  assert.deepEqual(
+    [5, 6].map((count) => after(count)[1]!.advised.id),
+    ['three-min-2', 'dledger'],
+  );
   assert.match(choiceDoubts(after(5)).join(' '), /provisional.*cannot separate .*row 2 from "5\.5\.1, DLedger"/);
   assert.doesNotMatch(choiceDoubts(after(6)).join(' '), /row 2/);
 });
@@ -42,7 +46,9 @@ test('records of other conditions, fault models or builds feed no advice', () =>
 test('only real processes supply an outage, and one that did not end is the longest', () => {
   assert.match(firstRow(partitions('fixed', 2)), /Outage not measured/);
   const { faultModel } = methods.namespaces;
-  const real = [20_400, null].flatMap((writes) => partitions('fixed', 1, { faultModel, stopMs: { writes, deliveries: 0, backlog: 0 } }));
+  const real = [20_400, null].flatMap((writes) =>
+    partitions('fixed', 1, { faultModel, stopMs: { writes, deliveries: 0, backlog: 0 } }),
+  );
   assert.match(firstRow(real), /stopped for 20–∞ s.* 0 of 2 real events/);
 });
 

@@ -17,9 +17,9 @@ test('the generated pages are up to date', () => {
 
 const read = (page: string) => readFileSync(path.join(projectRoot, page), 'utf8');
 
-/** Removes tables, code, link targets and releases. */
+/** Removes generated text, tables, code, link targets and releases. */
 const proseOf = (text: string) =>
-  text.replaceAll(/^\|.*|```[^]*?```|`[^`]*`|\]\([^)]*\)|\[|\d+\.\d+\.\d+/gm, '').replaceAll(/\s+/g, ' ');
+  text.replaceAll(/<!-- generated[^]*?<!-- end -->|^\|.*|```[^]*?```|`[^`]*`|\]\([^)]*\)|\[|\d+\.\d+\.\d+/gm, '').replaceAll(/\s+/g, ' ');
 
 for (const [language, suffix] of [
   ['en', '.md'],

@@ -50,7 +50,11 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
 function writtenPages(pages: readonly string[], language: PageLanguage, hashes: CurrentHashes): [string, string][] {
   const tables = {
     failovers: findingsTable(recordedFailovers(), language),
-    ...inLanguage(language === 'en' ? 'en' : 'zh-CN', () => ({ choices: choicesTable(), outages: outagesTable(), costs: costsTable() })),
+    ...inLanguage(language === 'en' ? 'en' : 'zh-CN', () => ({
+      choices: choicesTable(),
+      outages: outagesTable(),
+      costs: costsTable(),
+    })),
     cautions: cautionsTable(),
     dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
   };

@@ -11,17 +11,30 @@ const narrowest = 100;
 export function renderChoices(columns: number): string {
   const choices = advisedChoices();
   const rows = choiceRows(choices).map((cells, i) => [i === 0 ? '' : String(i)].concat(cells));
-  const notes = ['Every row needs flushDiskType=SYNC_FLUSH and timerEnableRetryUntilSuccess=true.', ...choiceDoubts(choices)];
+  const notes = [
+    'Every row needs flushDiskType=SYNC_FLUSH and timerEnableRetryUntilSuccess=true.',
+    ...choiceDoubts(choices),
+  ];
   const lines =
     columns < narrowest
-      ? rows.slice(1).map(([number, need, run, cost, risk]) => wrap(`${number} ${need}: run ${run}. ${cost} ${risk}`, columns - 2, '  '))
+      ? rows
+          .slice(1)
+          .map(([number, need, run, cost, risk]) =>
+            wrap(`${number} ${need}: run ${run}. ${cost} ${risk}`, columns - 2, '  '),
+          )
       : tableLines(rows.flatMap((cells) => wrapped(cells, columns)));
-  return ['No release is known to be safe. Choose by what you need:', ...lines, wrap(notes.join(' '), columns, '')].join('\n');
+  return [
+    'No release is known to be safe. Choose by what you need:',
+    ...lines,
+    wrap(notes.join(' '), columns, ''),
+  ].join('\n');
 }
 
 function wrapped(cells: readonly string[], columns: number): string[][] {
   const fixed = [1, ...widths];
   const rest = fixed.reduce((left, width) => left - width - 2, columns);
   const lines = cells.map((cell, i) => wrapLines(cell, fixed[i] ?? rest));
-  return Array.from({ length: Math.max(...lines.map(({ length }) => length)) }, (_, i) => lines.map((own) => own[i] ?? ''));
+  return Array.from({ length: Math.max(...lines.map(({ length }) => length)) }, (_, i) =>
+    lines.map((own) => own[i] ?? ''),
+  );
 }

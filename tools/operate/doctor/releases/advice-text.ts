@@ -61,7 +61,10 @@ export const canRehearse = (advice: Advice): boolean =>
   !stays(advice) && advice.planGaps.every((gap) => gap === 'controllers' || gap === 'controller files');
 
 function nextMoveText(advice: Advice): string {
-  const { best: { version }, controllerMode } = advice;
+  const {
+    best: { version },
+    controllerMode,
+  } = advice;
   if (stays(advice)) return t`No move from ${version} is advised.`;
   if (!canRehearse(advice)) return t`No plan takes these files to ${version} yet.`;
   if (controllerMode === 'entered') return t`You can rehearse controller mode on ${version}.`;
