@@ -1,5 +1,5 @@
 # The words of the table "What to run". Its figures come from the records beside this file. All judgements are model-labelled.
-# After a change, run: node tools/suite/published/write-pages.ts
+# After a change, run: node tools/dev/publish/write-pages.ts
 
 # The first candidate is advised, unless another has lost data significantly less often.
 needs:

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { positiveInteger } from './arguments.ts';
+import { positiveInteger } from './options/arguments.ts';
 import { createProgram, printError } from './program.ts';
 import { exitWhenInterrupted } from '../lab/machine/interrupts.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';

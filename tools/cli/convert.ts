@@ -11,7 +11,7 @@ import { adviceAfterDledger } from '../model/comparison/choice-text.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import type { ConversionSummary } from '../lab/upgrade/stores/store-conversion.ts';
-import { positiveInteger } from './arguments.ts';
+import { positiveInteger } from './options/arguments.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 import { resultText } from '../base/text/result.ts';
 

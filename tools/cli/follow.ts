@@ -16,7 +16,7 @@ import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import type { StepsFile } from '../operate/upgrade/runbook/steps-file.ts';
 import { timeText } from '../operate/watch/events.ts';
-import { positiveInteger } from './arguments.ts';
+import { positiveInteger } from './options/arguments.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 import { type CommandResult, resultText } from '../base/text/result.ts';

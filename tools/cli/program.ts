@@ -4,7 +4,7 @@ import { wrap } from '../base/text/wrap.ts';
 import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported } from '../base/errors.ts';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
-import { restoreNpmConsumedOptions } from './taken-by-npm.ts';
+import { restoreNpmConsumedOptions } from './options/taken-by-npm.ts';
 import { fullDiskText, systemErrorText } from '../base/system-errors.ts';
 
 class OwnProgram extends Command {

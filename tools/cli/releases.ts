@@ -19,7 +19,7 @@ import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 import { folderHostsLines } from '../model/deployment/read/folder-hosts.ts';
-import { hostOption, hostsByFolderOption } from './host-options.ts';
+import { hostOption, hostsByFolderOption } from './options/host-options.ts';
 
 interface Options {
   readonly from?: string;

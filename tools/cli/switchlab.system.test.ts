@@ -8,7 +8,7 @@ import { commands, renderExamples, type SwitchlabCommand } from './commands.ts';
 import { helpColumns } from './program.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
-import { runInProcess } from './in-process.fixture.ts';
+import { runInProcess } from './testing/in-process.fixture.ts';
 
 const switchlab = (...args: string[]) => startCommand(['tools/cli/switchlab.ts', ...args]);
 

@@ -4,7 +4,7 @@ import { tolerateClosedOutput } from '../lab/machine/closed-output.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { moduleExtension } from '../base/paths/project-root.ts';
 import { commandGroups, commands, renderExamples, type SwitchlabCommand } from './commands.ts';
-import { rejectNpmConsumedOptions } from './taken-by-npm.ts';
+import { rejectNpmConsumedOptions } from './options/taken-by-npm.ts';
 import { versionText } from './version.ts';
 import { exitOnSystemErrors } from '../lab/machine/uncaught-errors.ts';
 

@@ -12,11 +12,11 @@ export const slowFiles: readonly string[] = [
   'tools/operate/upgrade/testing/{every-cluster,every-site,unread-inputs,synchronous-plans}.test.ts',
   'tools/operate/upgrade/follow/simulation/round-trip.test.ts',
   'tools/operate/{doctor/testing/invariants,explain/testing/traces}.test.ts',
-  'tools/suite/{campaign/sentences,conformance/describe,conformance/gate-selection}.system.test.ts',
+  'tools/suite/{campaign/sentences,conformance/*/describe,conformance/*/gate-selection}.system.test.ts',
   // Further cases of a command that keeps an end-to-end test.
-  'tools/cli/{conformance,rehearse-guards,taken-by-npm}.system.test.ts',
+  'tools/cli/*/{conformance,rehearse-guards,taken-by-npm}.system.test.ts',
   'tools/operate/convert/served.system.test.ts',
-  'tools/operate/upgrade/*/{add-replica,leftover-checks,odd-values,prepared-files}.system.test.ts',
+  'tools/operate/upgrade/**/{add-replica,leftover-checks,odd-values,prepared-files}.system.test.ts',
   // Details of what the other jobs use anyway.
   'tools/dev/ci/test-command.system.test.ts',
   'tools/lab/{network/toxics,targets/apache-releases,targets/reference-programs}.system.test.ts',

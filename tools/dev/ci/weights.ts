@@ -6,9 +6,9 @@ export const weights = { cluster: 1, core: 2, machine: Number.POSITIVE_INFINITY 
 /** The test files that need more than one cluster's share. The first matching pattern applies. */
 export const heavyFiles: Readonly<Record<string, number>> = {
   // This file runs a dozen JVMs at a time.
-  '**/runbook/checks.apache.test.ts': weights.machine,
+  '**/runbook/checks/checks.apache.test.ts': weights.machine,
   // This file measures pauses, which are reported as unknown on an overloaded machine.
-  'tools/cli/conformance-program.apache.test.ts': weights.machine,
+  'tools/cli/conformance/conformance-program.apache.test.ts': weights.machine,
   '**/*.apache.test.ts': weights.core,
   // This file runs several clusters at a time.
   'tools/lab/upgrade/round-trip.long.test.ts': weights.machine,
@@ -20,10 +20,10 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   'tools/operate/upgrade/testing/kubernetes/*': weights.core + weights.cluster,
   // These files run a cluster under load, and start programs at every step of an upgrade.
   'tools/operate/upgrade/{follow,testing/stand-ins}/*.long.test.ts': weights.core,
-  'tools/cli/rehearse-*.long.test.ts': weights.core,
+  'tools/cli/upgrade/rehearse-*.long.test.ts': weights.core,
   // These files run a browser.
   '**/{runbook-html,matrix-page,report}.long.test.ts': weights.core,
-  'tools/cli/{cluster.system,doctor/live.system,matrix.long}.test.ts': 2 * weights.cluster,
+  'tools/cli/*/{cluster.system,live.system,matrix.long}.test.ts': 2 * weights.cluster,
 };
 
 export function weightOf(file: string): number {

@@ -13,7 +13,7 @@ import { parseStoredEvent } from '../../lab/run/timeline.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { tagsOf } from '../../suite/conformance/request.ts';
 import { readJournal } from '../../suite/conformance/resume/journal.ts';
-import { selectScenarios } from '../../suite/conformance/select-scenarios.ts';
+import { selectScenarios } from '../../suite/conformance/selection/select-scenarios.ts';
 import { readLines } from '../../suite/report/evidence.ts';
 import { type GoldenScenario, injectionsIn } from './injections.ts';
 import { publishable } from './trim.ts';

@@ -72,7 +72,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/report': wholeLab,
   'tools/suite/bench': wholeLab,
   'tools/suite/matrix': [...wholeLab, ...suite('report')],
-  'tools/suite/published': [...wholeLab, ...model('procedures comparison'), ...suite('report')],
+  'tools/suite/published': [...wholeLab, ...suite('report')],
   'tools/suite/conformance': [...wholeLab, ...suite('report matrix published')],
   'tools/suite/failures': [...wholeLab, ...suite('report conformance')],
   'tools/suite/planted': [...wholeLab, ...suite('report conformance')],
@@ -122,6 +122,13 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/dev/outputs': [...base, ...lab('machine'), ...suite('report conformance matrix')],
   'tools/dev/package': [...base, ...lab('machine targets')],
   'tools/dev/patches': [...base, ...model('known-issues')],
+  'tools/dev/publish': [
+    ...wholeLab,
+    ...model('deployment procedures comparison'),
+    ...suite('report published conformance campaign'),
+    ...operate('doctor'),
+    'tools/cli',
+  ],
   'tools/dev/schemas': [...base, ...lab('settings targets upgrade'), ...suite('conformance')],
 
   steps: [...wholeLab.filter((component) => !clients.includes(component)), ...suite('report')],
@@ -137,11 +144,7 @@ export const pureImports: ReadonlySet<string> = new Set(
 /** Folders whose subfolders are components of their own. */
 const parents = /^(reference-impl|tools(\/(model|lab|suite|operate|dev))?)\/[^/]+/;
 
-/** Scripts that nothing imports, and that need the whole suite. */
-const scripts = /^tools\/suite\/published\/(publish|write-pages)\.ts$/;
-
 /** The component of a file, by its path from the project root. */
 export function componentOf(file: string): string {
-  if (scripts.test(file)) return 'tools/cli';
   return parents.exec(file)?.[0] ?? file.split('/')[0]!;
 }

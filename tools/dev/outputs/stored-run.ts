@@ -4,7 +4,7 @@ import path from 'node:path';
 import { displayPath } from '../../base/paths/user-folder.ts';
 import { resultText } from '../../base/text/result.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { conformanceResult } from '../../suite/conformance/result.ts';
+import { conformanceResult } from '../../suite/conformance/output/result.ts';
 import { matrixResult } from '../../suite/matrix/text.ts';
 import { readMatrix } from '../../suite/matrix/write.ts';
 import { readReport } from '../../suite/report/outputs/write.ts';

@@ -1,7 +1,7 @@
 // Cucumber's editor extension parses step definitions without running them, and so understands only literals. Ours are
 // built from tables, so it gets a file in which they are spelled out.
-import { parameterPatternsOf, stepTextsOf } from '../../suite/conformance/step-library.ts';
-import { loadStepsWithoutRun } from '../../suite/conformance/step-list.ts';
+import { parameterPatternsOf, stepTextsOf } from '../../suite/conformance/runner/step-library.ts';
+import { loadStepsWithoutRun } from '../../suite/conformance/steps/step-list.ts';
 
 export const editorStepsPath = 'docs/schemas/steps.js';
 

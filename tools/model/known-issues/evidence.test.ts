@@ -6,7 +6,7 @@ import { dir } from 'tmp-promise';
 import { evidenceOf, evidenceText } from './evidence.ts';
 import { type KnownIssue, knownIssues } from './known-issue.ts';
 import { type RecordedResult, type RecordedRun, recordedRuns, recordRun } from './recorded-results.ts';
-import { trackRecordPage } from './track-record-page.ts';
+import { trackRecordPage } from '../../dev/publish/track-record-page.ts';
 import { outcomeOf } from './track-record.ts';
 
 const issue = {

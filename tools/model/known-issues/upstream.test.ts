@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { evidenceOf } from './evidence.ts';
 import { knownIssues } from './known-issue.ts';
-import { knownIssuesPage, suspectedIssuesPage } from './page.ts';
+import { knownIssuesPage, suspectedIssuesPage } from '../../dev/publish/known-issues-page.ts';
 import { upstreamStatus } from './upstream.ts';
 
 const statusOf = (id: string) => upstreamStatus(knownIssues().find((one) => one.id === id)!).replaceAll(/\(.*?\)/g, '');

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { runFolderOf } from '../conformance/finish.ts';
 import { runLineUp } from '../conformance/run-line-up.ts';
-import type { Screen } from '../conformance/screen.ts';
+import type { Screen } from '../conformance/output/screen.ts';
 import { SetupError, UnfitRelease } from '../../base/errors.ts';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';

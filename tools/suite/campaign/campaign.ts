@@ -1,6 +1,6 @@
 import { runFolderOf } from '../conformance/finish.ts';
 import { parallelismOf } from '../conformance/run.ts';
-import type { Screen } from '../conformance/screen.ts';
+import type { Screen } from '../conformance/output/screen.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { SetupError } from '../../base/errors.ts';
 import { counted } from '../../base/text/units.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { selectScenarios } from '../conformance/select-scenarios.ts';
+import { selectScenarios } from '../conformance/selection/select-scenarios.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { beginMs, report, scenario, schedule } from './draft.fixture.ts';

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import type { TestContext } from 'node:test';
 import { runFolderOf } from '../conformance/finish.ts';
-import { logScreen } from '../conformance/screen.ts';
+import { logScreen } from '../conformance/output/screen.ts';
 import { watchedScratch } from '../../lab/machine/watcher.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { enumerateCases } from './enumerations.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { runFolderOf } from '../conformance/finish.ts';
 import type { ConformanceRequest } from '../conformance/request.ts';
 import { runConformance } from '../conformance/run.ts';
-import type { Screen } from '../conformance/screen.ts';
+import type { Screen } from '../conformance/output/screen.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';

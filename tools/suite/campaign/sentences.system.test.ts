@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
-import { loadSteps, stepTextsOf } from '../conformance/step-library.ts';
-import { listSteps } from '../conformance/step-list.ts';
+import { loadSteps, stepTextsOf } from '../conformance/runner/step-library.ts';
+import { listSteps } from '../conformance/steps/step-list.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
 import { enumerateCases } from './enumerations.ts';
 import { generateSchedule } from './generate.ts';

@@ -11,12 +11,12 @@ import { parseTargets } from '../../lab/targets/targets.ts';
 import { readPlan } from '../../lab/upgrade/plan-file.ts';
 import { readUserCluster } from '../../lab/user-cluster/read-cluster.ts';
 import { type DefinedScenario, pathsOf } from '../report/scenarios/scenario-ids.ts';
-import type { ISupportCodeLibrary } from './cucumber.ts';
+import type { ISupportCodeLibrary } from './runner/cucumber.ts';
 import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
-import { planScenarios, selectScenarios } from './select-scenarios.ts';
-import { stepTextsOf, traitsOf } from './step-library.ts';
-import { loadStepsWithoutRun } from './step-list.ts';
-import { findUnmatchedSteps, placeText, renderUnmatchedStep } from './wrong-steps.ts';
+import { planScenarios, selectScenarios } from './selection/select-scenarios.ts';
+import { stepTextsOf, traitsOf } from './runner/step-library.ts';
+import { loadStepsWithoutRun } from './steps/step-list.ts';
+import { findUnmatchedSteps, placeText, renderUnmatchedStep } from './steps/wrong-steps.ts';
 
 export interface DryRun {
   /** A generated scenario has no place. */

@@ -6,14 +6,14 @@ import { resolveUserPath, resultsFolder } from '../../base/paths/user-folder.ts'
 import type { RunView } from '../report/outputs/console.ts';
 import type { RunReport } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
-import { exitCodeOf } from './exit-code.ts';
-import { knownFailingFile, knownFailingText } from './expected-failures.ts';
+import { exitCodeOf } from './verdict/exit-code.ts';
+import { knownFailingFile, knownFailingText } from './verdict/expected-failures.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { resultText } from '../../base/text/result.ts';
-import { conformanceResult } from './result.ts';
+import { conformanceResult } from './output/result.ts';
 
 /** The folder of a named run. Rejects names that could lead outside `test-results`. */
 export function runFolderOf(name: string): string {

@@ -10,8 +10,8 @@ import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
 import type { GateCondition } from '../report/verdicts.ts';
 import { leftOutOf } from '../report/scenarios/excluded-scenarios.ts';
-import { assertSelectsScenarios } from './nothing-selected.ts';
-import { selectScenarios } from './select-scenarios.ts';
+import { assertSelectsScenarios } from './selection/nothing-selected.ts';
+import { selectScenarios } from './selection/select-scenarios.ts';
 
 /** The options of a conformance run. Null means not given. */
 export interface ConformanceRequest {

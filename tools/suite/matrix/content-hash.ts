@@ -22,7 +22,7 @@ const suiteFiles = [
   'tools/model/cluster/**',
   'tools/model/known-issues/**',
   `tools/suite/report/{credit,decide,evidence,failure-details,known-issues,loss,lost-messages,messages,types}${moduleExtension}`,
-  `tools/cli/conformance{,-options}${moduleExtension}`,
+  `tools/cli/conformance{,/conformance-options}${moduleExtension}`,
   'tools/suite/conformance/**',
   'reference-impl/{base,config,remoting,message,client,admin}/**',
 ];

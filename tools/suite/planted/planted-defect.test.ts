@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { assertSelectsScenarios } from '../conformance/nothing-selected.ts';
+import { assertSelectsScenarios } from '../conformance/selection/nothing-selected.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { apacheDefectNames } from '../../lab/targets/lab-defects.ts';
-import { featurePaths } from '../conformance/feature-paths.ts';
+import { featurePaths } from '../conformance/selection/feature-paths.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
 import { applyDefect, plantedDefects } from './planted-defect.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { joined } from '../conformance/confirm.ts';
+import { joined } from '../conformance/verdict/confirm.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { joined } from '../conformance/confirm.ts';
+import { joined } from '../conformance/verdict/confirm.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedSteps, isProvenFailure, verdictOfSteps, worstVerdict } from './decide.ts';
 import { failedStepWith } from './fixture/failed.ts';

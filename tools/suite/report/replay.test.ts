@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { endingChoiceOf, endingChoices, locationKey } from '../../lab/settings/endings.ts';
-import { chosenEndings } from '../conformance/ending-plan.ts';
+import { chosenEndings } from '../conformance/selection/ending-plan.ts';
 import { fixtureReport } from './fixture/run.ts';
 import { replayCommand, replayRunCommand } from './replay.ts';
 

@@ -129,7 +129,7 @@ test('report.json conforms to its schema', async () => {
 });
 
 test('the JSON schema in docs matches the one generated from the code', () => {
-  assert.deepEqual(readSchema(), jsonSchema(), 'node tools/suite/report/write-schema.ts writes it anew');
+  assert.deepEqual(readSchema(), jsonSchema(), 'node tools/dev/publish/write-schema.ts writes it anew');
 });
 
 test("SARIF results carry the requirement, the feature file's line, and suppressions for known issues", () => {

@@ -10,7 +10,7 @@ import { joinEvidence, mergeReports } from './merge.ts';
 import { durationsOf, scenariosOfShard } from './scenarios/shards.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 import { readOtherReports, readReport, writeReports } from './outputs/write.ts';
-import { runInProcess } from '../../cli/in-process.fixture.ts';
+import { runInProcess } from '../../cli/testing/in-process.fixture.ts';
 
 let folder: Folder;
 let results: ScenarioResult[];

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { isGrave } from '../../../model/known-issues/known-issue.ts';
 import { caseOf } from '../../doctor/rules/D19-versions/issues.ts';
-import { addedIssuesOf } from '../runbook/added-issues.ts';
+import { addedIssuesOf } from '../runbook/warnings/added-issues.ts';
 import { t } from '../../../base/text/language.ts';
 import { runbookSectionsOf, type RunbookSections } from '../runbook/around-steps.ts';
 import { type DoctorNote, doctorNotes, unrehearsedIssueNotes } from './doctor-notes.ts';
@@ -13,7 +13,7 @@ import { planScopeText } from '../plan/fit.ts';
 import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 import { settlementNotes } from '../guarantees/acceptance.ts';
 import { hostLossNotes } from '../guarantees/host-losses.ts';
-import { busySlaveNotes } from '../runbook/busy-slaves.ts';
+import { busySlaveNotes } from '../runbook/warnings/busy-slaves.ts';
 
 /** What is known about an upgrade before anything runs. */
 export interface Assessment extends RunbookSections, ReleaseAdvice {

@@ -17,7 +17,7 @@ import { mistakeLines, obstacleLines, rehearsalResult, stepLine } from './summar
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { createScratch } from '../../../lab/machine/ownership.ts';
-import { displayText } from '../runbook/display-text.ts';
+import { displayText } from '../runbook/pages/display-text.ts';
 import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
 import { reapOrphans } from '../../../lab/machine/process-registry.ts';
 import { type RehearseRequest, resolveRequest } from './request.ts';
@@ -27,7 +27,7 @@ import { startWatcher } from '../../../lab/machine/watcher.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 import { dryRunScope, rehearsalScopeOf, rehearsedParts } from './scope.ts';
 import { within } from '../../../base/waiting/within.ts';
-import { writeRunbooks } from '../runbook/write-runbooks.ts';
+import { writeRunbooks } from '../runbook/pages/write-runbooks.ts';
 import { writeSteps } from '../runbook/steps-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';

@@ -9,7 +9,7 @@ import { actionText } from '../../../lab/upgrade/plan-runner.ts';
 import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { settlementOffer } from '../guarantees/acceptance.ts';
-import { displayText } from '../runbook/display-text.ts';
+import { displayText } from '../runbook/pages/display-text.ts';
 import { outageSummary } from '../runbook/outages.ts';
 import type { Runbook } from '../runbook/runbook.ts';
 import type { Assessment } from './assessment.ts';

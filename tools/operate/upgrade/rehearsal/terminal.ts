@@ -3,7 +3,7 @@ import { secondsText } from '../../../base/text/units.ts';
 import { maskedSettingValue } from '../../../base/secrets.ts';
 import type { PlanEvent } from '../../../lab/upgrade/plan-result.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { displayText } from '../runbook/display-text.ts';
+import { displayText } from '../runbook/pages/display-text.ts';
 import type { SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { stageTitle } from '../runbook/runbook.ts';
 import type { DeployedServer } from '../site/server.ts';

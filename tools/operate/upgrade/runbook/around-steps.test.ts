@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { applicationRequirements } from './applications.ts';
 import { composeFiles, kubernetesFiles } from '../testing/containers.fixture.ts';
 import { liveSettingsNotes } from '../site/live-settings.ts';
-import { portCheckInstructions } from './open-ports.ts';
+import { portCheckInstructions } from './warnings/open-ports.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { type Files, planForFiles, serversIn } from '../testing/planned.fixture.ts';
 import { instructionText } from './instruction-text.ts';

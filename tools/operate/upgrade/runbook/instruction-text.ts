@@ -10,12 +10,12 @@ import {
   type FileChange,
   isFileChange,
 } from '../../../lab/upgrade/instructions/instruction.ts';
-import { displayText } from './display-text.ts';
+import { displayText } from './pages/display-text.ts';
 import { printable } from '../../../base/text/printable.ts';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';
 import { besideOf, fileCommands } from './file-commands.ts';
-import { hidesFailure, mqadminIndex, successLineOf } from './mqadmin-outcome.ts';
+import { hidesFailure, mqadminIndex, successLineOf } from './checks/mqadmin-outcome.ts';
 
 type Runnable = Extract<InstructionPart, { kind: 'command' | 'shell' }>;
 

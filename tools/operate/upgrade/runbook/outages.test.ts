@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { runbookFor } from '../testing/cases.fixture.ts';
 import { unshared } from '../testing/shared-procedures.fixture.ts';
 import type { Runbook } from './runbook.ts';
-import { renderMarkdown } from './runbook-markdown.ts';
+import { renderMarkdown } from './pages/runbook-markdown.ts';
 
 const elected = { plan: 'elected-roles', from: '5.1.4', to: '5.5.1' };
 const intoControllerMode = {

@@ -18,7 +18,7 @@ import { stageTitle } from './runbook.ts';
 import type { RunbookSections } from './around-steps.ts';
 import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/instructions/instruction.ts';
 import { commandLine, instructionText } from './instruction-text.ts';
-import { displayText } from './display-text.ts';
+import { displayText } from './pages/display-text.ts';
 import { parseLegacyInstruction } from '../../../lab/upgrade/instructions/legacy-sentences.ts';
 import { type RollbackTask, type ScriptRollback, taskTriggers } from '../../../lab/upgrade/rollback-task.ts';
 import { enteringControllerMode } from '../../../lab/upgrade/leaving-controller-mode.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
-import { dataLossDangers } from '../runbook/kept-data.ts';
+import { dataLossDangers } from '../runbook/warnings/kept-data.ts';
 import { planForServers } from './planned.fixture.ts';
 import { sampleServers } from './samples.fixture.ts';
 

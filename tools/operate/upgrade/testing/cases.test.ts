@@ -9,7 +9,7 @@ import { instructionText } from '../runbook/instruction-text.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
-import { renderMarkdown } from '../runbook/runbook-markdown.ts';
+import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
 import { sampleServers } from './samples.fixture.ts';
 import { stepsOf } from '../runbook/steps-file.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';

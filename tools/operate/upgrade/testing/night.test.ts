@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import { renderMarkdown } from '../runbook/runbook-markdown.ts';
+import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
 import type { RunbookStep } from '../runbook/runbook.ts';
-import { partBlocks } from '../runbook/task-blocks.ts';
+import { partBlocks } from '../runbook/pages/task-blocks.ts';
 import { commandsAmong, runbookForFiles } from './cases.fixture.ts';
 import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
 import { unshared, withRowsFilledIn } from './shared-procedures.fixture.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
-import { rehearse } from '../../../cli/rehearse.fixture.ts';
+import { rehearse } from '../../../cli/upgrade/rehearse.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { shellQuoted } from '../../../base/text/own-command.ts';
 import { propertiesText } from '../../../base/text/properties-text.ts';

@@ -11,7 +11,7 @@ import { command } from '../../../lab/upgrade/instructions/instruction.ts';
 import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
 
 import { fileCommands } from '../runbook/file-commands.ts';
-import { partBlocks } from '../runbook/task-blocks.ts';
+import { partBlocks } from '../runbook/pages/task-blocks.ts';
 import { commandsAmong } from './cases.fixture.ts';
 
 const onLinux = { skip: process.platform !== 'linux' && 'these commands are for Linux hosts' };

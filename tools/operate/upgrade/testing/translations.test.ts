@@ -11,8 +11,8 @@ import { type PlanStep, planNames, readPlan, parsePlan } from '../../../lab/upgr
 import { templateOf, verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { rules } from '../../doctor/rules/index.ts';
-import { hasCheck } from '../runbook/checks.ts';
-import { renderMarkdown } from '../runbook/runbook-markdown.ts';
+import { hasCheck } from '../runbook/checks/checks.ts';
+import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
 import { runbookFor } from './cases.fixture.ts';
 import { dryRunOf } from './dry-run.fixture.ts';
 import { codeBlocksIn, nightSite } from './night-site.fixture.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { renderMarkdown } from '../runbook/runbook-markdown.ts';
+import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
 import { casesFolder, commandsAmong, runbookFor, runbookForFiles } from './cases.fixture.ts';
 import { type DryRun, dryRun, dryRunOf } from './dry-run.fixture.ts';
 import { withRowsFilledIn } from './shared-procedures.fixture.ts';

@@ -10,7 +10,7 @@ import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { renderMarkdown } from '../runbook/runbook-markdown.ts';
+import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
 import { sampleServers } from './samples.fixture.ts';
 import { type Files, serversIn } from './planned.fixture.ts';
 import { stopSecondsOf } from '../platforms/unit-stop-limit.ts';

@@ -15,7 +15,7 @@ import {
   recordedFailovers,
 } from '../../../model/known-issues/failovers.ts';
 import { runFolderOf } from '../../conformance/finish.ts';
-import type { Screen } from '../../conformance/screen.ts';
+import type { Screen } from '../../conformance/output/screen.ts';
 import { readEvidence } from '../../report/evidence.ts';
 import { originOf } from '../../report/origin.ts';
 import { writeReports } from '../../report/outputs/write.ts';

@@ -17,7 +17,7 @@ import type { GateResult, PartResult } from './summary.ts';
 import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
 import { setRunRules } from '../../../lab/faults/rule-files.ts';
-import type { Screen } from '../../conformance/screen.ts';
+import type { Screen } from '../../conformance/output/screen.ts';
 
 export interface GatedBuild {
   readonly setup: SimulatedSetup;

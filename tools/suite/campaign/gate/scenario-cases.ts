@@ -1,10 +1,10 @@
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { locationKey } from '../../../lab/settings/endings.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
-import { assessorOf } from '../../conformance/assess-results.ts';
-import { chosenEndings, pinnedEnding } from '../../conformance/ending-plan.ts';
+import { assessorOf } from '../../conformance/verdict/assess-results.ts';
+import { chosenEndings, pinnedEnding } from '../../conformance/selection/ending-plan.ts';
 import { type ConformanceRequest, tagsOf } from '../../conformance/request.ts';
-import { selectScenarios } from '../../conformance/select-scenarios.ts';
+import { selectScenarios } from '../../conformance/selection/select-scenarios.ts';
 import { gateTag } from '../../report/gate-faults.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { Case } from './build-runs.ts';

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '../../../base/text/units.ts';
 import { isDivergence, isLoss } from '../../../lab/judge/checks.ts';
-import type { Screen } from '../../conformance/screen.ts';
+import type { Screen } from '../../conformance/output/screen.ts';
 import type { CampaignFinding, CampaignJournal, SimulatedOrigin } from '../journal.ts';
 import { type Commands, writeEvidence } from './evidence.ts';
 import { type JudgedRun, Runner, type SimulatedSetup } from './runner.ts';

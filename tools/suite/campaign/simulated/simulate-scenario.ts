@@ -1,8 +1,8 @@
 import { ofThread, type Simulator } from '../../../lab/host/simulated/simulator.ts';
 import { type RunSettings, type ScenarioSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
-import { runCucumber } from '../../conformance/cucumber.ts';
-import { nullStream } from '../../conformance/silent.ts';
-import { cucumberEnvironment, loadSteps, runConfigurationOf } from '../../conformance/step-library.ts';
+import { runCucumber } from '../../conformance/runner/cucumber.ts';
+import { nullStream } from '../../conformance/runner/silent.ts';
+import { cucumberEnvironment, loadSteps, runConfigurationOf } from '../../conformance/runner/step-library.ts';
 import { MessageStream } from '../../report/messages.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 

@@ -15,7 +15,7 @@ import { hadMissingMessages } from '../../report/loss.ts';
 import { messagesAgainFile, messagesFile, readScenarioResults } from '../../report/messages.ts';
 import { identityOf, type NamedScenario } from '../../report/scenarios/scenario-names.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import type { DescribedScenario } from '../describe.ts';
+import type { DescribedScenario } from '../selection/describe.ts';
 import { type ConformanceRequest, targetListsOf } from '../request.ts';
 import { appendToJournal, type JournalResult, readJournal, type RunPart, trimJournal } from './journal.ts';
 

@@ -1,8 +1,8 @@
 import { locationKey } from '../../../lab/settings/endings.ts';
 import { byFileAndLine, type NamedScenario } from '../../report/scenarios/scenario-names.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import type { Assessor } from '../assess-results.ts';
-import { joined } from '../confirm.ts';
+import type { Assessor } from '../verdict/assess-results.ts';
+import { joined } from '../verdict/confirm.ts';
 import type { JournalResult } from './journal.ts';
 
 /** The results of a run so far, with their evidence, known issues and reruns. */

@@ -6,7 +6,7 @@ import { counted } from '../../../base/text/units.ts';
 import { messagesFile, readScenarioResults } from '../../report/messages.ts';
 import { pathsOf } from '../../report/scenarios/scenario-ids.ts';
 import { identityOf, missingFrom, type NamedScenario } from '../../report/scenarios/scenario-names.ts';
-import { lineNumbers, selectScenarios } from '../select-scenarios.ts';
+import { lineNumbers, selectScenarios } from '../selection/select-scenarios.ts';
 import { readJournal } from './journal.ts';
 
 interface EarlierSelection {

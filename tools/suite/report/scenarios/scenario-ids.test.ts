@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { featurePaths } from '../../conformance/feature-paths.ts';
+import { featurePaths } from '../../conformance/selection/feature-paths.ts';
 import { builtInScenarios, scenariosOfFile, scenariosWithId } from './scenario-ids.ts';
 
 test('every built-in scenario and outline row has a unique, well-formed id', () => {

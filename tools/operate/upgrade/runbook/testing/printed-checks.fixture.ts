@@ -17,7 +17,7 @@ import { type ScriptStep, scriptOf } from '../../../../lab/upgrade/script.ts';
 import { operationsOf, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
-import { stepCheckBuilderFor } from '../checks.ts';
+import { stepCheckBuilderFor } from '../checks/checks.ts';
 
 export const checkedReleases: readonly string[] = ['4.9.7', '5.3.3', '5.5.1'];
 

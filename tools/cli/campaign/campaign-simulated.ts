@@ -1,0 +1,294 @@
+// `campaign --simulated`: searches with Apache's servers in simulated time.
+import { hash } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import path from 'node:path';
+import { type Command, Option } from 'commander';
+import { SetupError } from '../../base/errors.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { userFolder } from '../../base/paths/user-folder.ts';
+import { shellQuoted, switchlabCommand } from '../../base/text/own-command.ts';
+import { prepareRules } from '../../lab/cluster/prepare-rules.ts';
+import { holdCampaign } from '../../lab/machine/held-folder.ts';
+import { untilAborted, withTimeLimit } from '../../lab/machine/interrupts.ts';
+import { watchedScratch } from '../../lab/machine/watcher.ts';
+import { assertSimulatable, buildSimulator } from '../../lab/host/simulated/build.ts';
+import { preferMemoryForScratch, tunedFor } from '../../lab/host/simulated/simulator.ts';
+import { type Build, patchedIssues, ruledOutIssues, seriesOf } from '../../lab/targets/build-issues.ts';
+import { selectFixes } from '../../lab/targets/fixes.ts';
+import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
+import { absoluteTargets, parseList } from '../../lab/targets/targets.ts';
+import { readKnownFailing } from '../../model/known-issues/known-failing.ts';
+import { CampaignJournal } from '../../suite/campaign/journal.ts';
+import { type Commands, readStory, writeEvidence } from '../../suite/campaign/simulated/evidence.ts';
+import { generateSchedule, spaceOf } from '../../suite/campaign/simulated/generate.ts';
+import { Runner, type SimulatedSetup } from '../../suite/campaign/simulated/runner.ts';
+import { readSchedule } from '../../suite/campaign/simulated/schedule-file.ts';
+import { searchInSimulation } from '../../suite/campaign/simulated/search.ts';
+import { schedulesOf } from '../../suite/campaign/simulated/seeds.ts';
+import { simulatedExitCode, simulatedSummary } from '../../suite/campaign/simulated/summary.ts';
+import { readUserCluster } from '../../suite/campaign/simulated/user-cluster.ts';
+import { simulatedIssuesOf } from '../../model/known-issues/simulated-issues.ts';
+import { faultSets, profiles, type SimulatedSchedule } from '../../suite/campaign/simulated/vocabulary.ts';
+import { runFolderOf } from '../../suite/conformance/finish.ts';
+import { hardwareText, switchlabCommit } from '../../suite/conformance/provenance.ts';
+import { screenOf } from '../../suite/conformance/output/screen.ts';
+import { type CampaignOptions, commandLine } from './campaign-options.ts';
+import { replayExitCodes } from '../../suite/campaign/simulated/verdict.ts';
+import { type GatedBuild, levelOf, runGate } from '../../suite/campaign/gate/gate.ts';
+import type { ScenarioCommand } from '../../suite/campaign/gate/scenario-cases.ts';
+import { gateExitCode, gateVerdict, renderGateSummary } from '../../suite/campaign/gate/summary.ts';
+import { baselineBuild, findBaseline } from '../../suite/conformance/verdict/named-baseline.ts';
+import { resultText } from '../../base/text/result.ts';
+import { campaignNextStep } from '../../suite/campaign/outcome.ts';
+
+export function withSimulationOptions(program: Command): void {
+  program
+    .addOption(
+      new Option('--simulated', "run Apache's servers in one JVM with simulated time; needs JDK 25").conflicts([
+        'against',
+        'from',
+        'failovers',
+      ]),
+    )
+    .addOption(
+      new Option(
+        '--replay <seed|file>',
+        "with --simulated: run one cluster's seed or a schedule.json, and print its story",
+      ).conflicts(['shard', 'parallel']),
+    )
+    .addOption(
+      new Option(
+        '--faults <set>',
+        'with --simulated: all faults (default), only ordinary ones, or one at a time',
+      ).choices(faultSets),
+    )
+    .addOption(
+      new Option('--fail-on <what>', 'with --simulated: fail only if the build is worse than the baseline')
+        .choices(['new'])
+        .conflicts('replay'),
+    )
+    .option(
+      '--baseline <build>',
+      'with --fail-on new: a release, a dist:<folder>, or a run whose build to use (default: the nearest release)',
+    )
+    .option('--known-failing <file>', 'with --simulated: only the known issues in this file explain failures');
+}
+
+/** Returns the exit code. Throws `SetupError`. */
+export async function runSimulated(
+  options: CampaignOptions & { readonly name: string },
+  interrupted: AbortSignal,
+): Promise<number> {
+  const {
+    conf,
+    faults = 'all',
+    profile,
+    replay,
+    seed,
+    shard = null,
+    parallel: workers = Math.min(availableParallelism(), memoryForWorkers(options.failOn ? 2 : 1)),
+  } = options;
+  const { target, changes } = buildUnderTest(options);
+  const user = conf === undefined ? undefined : readUserCluster(conf);
+  const given = { ...user?.cluster, ...(profile !== undefined && { profile: simulatedProfile(profile) }) };
+  const stored =
+    replay === undefined || /^\d{1,10}$/.test(replay) ? undefined : readSchedule(path.resolve(userFolder(), replay));
+  if (stored !== undefined && (conf ?? profile ?? options.faults) !== undefined)
+    throw new SetupError(`${replay} has its own faults, settings and profile: remove --faults, --conf and --profile.`);
+  if (faults === 'single' && user === undefined)
+    throw new SetupError('--faults single measures one configuration. Name its folder with --conf.');
+  if (options.baseline !== undefined && options.failOn === undefined)
+    throw new SetupError('--baseline needs --fail-on new.');
+  const folder = runFolderOf(options.name);
+  await using _held = await holdCampaign(folder);
+  preferMemoryForScratch();
+  await using _scratch = await watchedScratch();
+  // This comes first, because the patches replace the release's jars.
+  const baseline = options.failOn && (await untilAborted(prepareBaseline(options, target, interrupted), interrupted));
+  await untilAborted(prepareRules([target], { ...changes, labDefect: null }), interrupted);
+  const build = await untilAborted(buildSimulator(target), interrupted);
+  // With ordinary faults, a stock release gets the patched build's settings, so that a seed gives both the same schedule.
+  const isProtected = user === undefined && (faults === 'ordinary' || patchedIssues([target], changes).length > 0);
+  const space = spaceOf(target, build, given, isProtected, faults);
+  const setup = { build, ...issuesOf(target, changes), stop: interrupted, interrupted };
+  const [commands, journal, screen] = [commandsFor(options), new CampaignJournal(folder), screenOf(process.stdout)];
+  for (const note of [...(user?.notes ?? []), ...build.notes]) screen.say(note);
+  if (replay !== undefined)
+    return await replayOne(stored ?? generateSchedule(Number(replay), space), setup, folder, commands);
+  const identity = hash(
+    'sha1',
+    JSON.stringify([build.digest, baseline?.setup.build.digest, given, setup.issues, faults]),
+  );
+  if (journal.entries.some(({ simulated }) => simulated?.build !== identity))
+    throw new SetupError(
+      `The campaign ${options.name} ran on real processes, or with another build, configuration, --faults or list of known issues. Choose another --name.`,
+    );
+  const stop = withTimeLimit(interrupted, options.for * 1000);
+  const own = {
+    setup,
+    requested: requestedBuild(options.target, changes),
+  };
+  const command: ScenarioCommand = (id, more) =>
+    switchlabCommand(
+      'conformance',
+      `${id} ${commandLine({ target: options.target, fixes: options.fixes, knownFailing: options.knownFailing, ...more })}`,
+    );
+  // The grid and the scenarios have clusters and faults of their own.
+  const gate =
+    baseline && (conf ?? options.faults ?? profile) === undefined
+      ? await runGate({
+          builds: { build: own, baseline },
+          folder: path.join(folder, 'violation-0'),
+          shard,
+          workers,
+          commands,
+          command,
+          screen,
+          stop,
+          interrupted,
+        })
+      : undefined;
+  const ofGate = gate === undefined ? 0 : gateExitCode(gate);
+  const secondsLeft = options.for - (gate?.durationMs ?? 0) / 1000;
+  if (gate !== undefined && ofGate !== 1 && !stop.aborted)
+    screen.say(`${gateVerdict(gate)} A random search uses the remaining time.`);
+  await searchInSimulation({
+    ...setup,
+    build: tunedFor(secondsLeft, build),
+    stop: ofGate === 1 ? AbortSignal.abort() : stop,
+    journal,
+    identity,
+    origin: {
+      target: target.name,
+      series: seriesOf(target, changes),
+      seed,
+      faults,
+      profile,
+      conf: conf && path.relative(projectRoot, path.resolve(userFolder(), conf)),
+      hardware: hardwareText(),
+      commit: switchlabCommit() ?? undefined,
+    },
+    baseline: baseline && {
+      ...baseline.setup,
+      build: tunedFor(secondsLeft / 2, baseline.setup.build),
+      level: levelOf(shard),
+    },
+    schedules: schedulesOf(seed, shard, space),
+    workers,
+    commands,
+    screen,
+  });
+  screen.end();
+  const hasSearch = gate === undefined || journal.entries.length > 0;
+  const exitCodes = [ofGate, hasSearch ? simulatedExitCode(journal) : 0];
+  const next = campaignNextStep(exitCodes.includes(1), switchlabCommand('campaign', commandLine(options)));
+  const search = hasSearch ? simulatedSummary(journal, commands) : undefined;
+  const outcome = (isWhole: boolean) => {
+    if (gate === undefined) return resultText({ ...search!, next });
+    const ofSearch = search === undefined ? [] : [`Random search: ${search.verdict}`, ...(search.evidence ?? [])];
+    const details = [...(search?.details ?? []), renderGateSummary(gate, isWhole)];
+    return resultText({
+      notTested: ['real processes'],
+      ...search,
+      details,
+      verdict: gateVerdict(gate),
+      evidence: ofSearch,
+      next,
+    });
+  };
+  writeFileSync(path.join(folder, 'outcome.txt'), `${outcome(true)}\n`);
+  console.log(`\n${outcome(false)}`);
+  return exitCodes.includes(1) ? 1 : Math.max(...exitCodes);
+}
+
+function buildUnderTest(options: CampaignOptions) {
+  const target = simulatedAmong(options.target);
+  const fixes = options.fixes === undefined ? [] : selectFixes(options.fixes, [target]);
+  assertSimulatable(target, fixes);
+  const knownFailing =
+    options.knownFailing === undefined ? undefined : readKnownFailing(path.resolve(userFolder(), options.knownFailing));
+  return { target, changes: { fixes, knownFailing } };
+}
+
+/** The gate's list also names an old release, which no simulated cluster needs. */
+function simulatedAmong(list: string): Target {
+  const named = parseList(list);
+  const target = named.find(({ release }) => release === 'new') ?? named[0]!;
+  assertSimulatable(target);
+  return target;
+}
+
+function requestedBuild(list: string, { fixes = [], knownFailing }: Build): GatedBuild['requested'] {
+  return { target: absoluteTargets(list), knownFailing, ...(fixes.length > 0 && { fixes }) };
+}
+
+async function prepareBaseline(
+  options: CampaignOptions,
+  tested: Target,
+  interrupted: AbortSignal,
+): Promise<GatedBuild> {
+  const { target: list, fixes } = baselineBuild(options.baseline && findBaseline(options.baseline), tested);
+  const target = simulatedAmong(list);
+  assertSimulatable(target, fixes);
+  await prepareRules([target], { fixes, labDefect: null });
+  const build = await buildSimulator(target);
+  return {
+    setup: { build, issues: issuesOf(target, {}).issues, stop: interrupted, interrupted },
+    requested: requestedBuild(list, { fixes }),
+  };
+}
+
+function issuesOf(target: Target, changes: Build): Pick<SimulatedSetup, 'issues' | 'ruledOut'> {
+  const release = inheritedRelease(target)!;
+  const issues = simulatedIssuesOf(release, ruledOutIssues([target], changes));
+  return { issues, ruledOut: simulatedIssuesOf(release, []).filter((issue) => !issues.includes(issue)) };
+}
+
+function simulatedProfile(name: string): string {
+  if (!profiles.includes(name)) throw new SetupError(`--simulated takes --profile ${profiles.join(' or ')}.`);
+  return name;
+}
+
+/** A simulator needs up to 2.2 GiB in a long search. */
+function memoryForWorkers(builds: number): number {
+  return Math.max(1, Math.floor(process.availableMemory() / 2.5e9 / builds));
+}
+
+function commandsFor({ target, fixes, faults, conf, profile, knownFailing }: CampaignOptions): Commands {
+  return {
+    replay: (replay) =>
+      switchlabCommand(
+        'campaign',
+        commandLine({
+          simulated: true,
+          target,
+          fixes,
+          ...(!replay.endsWith('.json') && { faults, conf, profile }),
+          knownFailing,
+          replay,
+        }),
+      ),
+    confirm: (feature, own) =>
+      switchlabCommand('conformance', `${shellQuoted(feature)} ${commandLine({ target, fixes, profile: own })}`),
+  };
+}
+
+async function replayOne(
+  schedule: SimulatedSchedule,
+  setup: SimulatedSetup,
+  campaign: string,
+  commands: Commands,
+): Promise<number> {
+  await using runner = new Runner(setup);
+  const { run, verdict, cause, error } = await runner.run(schedule);
+  const folder = path.join(campaign, `replay-${run?.digest}`);
+  if (run !== undefined) writeEvidence(folder, run, commands);
+  const result =
+    error ??
+    (cause === null
+      ? 'Every check passed.'
+      : `${cause.isKnown ? 'Known issues' : 'Seen in simulation'}: ${cause.text}`);
+  console.log([result, ...(run === undefined ? [] : readStory(folder))].join('\n'));
+  return replayExitCodes[verdict];
+}

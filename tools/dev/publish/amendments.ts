@@ -1,0 +1,68 @@
+// Retracts and corrects published records, and lists those changes for readers.
+import { globSync } from 'node:fs';
+import path from 'node:path';
+import { SetupError } from '../../base/errors.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { failoverSchema } from '../../model/known-issues/failovers.ts';
+import {
+  amendmentOf,
+  appendRecords,
+  atLine,
+  isRetracted,
+  recordFiles,
+  recordLines,
+} from '../../model/known-issues/record-lines.ts';
+import { readResult } from '../../model/known-issues/recorded-results.ts';
+import { searchSchema } from '../../model/known-issues/searches.ts';
+import { costRecordSchema, eventRecordSchema } from '../../model/comparison/records.ts';
+import { simulationSchema } from '../../model/known-issues/simulations.ts';
+import { markdownText } from '../../suite/report/text/markdown.ts';
+
+const readers: Readonly<Record<string, (value: object) => unknown>> = {
+  'matrix/comparison/costs.ndjson': (value) => costRecordSchema.parse(value),
+  'matrix/comparison/events.ndjson': (value) => eventRecordSchema.parse(value),
+  'matrix/failovers.ndjson': (value) => failoverSchema.parse(value),
+  'matrix/searches.ndjson': (value) => searchSchema.parse(value),
+  'matrix/simulations.ndjson': (value) => simulationSchema.parse(value),
+};
+
+/**
+ * Throws `SetupError`, and then writes nothing.
+ * @param place a file relative to `root`, a colon, and a line
+ * @param json the corrected fields. Without them, the record is retracted.
+ */
+export function amend(place: string, reason: string, json?: string, root = projectRoot): void {
+  const [name = '', number] = path.normalize(place).split(':');
+  const file = path.join(root, name);
+  const lines = globSync(recordFiles, { cwd: root }).includes(name) ? recordLines(file) : [];
+  const line = lines.find((one) => one.number === Number(number) && !('run' in one.value));
+  if (line === undefined)
+    throw new SetupError(`"${place}" is not the line of a result. Specify one such as matrix/failovers.ndjson:12.`);
+  if (isRetracted(line)) throw new SetupError(`${place} is retracted already.`);
+  if (reason.trim() === '') throw new SetupError(`Specify the reason after ${place}.`);
+  const set = atLine(`With this correction, ${name}`, line.number, () => {
+    if (json === undefined) return undefined;
+    const given = { ...(JSON.parse(json) as Record<string, unknown>) };
+    if (Object.keys(given).length === 0) throw new Error('specify fields such as {"stopped":"unknown"}');
+    (readers[name] ?? readResult)({ ...line.value, ...given });
+    return given;
+  });
+  appendRecords(file, [amendmentOf(line, { reason, set })]);
+}
+
+/** One row for each file and reason. */
+export function amendmentsTable(root = projectRoot): string[] {
+  const rows = globSync(recordFiles, { cwd: root })
+    .sort()
+    .flatMap((name) => {
+      const all = recordLines(path.join(root, name)).flatMap(({ amendments }) => amendments);
+      const byReason = Map.groupBy(all, ({ reason, set }) => `${set ? 'Corrected' : 'Retracted'}: ${reason}`);
+      return Array.from(byReason, ([why, own]) => [
+        `\`${name}\``,
+        own.map(({ amends }) => amends).join(', '),
+        markdownText(why),
+      ]);
+    });
+  return markdownTable(['File', 'Lines', 'Reason'], rows);
+}

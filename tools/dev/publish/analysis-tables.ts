@@ -1,0 +1,87 @@
+// The tables of the analysis, in both languages.
+import { markdownTable } from '../../base/text/table.ts';
+import { isStock, isSuperseded } from '../../model/known-issues/builds.ts';
+import {
+  countFailovers,
+  dropsTypedTopics,
+  type Failover,
+  hasCurrentFault,
+} from '../../model/known-issues/failovers.ts';
+import { fixedRelease } from '../../model/known-issues/patches.ts';
+import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
+import { builtInScenarios } from '../../suite/report/scenarios/scenario-ids.ts';
+import { earlierBuilds, presentBuilds } from './shown-builds.ts';
+import { isDecided, type ScenarioHashes } from '../../suite/published/standing.ts';
+
+const dledgerRelease = '4.9.7';
+
+const words = {
+  en: {
+    failovers: ['Two replicas', 'Failovers', 'Lost messages or topics', 'Replicas diverged', 'Outcome unknown'],
+    patched: ' with our patches',
+    earlier: ' with an earlier series of our patches',
+    unmeasured: 'not measured',
+    typed: ', if a topic has a `message.type`',
+    dledger: [`DLedger mode on ${dledgerRelease}`, 'Runs', 'With loss', 'Of those, unexplained', 'Inconclusive'],
+  },
+  zh: {
+    failovers: ['两个副本', '主备切换次数', '丢失消息或 Topic', '副本不一致', '结果未知'],
+    patched: '（打上我们的补丁）',
+    earlier: '（打上较早一版补丁）',
+    unmeasured: '未实测',
+    typed: '（有 Topic 设置了 `message.type`）',
+    dledger: [`${dledgerRelease} 的 DLedger 模式`, '运行次数', '丢消息的次数', '其中原因不明', '无结论'],
+  },
+};
+
+export type PageLanguage = keyof typeof words;
+
+const table = (headings: readonly string[], rows: readonly (readonly (number | string)[])[]) =>
+  markdownTable(
+    headings,
+    rows.map((row) => row.map(String)),
+  ).join('\n');
+const isOfPair = (one: Failover) => one.layout === 'pair' && one.longLived !== undefined && hasCurrentFault(one);
+const losesTopics = ({ release, longLived }: Failover) => longLived!.hasTypedTopics && dropsTypedTopics(release);
+
+/** One row for the long-lived pairs of each build. Until today's patch series is measured, the last measured one follows it. */
+export function findingsTable(all: readonly Failover[], language: PageLanguage = 'en'): string {
+  const { failovers, patched, unmeasured } = words[language];
+  const pairs = all.filter(isOfPair);
+  const rowsOf = (events: readonly Failover[]) =>
+    Array.from(byName(events, language), ([name, own]) => {
+      const { total, losing, diverging, unchecked } = countFailovers(own);
+      return [name, total, losing, diverging, unchecked];
+    });
+  const present = presentBuilds(pairs).flat();
+  const pending = [[fixedRelease + patched, unmeasured, '-', '-', '-'], ...rowsOf(earlierBuilds(pairs)[0] ?? [])];
+  return table(failovers, [...rowsOf(present), ...(present.every(isStock) ? pending : [])]);
+}
+
+/** The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is irrelevant. */
+export function dledgerResults(runs: readonly RecordedRun[], hashes: ScenarioHashes): RecordedResult[] {
+  const scenarios = builtInScenarios().filter(({ steps }) =>
+    steps.some(({ text }) => text.includes('old brokers in a DLedger group')),
+  );
+  const old = runs.flatMap(({ results }) => results).filter(({ releases }) => releases?.join() === dledgerRelease);
+  return scenarios.flatMap(({ id }) => old.filter(({ scenario, hash }) => scenario === id && hash === hashes.get(id)));
+}
+
+export function dledgerTable(results: readonly RecordedResult[], language: PageLanguage): string {
+  const rows = Array.from(
+    Map.groupBy(results, ({ scenario }) => scenario),
+    ([id, own]) => {
+      const losing = own.filter(({ loss }) => loss === 'yes');
+      const unexplained = losing.filter(({ verdict }) => verdict !== 'deviates');
+      return [`\`${id}\``, own.length, losing.length, unexplained.length, own.filter((one) => !isDecided(one)).length];
+    },
+  );
+  return table(words[language].dledger, rows);
+}
+
+/** Typed topics get a name of their own where they trigger a known issue. */
+function byName(events: readonly Failover[], language: PageLanguage): Map<string, Failover[]> {
+  const { patched, earlier, typed } = words[language];
+  const changesOf = (one: Failover) => (isStock(one) ? '' : isSuperseded(one) ? earlier : patched);
+  return Map.groupBy(events, (one) => one.release + changesOf(one) + (losesTopics(one) ? typed : ''));
+}

@@ -1,0 +1,112 @@
+// One page for each known issue that has an analysis, written so that it can be pasted into an upstream report.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { assert } from '../../../reference-impl/base/assert.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { counted } from '../../base/text/units.ts';
+import { fixFile, ruleIds } from '../../lab/targets/fixes.ts';
+import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
+import { fixedRelease, type FixTrial, fixTrials, patchOutcomes } from '../../model/known-issues/fix-proofs.ts';
+import { type KnownIssue, knownIssues, rangeText } from '../../model/known-issues/known-issue.ts';
+import { issueLink, linkedWorkaround } from './known-issues-page.ts';
+import { patchesNaming } from '../../model/known-issues/patches.ts';
+import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
+import { lossTraces } from '../../model/known-issues/traces.ts';
+import { type ProofOutcome, proofsOf } from '../../model/known-issues/track-record.ts';
+import { referenceLink, upstreamStatus } from '../../model/known-issues/upstream.ts';
+
+/** The text of each page, by file. */
+export function causePages(): [string, string][] {
+  return knownIssues()
+    .filter(({ analysis }) => analysis !== undefined)
+    .map((issue) => [path.join(projectRoot, 'docs/causes', `${issue.id}.md`), causePage(issue)]);
+}
+
+function causePage(issue: KnownIssue): string {
+  const { id, title, cause, analysis, proof } = issue;
+  assert(analysis !== undefined && proof !== undefined, `${id} has an analysis, so it needs "proof"`);
+  const trials = fixTrials(
+    issue,
+    allRecordedRuns().filter(({ patches }) => !patches?.includes(id)),
+  );
+  const stock = proofsOf(issue).flatMap(({ release, outcome }) => (release === fixedRelease ? outcome : []));
+  const hiding = (proof.hiddenBy ?? []).map(
+    (other) => `The command fixes [${other}](${other}.md), which would fail the scenario first. `,
+  );
+  const others = hiding.length === 0 ? '' : ` --fixes ${trials[0].fixes.join()}`;
+  const paragraphs = [
+    `# ${title.replace(/\.$/, '')}`,
+    `*Generated from ${issueLink(id, 'the known issue')}.*`,
+    markdownTable(['', ''], factsOf(issue)).join('\n'),
+    issue.upstream === undefined ? [] : `Others found this bug first: see ${referenceLink(issue)}.`,
+    '## What happens',
+    cause,
+    analysis.history.map((event, i) => `${i + 1}. ${event}`).join('\n'),
+    issue.note ?? [],
+    '## Reproduce it',
+    analysis.reproduction ?? [],
+    shell([`npm run conformance -- ${proof.scenario} --target ${fixedRelease} --no-endings${others}`]),
+    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}.`,
+    fixSection(issue, trials[1]),
+    '## For operators',
+    linkedWorkaround(issue) ?? 'No workaround is known.',
+    traceOf(id),
+  ];
+  return `${paragraphs.flat().join('\n\n')}\n`;
+}
+
+const shell = (lines: readonly string[]) => ['```sh', ...lines, '```'].join('\n');
+
+function factsOf(issue: KnownIssue): string[][] {
+  const { affected, hits, breaks, source } = issue;
+  const settings = Object.entries(hits.settings).map(([key, value]) => `\`${key}=${value}\``);
+  const condition = settings.length === 0 ? '' : `, with ${settings.join(' and ')}`;
+  return [
+    ['Affects', `${rangeText(affected)}${condition}; ${evidenceText(evidenceOf(issue))}`],
+    ...(breaks === undefined ? [] : [['Breaks', `[${breaks.join(', ')}](../reference/statements.md)`]]),
+    ['Code', source.map((place) => place.replace(/^(?:[a-z]+\.)+(\S+)/, '`$1`')).join('; ')],
+    ['Upstream', upstreamStatus(issue)],
+  ];
+}
+
+function traceOf(id: string): string {
+  const trace = lossTraces().find(({ issue }) => issue === id);
+  assert(trace !== undefined, `${id} has an analysis, so it needs an entry in matrix/signatures/evidence/traces.yaml`);
+  return trace.steps.length === 0
+    ? `\`explain\` has no trace for it. ${trace.text}`
+    : `[\`explain\`](../explain.md) looks for this trace:\n\n> ${trace.text}`;
+}
+
+/** Counts as the track record does, and also names the runs that decided nothing. */
+function tally(outcomes: readonly ProofOutcome[], wanted: 'reproduced' | 'passed'): string {
+  if (outcomes.length === 0) return 'has no recorded run';
+  const { undecided = [], [wanted]: hits = [] } = Object.groupBy(outcomes, (outcome) => outcome);
+  const rest = undecided.length === 0 ? '' : `, and left ${undecided.length} undecided`;
+  return `${wanted === 'passed' ? 'passed' : 'showed the bug in'} ${hits.length} of ${counted(outcomes.length - undecided.length, 'run')}${rest}`;
+}
+
+/** Describes the source patches of an issue or else its Byteman rules, whose comments give the text. */
+function fixSection(issue: KnownIssue, withRules: FixTrial): string[] {
+  const { id, analysis } = issue;
+  const patches = patchesNaming([id]);
+  const rules = ruleIds().includes(id) ? `[Byteman rules](../../matrix/fixes/${id}.btm)` : undefined;
+  const limits = analysis?.fixLimits ?? [];
+  const result = ({ outcomes, fixes }: FixTrial) => `${tally(outcomes, 'passed')} (\`--fixes ${fixes.join()}\`)`;
+  const byBuild = Array.from(patchOutcomes(issue), ([series, own]) => `${tally(own, 'passed')} in build ${series}`);
+  if (patches.length > 0)
+    return [
+      '## The patch',
+      ...patches.map(({ number, file, invariant }) => `[Patch ${number}](../../${file}): **${invariant}**`),
+      `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)). It ${byBuild.join(', and ') || tally([], 'passed')} (\`--fixes patches\`).`,
+      ...(rules === undefined ? [] : [`Other releases get ${rules}, for tests only.`]),
+    ];
+  if (rules === undefined) return ['## Why it is open', limits].flat();
+  const comments = readFileSync(fixFile(id), 'utf8').match(/(?:^#.*\n)+/gm) ?? [];
+  return [
+    '## The fix',
+    `${rules} demonstrate the cause, and are not for production. This fix ${result(withRules)}.`,
+    comments.map((lines) => `- ${lines.replaceAll(/\s*^# /gm, ' ').trim()}`).join('\n'),
+    limits,
+  ].flat();
+}

@@ -1,0 +1,60 @@
+import path from 'node:path';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { builtInScenarios, type DefinedScenario } from '../../suite/report/scenarios/scenario-ids.ts';
+import {
+  guideTag,
+  isOfGuide,
+  performs,
+  type Statement,
+  statementSections,
+} from '../../suite/report/statements/sections.ts';
+import { markdownText } from '../../suite/report/text/markdown.ts';
+
+export const featuresPageFile = path.join(projectRoot, 'features/README.md');
+
+export function featuresPage(): string {
+  const sections = statementSections()
+    .filter(isOfGuide)
+    .map(({ title, original, statements }) => {
+      const rows = statements.map((one) => [
+        markdownText(one.text),
+        `\`@${one.id}\``,
+        scenarioLinks(one, featuresPageFile),
+      ]);
+      return `## ${title} (${original})\n\n${markdownTable(['Statement', 'Tag', 'Scenarios'], rows).join('\n')}`;
+    });
+  return `# From the deployment guide to the features
+
+*Generated from \`matrix/guide.yaml\` and the tags of the features.*
+
+Each section of Apache's deployment guide is listed with its statements, and with the scenarios of \`${guideTag}\` that check them.
+[The verdicts](../docs/reference/statements.md) say which statements hold, and lead to the features for other sources.
+
+\`\`\`sh
+npm run conformance -- --target 5.5.1 --tags ${guideTag}         # the scenarios on this page
+npm run conformance -- --target 5.5.1 --tags @CTL-BRK-16    # all scenarios of one statement
+\`\`\`
+
+${sections.join('\n\n')}
+`;
+}
+
+/** The scenarios that have a check of the statement, or are its counterexample. */
+export function checkingScenarios({ id, checks, counterexample }: Statement): DefinedScenario[] {
+  const hasCheck = ({ steps }: DefinedScenario) =>
+    steps.some(({ type, text }) => String(type) === 'Outcome' && performs(text, checks.flat()));
+  return builtInScenarios().filter(
+    (one) => one.tags.includes(`@${id}`) && (hasCheck(one) || one.id === counterexample?.scenario),
+  );
+}
+
+/** Links from a page to the statement's scenarios in `@guide`, or else to its first one. Line numbers would outdate the page with every edit. */
+export function scenarioLinks(statement: Statement, pageFile: string): string {
+  const all = checkingScenarios(statement);
+  const ofGuide = all.filter(({ tags }) => tags.includes(guideTag));
+  const links = (ofGuide.length > 0 ? ofGuide : all.slice(0, 1)).map(
+    ({ id, uri }) => `[${id!.split('/')[0]}](${path.relative(path.dirname(pageFile), path.join(projectRoot, uri))})`,
+  );
+  return [...new Set(links)].join(', ');
+}

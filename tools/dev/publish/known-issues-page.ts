@@ -1,0 +1,127 @@
+import path from 'node:path';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { type Evidence, evidenceOf, evidenceText, isConfirmed } from '../../model/known-issues/evidence.ts';
+import {
+  type HarmLevel,
+  harmLevels,
+  type KnownIssue,
+  knownIssues,
+  rangeText,
+} from '../../model/known-issues/known-issue.ts';
+import { trackerLinks } from '../../model/known-issues/upstream.ts';
+
+export const pageFile = path.join(projectRoot, 'docs/reference/known-issues.md');
+export const suspectedIssuesFile = path.join(projectRoot, 'docs/reference/suspected-issues.md');
+
+const modeNames = {
+  controller: 'controller',
+  'fixed-roles': 'fixed roles',
+  dledger: 'DLedger',
+  single: 'single masters',
+} as const;
+
+/** Only read in the source, and not confirmed by an upstream report or a security advisory. */
+const isSuspected = (issue: KnownIssue) => !isConfirmed(issue) && issue.upstream === undefined;
+
+export function knownIssuesPage(): string {
+  const issues = knownIssues().filter((issue) => !isSuspected(issue));
+  return `# Known issues of Apache RocketMQ
+
+*Generated from \`matrix/known-issues\`.*
+
+These issues were seen on a real release, or are confirmed upstream. Those that were only read in the source are
+[listed apart](suspected-issues.md). Sections are ordered by harm. In each, the issues that occur always or through one ordinary failure
+come first, and open issues precede fixed ones. To find those that affect your files, and the release to run:
+
+\`\`\`sh
+npm run releases -- configs/samples/production --from 5.3.3
+\`\`\`
+
+The command judges your files as the upgrade would leave them. Issues that always occur weigh most, and then a loss through one
+ordinary failure, whatever its timing. No move is advised that adds such an issue and removes none as serious, nor one to an older release, or to one without
+[published results](apache-results.md). The number of issues decides nothing; \`--all\` lists them. A workaround counts only if a recorded run shows
+that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` give the same advice.
+
+"Releases" lists the releases whose code has the issue. Unless "Upstream" has a report or a fix, we know of none. Where the evidence is Apache's
+fix or the source code, we have not reproduced the issue. Its file has its cause and its location in the source. The
+[track record](track-record.md) lists the issues that you can reproduce with a command.
+
+${sectionsOf(issues, 'What happens', (issue) => [['Evidence', evidenceCell(evidenceOf(issue))]])}
+`;
+}
+
+export function suspectedIssuesPage(): string {
+  return `# Suspected issues of Apache RocketMQ
+
+*Generated from \`matrix/known-issues\`.*
+
+Reading the source code suggests these issues. **Switchlab has seen none of them on a running server, so any of them may be a misreading.**
+The [known issues](known-issues.md) are those that were seen.
+
+${sectionsOf(knownIssues().filter(isSuspected), 'What we suspect', () => [])}
+`;
+}
+
+function evidenceCell(evidence: Evidence): string {
+  if (evidence.level !== 'read') return evidenceText(evidence);
+  return evidence.isFixedUpstream ? "Apache's fix" : 'source code';
+}
+
+type Cells = (readonly [heading: string, text: string])[];
+
+function sectionsOf(issues: readonly KnownIssue[], subject: string, moreCells: (issue: KnownIssue) => Cells): string {
+  const rankOf = ({ always, trigger, fixed }: KnownIssue) =>
+    (always === true || trigger !== undefined ? 0 : 2) + (fixed === null ? 0 : 1);
+  const sections = (Object.keys(harmLevels) as HarmLevel[]).flatMap((level) => {
+    const rows = issues
+      .filter(({ harm }) => harm === level)
+      .sort((a, b) => rankOf(a) - rankOf(b))
+      .map((issue) => cellsOf(issue, subject).concat(moreCells(issue)));
+    if (rows.length === 0) return [];
+    const table = markdownTable(
+      rows[0]!.map(([heading]) => heading),
+      rows.map((cells) => cells.map(([, text]) => escaped(text))),
+    );
+    return [`## ${harmLevels[level][0]!.toUpperCase()}${harmLevels[level].slice(1)}\n\n${table.join('\n')}`];
+  });
+  return sections.join('\n\n');
+}
+
+function cellsOf(issue: KnownIssue, subject: string): Cells {
+  const { title, affected, fixed, hits, id } = issue;
+  const isEverywhere = hits.modes.length === Object.keys(modeNames).length;
+  const where = isEverywhere ? 'all' : hits.modes.map((mode) => modeNames[mode]).join(', ');
+  const set = Object.entries(hits.settings).map(([key, value]) =>
+    ['set', 'unset', 'changed'].includes(String(value)) ? `\`${key}\` ${value}` : `\`${key}=${value}\``,
+  );
+  return [
+    ['Releases', rangeText(affected)],
+    ['Fixed in', fixed ?? ''],
+    [subject, `${title} ${issueLink(id)}`],
+    [
+      'Modes and settings',
+      [where, ...(hits.replicas === undefined ? [] : [`${hits.replicas} replicas or more`]), ...set].join('; '),
+    ],
+    ['Workaround', linkedWorkaround(issue) ?? ''],
+    ['Upstream', trackerLinks(issue)],
+  ];
+}
+
+/** The workaround for a generated page, with a link to each of its procedures. */
+export function linkedWorkaround({ avoid }: KnownIssue): string | null {
+  if (avoid === null) return null;
+  const steps = Object.entries(avoid.procedures ?? {}).map(
+    ([id, condition]) => `${condition}, follow [${id}](../reference/procedures.md#${id}).`,
+  );
+  return [avoid.text, ...steps].join(' ');
+}
+
+/** A link from a generated page to the issue's file. */
+export function issueLink(id: string, text = id): string {
+  return `[${text}](../../matrix/known-issues/${id}.yaml)`;
+}
+
+function escaped(text: string): string {
+  return text.replaceAll('|', String.raw`\|`).replaceAll('<', String.raw`\<`);
+}

@@ -1,0 +1,81 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { assert } from '../../../reference-impl/base/assert.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { inLanguage } from '../../base/text/language.ts';
+import { comparisonPagePath } from '../../model/comparison/choice-text.ts';
+import { recordedFailovers } from '../../model/known-issues/failovers.ts';
+import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from './known-issues-page.ts';
+import { allRecordedRuns, referenceRuns } from '../../model/known-issues/recorded-results.ts';
+import { recordedSearches } from '../../model/known-issues/searches.ts';
+import { recordedSimulations } from '../../model/known-issues/simulations.ts';
+import { trackRecordFile, trackRecordPage } from './track-record-page.ts';
+import { proceduresFile, proceduresPage } from './procedures-page.ts';
+import { causePages } from './cause-pages.ts';
+import { choicesTable, comparisonPage, costsTable, outagesTable } from './comparison-page.ts';
+import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
+import { failoversPage, failoversPageFile } from './failovers-page.ts';
+import { dledgerResults, dledgerTable, findingsTable, type PageLanguage } from './analysis-tables.ts';
+import { resultsPage, resultsPageFile } from './results-page.ts';
+import { publishedBuilds, type CurrentHashes } from '../../suite/published/standing.ts';
+import { featuresPage, featuresPageFile } from './features-page.ts';
+import { runsPage, runsPageFile } from './runs-page.ts';
+import { cautionsTable, seriesPage, seriesPageFile } from './series-page.ts';
+import { statementColumns } from './statement-columns.ts';
+import { statementsPage, statementsPageFile } from './statements-page.ts';
+
+/** The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by file. */
+export function generatedPages(hashes: CurrentHashes): Map<string, string> {
+  const published = publishedBuilds(hashes.apache);
+  const columns = statementColumns([...publishedBuilds(hashes.reference, referenceRuns()), ...published]);
+  return new Map([
+    [pageFile, knownIssuesPage()],
+    [suspectedIssuesFile, suspectedIssuesPage()],
+    [proceduresFile, proceduresPage()],
+    [errorCodesFile, errorCodesPage()],
+    [trackRecordFile, trackRecordPage()],
+    [resultsPageFile, resultsPage(hashes.apache, allRecordedRuns(), recordedSearches(), recordedSimulations())],
+    [failoversPageFile, failoversPage()],
+    [path.join(projectRoot, comparisonPagePath), comparisonPage()],
+    ...causePages(),
+    [seriesPageFile, seriesPage()],
+    [statementsPageFile, statementsPage(columns)],
+    [runsPageFile, runsPage(columns)],
+    [featuresPageFile, featuresPage()],
+    ...writtenPages(['docs/analysis.md', 'docs/patches.md'], 'en', hashes),
+    ...writtenPages(['docs/analysis.zh-CN.md'], 'zh', hashes),
+  ]);
+}
+
+function writtenPages(pages: readonly string[], language: PageLanguage, hashes: CurrentHashes): [string, string][] {
+  const tables = {
+    failovers: findingsTable(recordedFailovers(), language),
+    ...inLanguage(language === 'en' ? 'en' : 'zh-CN', () => ({
+      choices: choicesTable(),
+      outages: outagesTable(),
+      costs: costsTable(),
+    })),
+    cautions: cautionsTable(),
+    dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
+  };
+  return pages
+    .map((page) => path.join(projectRoot, page))
+    .map((file) => [file, withTables(readFileSync(file, 'utf8'), tables)]);
+}
+
+/** Replaces the text between each `<!-- generated: NAME -->` and `<!-- end -->` with the table of that name. */
+export function withTables(text: string, tables: Readonly<Record<string, string>>): string {
+  const [, ...blocks] = text.split('<!-- generated: ');
+  assert(
+    blocks.length > 0 && blocks.every((block) => block.includes('<!-- end -->')),
+    'a table needs the lines <!-- generated: NAME --> and <!-- end -->',
+  );
+  return text.replaceAll(/(<!-- generated: (.*) -->\n)[^]*?(?=<!-- end -->)/g, (_, marker: string, name: string) => {
+    assert(Object.hasOwn(tables, name), `there is no table "${name}"`);
+    return `${marker}${tables[name]}\n`;
+  });
+}
+
+export function writePages(hashes: CurrentHashes): void {
+  for (const [file, text] of generatedPages(hashes)) writeFileSync(file, text);
+}

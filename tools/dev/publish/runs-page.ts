@@ -1,0 +1,83 @@
+import path from 'node:path';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { issueLink } from './known-issues-page.ts';
+import { isResultOf } from '../../model/known-issues/recorded-results.ts';
+import { markdownText } from '../../suite/report/text/markdown.ts';
+import { hasFailed, rankOf, type Standing } from '../../suite/published/standing.ts';
+import { type Column, recordedCommand } from './statement-columns.ts';
+
+export const runsPageFile = path.join(projectRoot, 'docs/reference/runs.md');
+
+export function runsPage(columns: readonly Column[]): string {
+  const table = (heading: readonly string[], rowsOf: (column: Column) => string[][]) =>
+    markdownTable(
+      ['Build', ...heading],
+      columns.flatMap((one) => rowsOf(one).map((row) => [one.name].concat(row))),
+    ).join('\n');
+  return `# Published runs
+
+*Generated from \`matrix/results\`.*
+
+These runs are behind the [verdicts of the statements](statements.md). A scenario is listed with its worst current result.
+
+## Unexplained and inconclusive scenarios
+
+${table(['Scenario', 'Result', 'Reason'], openRows)}
+
+## The final audit
+
+${table(['Result', 'Scenarios', 'One of them'], auditRows)}
+
+## Runs
+
+${runTables(columns).join('\n\n')}
+`;
+}
+
+function worstFirst({ build: { release, standings } }: Column): Standing[] {
+  return [...standings.values()].filter((one) => isResultOf(release, one)).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function openRows(column: Column): string[][] {
+  return worstFirst(column)
+    .filter(({ verdict }) => verdict === 'fail' || verdict === 'inconclusive')
+    .map((one) => [`\`${one.scenario}\``, resultText(one), markdownText(one.reason ?? '')]);
+}
+
+function auditRows(column: Column): string[][] {
+  const isOfAudit = ({ steps, loss, losses = [] }: Standing) =>
+    steps === 'pass' || (loss === 'yes' && losses.every(({ step }) => step === undefined));
+  const failed = worstFirst(column).filter((one) => hasFailed(one) && isOfAudit(one));
+  return Array.from(Map.groupBy(failed, resultText), ([text, same]) => [
+    text,
+    String(same.length),
+    `\`${recordedCommand(same[0]!, same[0]!.run)}\``,
+  ]);
+}
+
+function resultText({ verdict, loss, issues = [] }: Standing): string {
+  const state = loss === 'yes' ? '**lost messages**' : verdict === 'inconclusive' ? 'no result' : 'failed';
+  const causes = issues.length === 0 ? '' : ` (${issues.map((id) => issueLink(id)).join(', ')})`;
+  return `${state}${verdict === 'fail' ? ', unexplained' : ''}${causes}`;
+}
+
+/** One table for each machine. The runs of one day with the same options share a row. */
+function runTables(columns: readonly Column[]): string[] {
+  const all = columns.flatMap(({ name, build }) =>
+    build.runs.map((run) => ({ run, options: [name, run.started.slice(0, 10), run.target, run.profile, run.seed] })),
+  );
+  const heading = ['Build', 'Date', 'Target', 'Profile', 'Seed', 'Scenarios', 'Minutes', 'Commits of Switchlab'];
+  return Array.from(
+    Map.groupBy(all, ({ run }) => run.hardware),
+    ([hardware, own]) => {
+      const rows = Array.from(Map.groupBy(own, ({ options }) => options.join()).values(), (same) => {
+        const results = same.flatMap(({ run }) => run.results);
+        const minutes = same.reduce((sum, { run }) => sum + (run.minutes ?? 0), 0);
+        const commits = new Set(results.flatMap(({ commit }) => commit ?? []));
+        return [...same[0]!.options, results.length, minutes, [...commits].join(', ')].map(String);
+      });
+      return `On ${hardware}:\n\n${markdownTable(heading, rows).join('\n')}`;
+    },
+  );
+}

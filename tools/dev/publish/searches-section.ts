@@ -1,0 +1,68 @@
+// The part of the results page that shows `matrix/searches.ndjson`.
+import { markdownTable } from '../../base/text/table.ts';
+import { isSuperseded } from '../../model/known-issues/builds.ts';
+import { type Search, totalsOf } from '../../model/known-issues/searches.ts';
+import { markdownText } from '../../suite/report/text/markdown.ts';
+import { causeLink } from './cause-link.ts';
+import { earlierBuilds, presentBuilds, shownName } from './shown-builds.ts';
+
+export function searchesSection(searches: readonly Search[]): string {
+  // An earlier series shows how long a run without a loss can be in a build that does lose messages.
+  const builds = [...presentBuilds(searches), ...earlierBuilds(searches)].map((own) => ({
+    own,
+    name: shownName(own[0]!),
+    totals: totalsOf(own),
+  }));
+  if (builds.length === 0) return 'No [search](../campaigns.md) is recorded.';
+  const figures = builds.map(
+    ({ own, name, totals: { checked, losses, failed, diverged, allowed, unchecked, longestRun } }) =>
+      [
+        name,
+        own.reduce((sum, one) => sum + one.minutes, 0),
+        checked,
+        losses.length,
+        failed,
+        diverged,
+        unchecked,
+        allowed,
+        longestRun,
+      ].map(String),
+  );
+  const present = builds.filter(({ own }) => !isSuperseded(own[0]!));
+  const details = present.map(({ own, name, totals: { kinds, losses, settings } }) => {
+    const causes = Map.groupBy(losses, ({ issues, unexplained }) =>
+      issues
+        .map((id) => causeLink(id, id))
+        .concat(
+          unexplained === undefined ? [] : `**unexplained** (${markdownText(unexplained.replaceAll('…', 'some'))})`,
+        )
+        .join(' and '),
+    );
+    const all = (field: (one: Search) => readonly (number | string)[]) => [...new Set(own.flatMap(field))].join(', ');
+    const failures = Array.from(causes, ([cause, { length }]) => `${length} × ${cause}`).concat(
+      own.flatMap(otherFailures),
+    );
+    const items = [
+      `Faults: ${kinds.map(([kind, count]) => `${count} ${kind}`).join(', ')}`,
+      ...(failures.length === 0 ? [] : [`Losses and failures: ${failures.join('; ')}`]),
+      `Run with: ${settings.map((one) => `\`${one}\``).join(', ') || 'varying settings'}; seed ${all((one) => one.seeds)}; commit ${all((one) => one.commits)}; ${all((one) => [one.hardware])}`,
+    ];
+    return `### ${name}\n\n- ${items.join('\n- ')}`;
+  });
+  return `A [search](../campaigns.md) injects one fault after another, and checks the messages that the settings protect. Faults that share a check count
+as one loss. An inconclusive check adds nothing to a run of faults without a loss, and ends the run if it failed or messages were missing. A search avoids the
+triggers of bugs that it has seen, so these counts do not rank builds. Where the allowed losses are unknown, so is the outcome of
+each power loss.
+
+${markdownTable(['Build', 'Minutes', 'Checked faults', 'Losses', 'Other failed checks', 'Of those, replicas diverged', 'Unchecked faults', 'Messages lost as allowed', 'Longest run without a proven loss'], figures).join('\n')}
+
+${details.join('\n\n')}`;
+}
+
+function otherFailures({ failures = [], note }: Search): string[] {
+  const checks = failures.map(
+    ({ failed, issues }) =>
+      `failed: ${failed.join(', ')} (${issues.map((id) => causeLink(id, id)).join(', ') || '**unexplained**'})`,
+  );
+  return [...new Set(checks), ...(note === undefined ? [] : [markdownText(note)])];
+}

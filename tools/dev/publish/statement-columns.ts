@@ -1,0 +1,105 @@
+// The verdicts of the statements on each build with published results.
+import { compare } from 'semver';
+import { fullyTestedSeries, hasRules, isSameBuild, isStock } from '../../model/known-issues/builds.ts';
+import { issuesDespite, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
+import {
+  allRecordedRuns,
+  type RecordedResult,
+  type RecordedRun,
+  referenceRelease,
+} from '../../model/known-issues/recorded-results.ts';
+import { isPrecondition } from '../../suite/report/decide.ts';
+import { isLossFinding, stepOfFinding } from '../../suite/report/findings.ts';
+import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
+import { type JudgedStatement, judgeSections, type Outcome } from '../../suite/report/statements/judge.ts';
+import { issuesWithIds } from '../../suite/report/statements/of-run.ts';
+import type { PublishedRelease } from '../../suite/published/standing.ts';
+
+export interface Column {
+  readonly name: string;
+  readonly build: PublishedRelease;
+  /** By statement id. */
+  readonly verdicts: ReadonlyMap<string, JudgedStatement>;
+}
+
+/**
+ * The reference, the stock releases from the oldest, and the last patched build that ran the whole suite.
+ * @param recorded its `proof` runs can reproduce an issue that the runs of the suite missed
+ */
+export function statementColumns(published: readonly PublishedRelease[], recorded = allRecordedRuns()): Column[] {
+  const rank = ({ release, runs }: PublishedRelease) => (release === referenceRelease ? 0 : isStock(runs[0]!) ? 1 : 2);
+  const patched = published.filter(({ runs }) => !isStock(runs[0]!) && !hasRules(runs[0]!));
+  const shown = patched.find(({ runs }) => runs[0]!.series === fullyTestedSeries) ?? patched[0];
+  return published
+    .filter((build) => isStock(build.runs[0]!) || build === shown)
+    .sort((a, b) => rank(a) - rank(b) || compare(a.release, b.release))
+    .map((build) => columnOf(build, recorded));
+}
+
+function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): Column {
+  const { release, standings } = build;
+  const first = build.runs[0]!;
+  const current = [...standings.values()].flatMap(({ results }) => results.map((one) => outcomeOf(one, one.run)));
+  const shown = new Set(current.flatMap(({ issues }) => issues));
+  const proofs = recorded
+    .filter((run) => run.purpose === 'proof' && run.role === undefined && isSameBuild(run, first))
+    .flatMap((run) => run.results.map((one) => Object.assign(outcomeOf(one, run), { steps: [], statements: [] })))
+    .filter(({ issues }) => issues.some((issue) => !shown.has(issue)));
+  const suspected = issuesDespite([], first.patches).filter(
+    (issue) => release !== referenceRelease && releaseMayHaveIssue(release, issue),
+  );
+  const judged = judgeSections([...current, ...proofs], suspected).flatMap(({ statements }) => statements);
+  return {
+    name: isStock(first) ? release : `${release} patched`,
+    build,
+    verdicts: new Map(judged.map((one) => [one.statement.id, one])),
+  };
+}
+
+/** The steps and tags come from today's scenario, which a current result shares its hash with. */
+function outcomeOf(result: RecordedResult, run: RecordedRun): Outcome {
+  const { scenario, issues = [], noted = [], findings = [], reason } = result;
+  const { tags = [], steps = [] } = scenariosWithId(scenario)[0] ?? {};
+  const { passed, failed } = result.progress ?? inferredProgress(result);
+  const stateAt = (step: number) => (failed.includes(step) ? 'failed' : step <= passed ? 'passed' : 'undecided');
+  return {
+    scenario,
+    statements: tags.map((tag) => tag.slice(1)),
+    steps: steps
+      .filter((step) => !isPrecondition(step))
+      .flatMap(({ type, text }, i) => (String(type) === 'Outcome' ? [{ text, state: stateAt(i + 1) }] : [])),
+    issues: issuesWithIds([...issues, ...noted]),
+    findings,
+    reason: reason ?? issuesWithIds(issues)[0]?.title ?? '',
+    command: recordedCommand(result, run),
+  };
+}
+
+/** Old results name only the steps that found a loss or an unexplained failure. If they name none, no step is known to have passed. */
+function inferredProgress({
+  steps,
+  findings = [],
+  losses = [],
+}: RecordedResult): NonNullable<RecordedResult['progress']> {
+  if (steps === 'pass') return { passed: Infinity, failed: [] };
+  const losing = losses.flatMap(({ step }) => step ?? []);
+  const others = findings.flatMap((finding) => stepOfFinding(finding) ?? []);
+  const named = [...losing, ...others];
+  return {
+    passed: named.length === 0 ? 0 : Math.min(...named) - 1,
+    failed: steps !== 'fail' ? [] : findings.some(isLossFinding) ? named : others,
+  };
+}
+
+/** Names the release instead of the folder of a distribution, which readers do not have. */
+export function recordedCommand({ scenario, ending = 'none' }: RecordedResult, run: RecordedRun): string {
+  const { release, target = release, seed = 1 } = run;
+  const releases = [release, ...target.replaceAll('apache:', '').split(',').slice(1)].join();
+  const options = [
+    `--target ${releases}`,
+    ...(isStock(run) ? [] : ['--fixes patches']),
+    `--seed ${seed}`,
+    `--ending ${ending}`,
+  ];
+  return `npm run conformance -- ${scenario} ${options.join(' ')}`;
+}

@@ -1,0 +1,197 @@
+import path from 'node:path';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { fullyTestedSeries } from '../../model/known-issues/builds.ts';
+import { seriesDigest } from '../../model/known-issues/patches.ts';
+import { issueLink } from './known-issues-page.ts';
+import { pageUrl } from '../../model/known-issues/upstream.ts';
+import { documentedWords, readCompatibilityTable } from '../../suite/report/compatibility.ts';
+import type { Contradiction } from '../../suite/report/statements/judge.ts';
+import {
+  guideTag,
+  isOfGuide,
+  type Section,
+  type Statement,
+  statementSections,
+} from '../../suite/report/statements/sections.ts';
+import { countsText } from '../../suite/report/statements/summary.ts';
+import { markdownText } from '../../suite/report/text/markdown.ts';
+import { scenarioLinks } from './features-page.ts';
+import type { Column } from './statement-columns.ts';
+
+export const statementsPageFile = path.join(projectRoot, 'docs/reference/statements.md');
+
+type Columns = readonly Column[];
+
+const table = (heading: readonly string[], rows: readonly string[][]) => markdownTable(heading, rows).join('\n');
+const namesOf = (columns: Columns) => columns.map(({ name }) => name);
+const statementsIn = (sections: readonly Section[]) => sections.flatMap(({ statements }) => statements);
+
+export function statementsPage(columns: Columns): string {
+  const guide = statementSections().filter(isOfGuide);
+  const others = statementSections().filter((one) => !isOfGuide(one));
+  const totals = columns.map(
+    ({ name, verdicts }) => `- ${name}: ${countsText(statementsIn(guide).map(({ id }) => verdicts.get(id)!))}`,
+  );
+  return `# The deployment guide, statement by statement
+
+*Generated from \`matrix/results\`.*
+
+Apache's guide to deploying controller mode (主备自动切换模式部署) makes ${statementsIn(guide).length} statements, which are paraphrased here.
+
+${totals.join('\n')}
+
+"Reference" is Switchlab's own server, and "patched" is build ${fullyTestedSeries} of [our patches](../patches.md), the last that ran the whole suite. \`--fixes patches\` makes ${seriesDigest()}. A verdict that names no build applies to all of them.
+Most scenarios shorten the timeouts, and make masters
+wait for their slaves. To get these [verdicts](../results.md#statements)
+yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.
+
+## The compatibility table
+
+Each cell has what the guide says, and the verdict. "New" is the tested build, and "old" is 4.9.7, or the reference's model of it.
+All cells are scenarios of [one feature](../../features/compatibility/table.feature).
+
+${compatibility(columns)}
+
+## What does not hold
+
+A command may need several attempts if the failure depends on timing. [Known issues](known-issues.md) has the workarounds.
+
+${contradicted(guide, columns)}
+
+## The guide
+
+${guide.map((one) => sectionText(one, columns)).join('\n\n')}
+
+## Other sources
+
+These statements come from the documents in Apache's repository, other pages of its website, and its bug reports. An id links to its source.
+
+${others.map((one) => sectionText(one, columns)).join('\n\n')}
+
+### What does not hold of these
+
+Each command reproduces the first cause, on a stock release if possible.
+
+${causesTable(others, columns)}
+
+## What was not tested
+
+A result no longer counts once its scenario is edited. [Runs](runs.md) lists the runs, and the failures that no known issue explains.
+
+${untested(columns)}
+`;
+}
+
+function verdictText({ verdicts }: Column, id: string): string {
+  const { verdict } = verdicts.get(id)!;
+  if (verdict === 'holds') return verdict;
+  return verdict === 'not tested' ? `[${verdict}](#what-was-not-tested)` : `[**${verdict}**](#${id.toLowerCase()})`;
+}
+
+/** The verdicts of all builds in one cell, which names builds only if they differ. */
+function jointVerdict(columns: Columns, id: string): string {
+  const byVerdict = Map.groupBy(columns, (one) => verdictText(one, id));
+  if (byVerdict.size === 1) return verdictText(columns[0]!, id);
+  const holdsOnSome = byVerdict.delete('holds');
+  const exceptions = Array.from(byVerdict, ([verdict, same]) => `${verdict} on ${namesOf(same).join(', ')}`);
+  const isContradicted = failingOn(id, columns).length > 0;
+  if (holdsOnSome && !isContradicted) return `holds, but ${exceptions[0]}`;
+  return [...exceptions, ...(holdsOnSome ? ['otherwise holds'] : [])].join('; ');
+}
+
+function compatibility(columns: Columns): string {
+  const { brokers, nameservers, cells } = readCompatibilityTable();
+  const cellText = (broker: string, setup: string) => {
+    const cell = cells.find((one) => one.broker === broker && one.nameservers === setup)!;
+    return `**${documentedWords(cell)}**<br>${jointVerdict(columns, cell.requirement)}`;
+  };
+  const rows = Object.entries(brokers).map(([broker, name]) =>
+    [name].concat(Object.keys(nameservers).map((setup) => cellText(broker, setup))),
+  );
+  return table(['', ...Object.values(nameservers)], rows);
+}
+
+function sectionText(section: Section, columns: Columns): string {
+  const { title, original, statements } = section;
+  const rows = statements.map((one) => [
+    `${markdownText(one.text)} (${isOfGuide(section) ? one.id : withSource(one)})`,
+    jointVerdict(columns, one.id),
+    scenarioLinks(one, statementsPageFile),
+  ]);
+  return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(['Statement', 'Verdict', 'Scenarios'], rows)}`;
+}
+
+function withSource({ id, page }: Statement): string {
+  const url = pageUrl(page);
+  return url === null ? `${id}, from ${markdownText(page)}` : `[${id}](${url})`;
+}
+
+function contradicted(sections: readonly Section[], columns: Columns): string {
+  const entries = statementsIn(sections).flatMap(({ id, text }) => {
+    const failing = failingOn(id, columns);
+    const causes = [...Map.groupBy(failing, ({ verdicts }) => verdicts.get(id)!.reason).values()].map((same) =>
+      causeText(id, same),
+    );
+    return causes.length === 0
+      ? []
+      : `<a id="${id.toLowerCase()}"></a>**${markdownText(text)}** (${id})\n\n${causes.join('\n')}`;
+  });
+  return entries.join('\n\n') || 'No statement was contradicted.';
+}
+
+/** The main cause, which these builds share, with the command for the newest stock release among them. */
+function causeText(id: string, columns: Columns): string {
+  const { when, issue, outcome } = mainContradiction(id, columns);
+  const others = causeLinks(id, columns).slice(1);
+  const further = others.length === 0 ? [] : [`<sub>Other causes: ${others.join(', ')}.</sub>`];
+  const link = issue === undefined ? '' : ` (${issueLink(issue.id, 'known issue')})`;
+  return [
+    `- On ${namesOf(columns).join(', ')}: ${markdownText(when)}${link}`,
+    `\`${outcome.command}\``,
+    ...further,
+  ].join('<br>\n  ');
+}
+
+function causesTable(sections: readonly Section[], columns: Columns): string {
+  const rows = statementsIn(sections).flatMap(({ id }) => {
+    const failing = failingOn(id, columns);
+    if (failing.length === 0) return [];
+    const { command } = mainContradiction(id, failing).outcome;
+    return [[`<a id="${id.toLowerCase()}"></a>${id}`, causeLinks(id, failing).join(', '), `\`${command}\``]];
+  });
+  return table(['Statement', 'Causes', 'Command'], rows);
+}
+
+const failingOn = (id: string, columns: Columns) =>
+  columns.filter(({ verdicts }) => verdicts.get(id)!.verdict === 'does not hold');
+
+function mainContradiction(id: string, columns: Columns): Contradiction {
+  const shown = columns.findLast(({ name, build }) => name === build.release) ?? columns[0]!;
+  return shown.verdicts.get(id)!.contradictions[0]!;
+}
+
+/** Every cause on any of these builds, the main one first. */
+function causeLinks(id: string, columns: Columns): string[] {
+  const all = [mainContradiction(id, columns), ...columns.flatMap(({ verdicts }) => verdicts.get(id)!.contradictions)];
+  const { counterexample } = columns[0]!.verdicts.get(id)!.statement;
+  const links = all.map(({ issue, when, outcome: { scenario } }) => {
+    if (issue !== undefined) return issueLink(issue.id);
+    return when === counterexample?.when ? markdownText(when) : `[${scenario}, unexplained](runs.md)`;
+  });
+  return [...new Set(links)];
+}
+
+function untested(columns: Columns): string {
+  const open = statementsIn(statementSections()).flatMap(({ id }) => {
+    const lacking = columns.filter(({ verdicts }) => verdicts.get(id)!.verdict === 'not tested');
+    const byReason = Map.groupBy(lacking, ({ verdicts }) => verdicts.get(id)!.reason);
+    return Array.from(byReason, ([reason, same]) => ({ id, reason, builds: namesOf(same).join(', ') }));
+  });
+  const rows = [...Map.groupBy(open, ({ builds, reason }) => builds + reason).values()].map((same) => [
+    same.map(({ id }) => id).join(', '),
+    same[0]!.builds,
+    markdownText(same[0]!.reason),
+  ]);
+  return table(['Statements', 'Builds', 'Reason'], rows);
+}

@@ -1,0 +1,73 @@
+// Lists where the patched build did worse than its stock release. It counts no improvements, because a pass can be luck.
+import { markdownTable } from '../../base/text/table.ts';
+import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
+import { causeLink } from './cause-link.ts';
+import { shownName } from './shown-builds.ts';
+import { hasFailed, isDecided, missedMessages, type PublishedRelease } from '../../suite/published/standing.ts';
+import { scenariosFor } from './summary.ts';
+
+/** A number of messages, Infinity if it is unknown, or true for a harm that has no size. */
+type Extent = number | true;
+type Harm = readonly [name: string, extent: Extent];
+
+function harmsOf(result: RecordedResult): Harm[] {
+  const { verdict, loss, losses = [], issues = [], findings = [], allowed } = result;
+  const states = {
+    failure: hasFailed(result),
+    'unexplained failure': verdict === 'fail',
+    'proven loss': loss === 'yes',
+    'missing messages': missedMessages(result),
+    'unchecked messages': loss === 'unknown',
+  };
+  const names = [
+    ...Object.entries(states).flatMap(([name, applies]) => (applies ? name : [])),
+    ...issues.map((id) => causeLink(id, id)),
+    ...findings.map((finding) => `\`${finding}\``),
+  ];
+  const fate = loss === 'yes' ? 'lost' : 'missing';
+  const parts: typeof losses = loss === 'yes' && losses.length === 0 ? [{ kind: 'message' }] : losses;
+  // Older reports have a count of 0 for several losses without a count.
+  const byKind = Array.from(
+    Map.groupBy(parts, ({ kind, count }) => `${fate} (${kind}${count ? '' : ', not counted'})`),
+    ([name, some]): Harm => [name, some.reduce((sum, { count = 0 }) => sum + count, 0) || Infinity],
+  );
+  return [
+    ...names.map((name): Harm => [name, true]),
+    ...byKind,
+    ...(allowed ? [['allowed loss', allowed] as const] : []),
+  ];
+}
+
+/** The largest extent of each harm in any of the results. */
+const worstHarms = (results: readonly RecordedResult[]) =>
+  new Map(results.flatMap(harmsOf).sort(([, a], [, b]) => Number(a) - Number(b)));
+
+const cellOf = (extent?: Extent) => (extent === true || extent === Infinity ? 'yes' : String(extent ?? 'none'));
+
+/** Each harm is compared separately, so that less of one cannot hide more of another. */
+export function stockComparison(stock: PublishedRelease, patched: PublishedRelease): string {
+  const pairs = scenariosFor(patched.release)
+    .map(({ id }) => ({
+      id,
+      before: stock.standings.get(id!)?.results ?? [],
+      after: patched.standings.get(id!)?.results ?? [],
+    }))
+    .filter(({ after }) => after.every((one) => isResultOf(patched.release, one)));
+  const decided = pairs.filter(({ before, after }) => before.some(isDecided) && after.some(isDecided));
+  const rows = pairs.flatMap(({ id, before, after }) => {
+    const known = worstHarms(before);
+    return [...worstHarms(after)]
+      .filter(([name, extent]) => extent === Infinity || Number(extent) > Number(known.get(name) ?? 0))
+      .map(([name, extent]) => [
+        `\`${id}\``,
+        name,
+        before.some(isDecided) ? cellOf(known.get(name)) : 'untested',
+        cellOf(extent),
+      ]);
+  });
+  const scope = `${decided.length} of ${pairs.length} scenarios have a conclusive result on both stock ${stock.release} and ${shownName(patched.runs[0]!)}. Endings differ between runs, and
+disconnect a master only on the patched build. Issues that the audit notes without failing a scenario are not compared.`;
+  return rows.length === 0
+    ? `${scope} No failure or loss exceeds the worst on stock.`
+    : `${scope} These exceed the worst on stock:\n\n${markdownTable(['Scenario', 'Harm', 'Stock', 'Patched'], rows).join('\n')}`;
+}

@@ -1,0 +1,73 @@
+import { t } from '../../../../base/text/language.ts';
+import { command, type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { confLinesAfterPlan, type PlannedFiles } from '../../plan/new-files.ts';
+import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import { hasInternalName } from '../../platforms/containers.ts';
+import { isOn } from '../../../../base/input/settings-file.ts';
+import { isUpgraded, stepsOn } from '../../plan/steps-on.ts';
+import { switchlabArguments } from '../../../../base/text/own-command.ts';
+import type { TaskSection } from '../../platforms/platform.ts';
+
+export function verificationOf(files: PlannedFiles): TaskSection[] {
+  const namesrvs = files.members[0]?.labels.namesrvs ?? '';
+  const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
+  const where = servers.some(hasInternalName)
+    ? t`These names resolve only in the network of the containers. From a container there that has Node.js and Switchlab`
+    : t`From a host that has Switchlab and can reach the servers`;
+  const doctor = [
+    textPart(t`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
+    command(null, [...switchlabArguments('doctor'), '--live', namesrvs], { readOnly: true }),
+  ];
+  return [
+    { title: t`Check the running cluster`, hand: [{ host: null, parts: doctor }] },
+    { title: t`Optional: try a failover`, hand: trialFailover(files) },
+  ];
+}
+
+/**
+ * Returns instructions for a trial failover of the first group that is in controller mode and has a slave after the
+ * upgrade.
+ */
+function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction[] {
+  const isElected = (member: SiteMember) =>
+    member.role === 'broker' &&
+    stepsOn(script, member).findLast(({ action }) => /^(start|stop)$/.test(action.verb))?.action.verb === 'start' &&
+    confLinesAfterPlan(script, member, serverOf(member)!.file).some(
+      ({ key, value }) => key === 'enableControllerMode' && isOn(value),
+    );
+  const replicas = [...Map.groupBy(members.filter(isElected), ({ group }) => group).values()].find(
+    ({ length }) => length > 1,
+  );
+  if (replicas === undefined) return [];
+  // The old master starts first when a group enters controller mode. After a rolling upgrade, any replica can be master.
+  const configured = replicas.find(({ settings = {} }) => isConfiguredMaster(settings));
+  return configured === undefined
+    ? replicas.map((replica) => failoverOf(replica, script, t`Do this only on the broker that is the master now. `))
+    : [failoverOf(configured, script, '')];
+}
+
+function failoverOf(master: SiteMember, script: PlannedFiles['script'], choice: string): Instruction {
+  const { name, address, controller = '' } = master.labels;
+  const operations = operationsOf(master);
+  const state = { isSwitched: isUpgraded(script, master), isWholeGroup: false };
+  const ask = {
+    ...operations.mqadmin(['getSyncStateSet', '-a', controller, '-b', master.group!], state.isSwitched),
+    readOnly: true,
+  };
+  const parts = [
+    textPart(
+      t`${choice}Writes to ${master.group} pause for up to 30 s. Continue only if this shows ${address} as MasterAddr, and every replica as InSyncReplica:`,
+    ),
+    ask,
+    textPart(t`Stop ${name}:`),
+    ...operations.stop(state),
+    textPart(
+      t`Within 30 s this must show another MasterAddr, and producers must recover. If not, read the controller leader's log:`,
+    ),
+    ask,
+    textPart(t`In either case, start ${name} again, and wait until it is an InSyncReplica:`),
+    ...operations.start(state),
+    ask,
+  ];
+  return { host: operations.host, parts };
+}

@@ -1,0 +1,118 @@
+// The table with which a runbook begins and a rehearsal ends: one row for each pass through a stage.
+
+import { runsOf } from '../../../../base/runs.ts';
+import { t, translatedCount } from '../../../../base/text/language.ts';
+import { secondsText } from '../../../../base/text/units.ts';
+import type { PlanVerb } from '../../../../lab/upgrade/action.ts';
+import { distinct } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { enteringControllerMode } from '../../../../lab/upgrade/leaving-controller-mode.ts';
+import { actionText } from '../../../../lab/upgrade/plan-runner.ts';
+import { groupsOf } from '../../../../lab/upgrade/script-builder.ts';
+import type { Masters } from '../../../../lab/upgrade/script-step.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import { pluralRoleNames } from '../../plan/fit.ts';
+import type { MeasuredOutage } from '../../rehearsal/measured-outages.ts';
+import type { RollbackResult } from '../../rehearsal/rollback.ts';
+import { displayText } from './display-text.ts';
+import { type Outage, stepRange } from '../outages.ts';
+
+interface OverviewInput {
+  readonly masters: Masters;
+  /** Null after a dry run. */
+  readonly rehearsed: {
+    readonly steps: readonly unknown[];
+    readonly outages?: readonly MeasuredOutage[];
+    readonly wayBack?: RollbackResult | null;
+  } | null;
+  readonly script: readonly ScriptStep[];
+  readonly outages: readonly Outage[];
+  readonly from: string;
+  readonly to: string;
+}
+
+/** More passes of one stage share a row. */
+const passesMax = 3;
+
+export function overviewOf(input: OverviewInput): string[][] {
+  const passes = runsOf(input.script, ([first], { pass }) => first!.pass === pass);
+  const rows = runsOf(passes, ([first], [step]) => first![0]!.stage === step!.stage).flatMap((same) =>
+    same.length > passesMax ? [same.flat()] : same,
+  );
+  return [
+    [t`Steps`, t`Servers`, t`Change`, t`Sends`],
+    ...rows.map((steps) => [
+      stepRange(steps[0]!.number, steps.at(-1)!.number),
+      serversText(steps, input),
+      changeText(steps, input),
+      sendsText(steps, input),
+    ]),
+    [t`Rollback`, '', ...rollbackCells(input)],
+  ].map((cells) => cells.map(displayText));
+}
+
+function serversText(steps: readonly ScriptStep[], { masters }: OverviewInput): string {
+  const acting = steps.filter(({ action }) => action.verb !== 'wait');
+  const members = [...new Set((acting.length > 0 ? acting : steps).flatMap((step) => step.members))];
+  const [{ name, group }] = members as [SiteMember];
+  if (members.length === 1)
+    return group === null ? name : masters.get(group) === members[0] ? t`${name}, master` : t`${name}, slave`;
+  const groups = groupsOf(members);
+  if (groups.length === 1 && members.every(({ role }) => role === 'broker')) return t`group ${groups[0]}`;
+  return [...Map.groupBy(members, ({ role }) => role)]
+    .map(([role, own]) => (own.length === 1 ? own[0]!.name : `${own.length} ${pluralRoleNames[role]}`))
+    .join(', ');
+}
+
+function changeText(steps: readonly ScriptStep[], { to }: OverviewInput): string {
+  const has = (...wanted: PlanVerb[]) => steps.some(({ action }) => wanted.includes(action.verb));
+  const keys = new Set(
+    steps.flatMap(({ action: { verb, of } }) => (verb === 'set' ? Object.keys(of) : verb === 'unset' ? of : [])),
+  );
+  const changes = [
+    steps.some(({ action, members }) => action.verb === 'start' && members[0]!.joins) && t`added`,
+    has('upgrade') && to,
+    steps.some((step) => enteringControllerMode(step).length > 0) && t`controller mode`,
+    keys.size > 0 && translatedCount(keys.size, 'setting'),
+    has('clear', 'convert') && t`new store`,
+  ].filter((text) => text !== false);
+  return (
+    changes.join(', ') ||
+    (has('stop')
+      ? has('start')
+        ? t`restarted`
+        : t`stopped`
+      : distinct(steps.map(({ action }) => actionText(action))).join(', '))
+  );
+}
+
+function sendsText(steps: readonly ScriptStep[], { outages, rehearsed }: OverviewInput): string {
+  const [first, last] = [steps[0]!.number, steps.at(-1)!.number];
+  if (rehearsed !== null && rehearsed.steps.length < first) return t`not reached`;
+  const planned = outages.filter(({ stops, resumes }) => stops <= last && first <= (resumes ?? stops));
+  const kinds = distinct(planned.map(({ isUnconfirmed }) => (isUnconfirmed ? 'SLAVE_NOT_AVAILABLE' : t`refused`)));
+  const measured = (rehearsed?.outages ?? []).filter(
+    ({ isRollback, steps: [begins] }) => !isRollback && first <= begins! && begins! <= last,
+  );
+  if (measured.length > 0) return t`${kinds.join(', ') || t`pause`} for ${durationsText(measured)}`;
+  return kinds.join(', ') || (steps.some(({ pauses = [] }) => pauses.length > 0) ? t`may pause` : t`continue`);
+}
+
+function rollbackCells({ script, from, outages, rehearsed }: OverviewInput): [change: string, sends: string] {
+  const end = script.find(({ noReturn }) => noReturn !== null);
+  if (end !== undefined) return [t`only before step ${end.number}`, ''];
+  if (script.every(({ rollback }) => rollback === null)) return [t`none in this plan`, ''];
+  const change = t`${from}, original files`;
+  if (rehearsed === null) return [change, outages.length > 0 ? t`refused` : t`continue`];
+  if (rehearsed.wayBack?.failure !== null) return [rehearsed.wayBack ? t`failed` : t`not rehearsed`, ''];
+  const measured = (rehearsed.outages ?? []).filter(({ isRollback }) => isRollback);
+  if (measured.length > 0) return [change, t`${t`refused`} for ${durationsText(measured)}`];
+  return [change, outages.length > 0 ? t`refused` : t`continue`];
+}
+
+function durationsText(measured: readonly MeasuredOutage[]): string {
+  const all = measured.map(({ ms }) => ms);
+  const text =
+    all.length > 2 ? t`up to ${secondsText(Math.max(...all))}` : all.map((ms) => secondsText(ms)).join(t` and `);
+  return measured.every(({ isAnnounced }) => isAnnounced) ? text : t`${text}, NOT ANNOUNCED`;
+}

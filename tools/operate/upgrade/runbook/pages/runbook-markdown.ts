@@ -1,0 +1,80 @@
+import { t } from '../../../../base/text/language.ts';
+import { type RunbookBlock, paragraph } from './blocks.ts';
+import { runbookLayoutOf } from './layout.ts';
+import type { Runbook } from '../runbook.ts';
+import { displayText } from './display-text.ts';
+
+export function renderMarkdown(runbook: Runbook): string {
+  return pageOf(runbook.title, runbookLayoutOf(runbook));
+}
+
+/** The runbook and its appendices by file name. A plain file cannot fold them away. */
+export function renderMarkdownFiles(runbook: Runbook): Map<string, string> {
+  const blocks = runbookLayoutOf(runbook);
+  const main = blocks.map((block) =>
+    block.kind === 'appendix' ? paragraph(`${block.summary}: ${block.name}.md`) : block,
+  );
+  const origin = paragraph(t`This belongs to runbook.md, which has the warnings and explains the checks.`);
+  const appendices = blocks.filter((block) => block.kind === 'appendix');
+  return new Map([
+    ['runbook.md', pageOf(runbook.title, main)],
+    ...appendices.map(({ name, summary, blocks: own }) => [`${name}.md`, pageOf(summary, [origin, ...own])] as const),
+  ]);
+}
+
+function pageOf(title: string, blocks: readonly RunbookBlock[]): string {
+  const paragraphs = [`# ${asText(displayText(title))}`, ...blocks.flatMap(paragraphsOf)];
+  return paragraphs.map((text, i) => `${text}\n${needsBlankLine(text, paragraphs[i + 1]) ? '\n' : ''}`).join('');
+}
+
+/** Fences, headings and list items delimit themselves, so a step fits on a screen without blank lines around them. */
+function needsBlankLine(text: string, next: string | undefined): boolean {
+  if (next === undefined) return false;
+  return /^[#|]/.test(next) || /^[<|]/.test(text) || !(/^(```|#)/.test(text) || /^(```|- )/.test(next));
+}
+
+function paragraphsOf(block: RunbookBlock): string[] {
+  switch (block.kind) {
+    case 'heading':
+      return [`${'#'.repeat(block.level)} ${asText(block.text)}`];
+    case 'paragraph': {
+      const { text, label, tone } = block;
+      if (label !== undefined) return [`- **${label}:** ${asText(text)}`];
+      return [tone === 'verdict' || tone === 'warning' ? `**${asText(text)}**` : asText(text)];
+    }
+    case 'list':
+      return [block.items.map((item) => `- ${asText(item)}`).join('\n')];
+    case 'table': {
+      const [head, ...rows] = block.rows.map(
+        (cells) => `|${cells.map((cell) => asText(cell).replaceAll('|', '\\|')).join('|')}|`,
+      );
+      return [[head, `|${'---|'.repeat(block.rows[0]!.length)}`, ...rows].join('\n')];
+    }
+    case 'code': {
+      // A fence must be longer than any run of backticks inside it.
+      const longest = Math.max(2, ...(block.lines.join('\n').match(/`+/g) ?? []).map(({ length }) => length));
+      const fence = '`'.repeat(longest + 1);
+      return [[`${fence}${block.language}`, ...block.lines, fence].join('\n')];
+    }
+    case 'step':
+      return [`#### ${asText(block.title)}`, ...block.blocks.flatMap(paragraphsOf)];
+    case 'task': {
+      const item = `- [ ] ${block.boxes.map(({ label }) => `**${asText(label)}**`).join(', ')}`;
+      // Code is not indented below the item, so that it can be copied from the plain file.
+      const [first = '', ...rest] = block.blocks.flatMap(paragraphsOf);
+      if (block.blocks[0]?.kind === 'paragraph') return [`${item}: ${first.replace(/^- /, '')}`, ...rest];
+      return block.blocks[0]?.kind === 'list'
+        ? [`${item}\n${first.replaceAll(/^/gm, '  ')}`, ...rest]
+        : [item, first, ...rest];
+    }
+    default:
+      return [`<details><summary>${block.summary}</summary>`, ...block.blocks.flatMap(paragraphsOf), '</details>'];
+  }
+}
+
+/**
+ * Escapes Markdown syntax, so that the user's names cannot start a tag, code span, emphasis, link, heading or escape.
+ */
+function asText(text: string): string {
+  return text.replaceAll(/[<`*[]|^[#>~]|\\(?!\w)/g, String.raw`\$&`);
+}

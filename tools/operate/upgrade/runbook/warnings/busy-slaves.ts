@@ -1,0 +1,36 @@
+// Stopping a slave while it replicates can hide a message. The release advice does not cover that, because the cluster already has the issue.
+import { t } from '../../../../base/text/language.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import { isFixedMaster } from '../../../../model/deployment/fixed-roles.ts';
+import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
+import { workaroundText } from '../../../../model/known-issues/known-issue.ts';
+import { issueHitsOf } from '../../../doctor/releases/known-issues.ts';
+import { comparedDeploymentsOf, type UserFiles } from '../planned-deployments.ts';
+
+export function busySlaveNotes(files: UserFiles): string[] {
+  const hit = issueHitsOf(comparedDeploymentsOf(files).before).find(
+    ({ issue }) => issue.id === 'half-written-message-survives-crash',
+  );
+  if (hit === undefined) return [];
+  const slaves = new Set(hit.files.filter((file) => !isFixedMaster(file)).map(({ path }) => path));
+  const first = busyStopsOf(files).find(({ member }) => slaves.has(files.serverOf(member)?.file.path ?? ''));
+  if (first === undefined) return [];
+  return [
+    t`Step ${first.step.number} is the first to stop a slave while its group accepts writes. ${titleWithEvidence(hit.issue)} ${workaroundText(hit.issue)}`,
+  ];
+}
+
+/** The stops of brokers whose group goes on accepting writes. */
+function busyStopsOf({ script }: UserFiles): { step: ScriptStep; member: SiteMember }[] {
+  const closed = new Set<SiteMember['group']>();
+  return script.flatMap((step) => {
+    for (const [group, sends] of step.sends ?? [])
+      if (sends === 'refused') closed.add(group);
+      else closed.delete(group);
+    if (step.action.verb !== 'stop') return [];
+    return step.members.flatMap((member) =>
+      member.role === 'broker' && !closed.has(member.group) ? { step, member } : [],
+    );
+  });
+}

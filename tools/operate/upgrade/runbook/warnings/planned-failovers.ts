@@ -1,0 +1,81 @@
+// A plan that restarts a group's replicas in turn causes a failover itself, and so does its rollback. An issue that needs
+// nothing more is then part of the plan. The release advice does not cover it, because the cluster already has it.
+import { t, translated } from '../../../../base/text/language.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import { roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import type { Deployment } from '../../../../model/deployment/deployment.ts';
+import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
+import { failoverTrigger } from '../../../../model/known-issues/known-issue.ts';
+import { issueHitsOf } from '../../../doctor/releases/known-issues.ts';
+import type { OpenPoint } from '../../guarantees/acceptance.ts';
+import { comparedDeploymentsOf, type UserFiles } from '../planned-deployments.ts';
+
+/** Warns about the issues that the steps trigger. Slaves are upgraded first, so an issue that the upgrade fixes is not among them. */
+export function plannedFailoverMessages(files: UserFiles): { dangers: string[]; decisions: OpenPoint[] } {
+  const { before, after } = comparedDeploymentsOf(files);
+  const present = new Set(triggeredIssues(files, before).map(({ issue }) => issue));
+  const messages = { dangers: [] as string[], decisions: [] as OpenPoint[] };
+  for (const { issue, isConditional, step, release } of triggeredIssues(files, after)) {
+    if (!present.has(issue)) continue;
+    const text = t`Step ${step.number} replaces a master on ${release}. ${titleWithEvidence(issue)}`;
+    if (isConditional)
+      messages.decisions.push({
+        name: issue.id,
+        text: t`${text} Do not begin if ${translated(issue.usage!.condition)}.`,
+      });
+    else if (issue.fixed === null)
+      messages.decisions.push({
+        name: issue.id,
+        text: t`${text} No release has a fix. Begin only if you accept that.`,
+      });
+    else
+      messages.dangers.push(
+        t`Do not begin yet: ${text} First move to a release without this issue: the releases command compares them.`,
+      );
+  }
+  return messages;
+}
+
+/** Warns about the issues of the old release that the rollback triggers, each from the step `first` on. */
+export function rollbackFailoverWarnings(files: UserFiles): { first: number; text: string }[] {
+  return triggeredIssues(files, comparedDeploymentsOf(files).before)
+    .filter(({ step }) => step.rollback !== null)
+    .map(({ issue, step: { number }, release }) => ({
+      first: number,
+      text: t`Once step ${number} has started, the rollback replaces a master on ${release}. ${titleWithEvidence(issue)} If that applies to your cluster, do not roll back the brokers.`,
+    }));
+}
+
+/** The issues that need only a failover, each with the first step that causes one in an affected group. */
+function triggeredIssues(planned: UserFiles, deployment: Deployment) {
+  const failovers = failoversOf(planned);
+  return issueHitsOf(deployment).flatMap(({ issue, files, isConditional }) => {
+    if (issue.trigger !== failoverTrigger) return [];
+    const paths = new Set(files.map(({ path }) => path));
+    const first = failovers.find(({ replicas }) =>
+      replicas.some((one) => paths.has(planned.serverOf(one)?.file.path ?? '')),
+    );
+    return first === undefined ? [] : { issue, isConditional, step: first.step, release: files[0]!.version };
+  });
+}
+
+/** Any replica can be the master, so a failover is certain once each has been stopped while another ran. */
+function failoversOf({ members, script }: UserFiles): { step: ScriptStep; replicas: SiteMember[] }[] {
+  const electable = members.filter(
+    ({ role, joins, prepared, settings }) =>
+      role === 'broker' && !joins && roleModeOf(settings ?? prepared.config) !== 'fixed',
+  );
+  const groups = Map.groupBy(electable, ({ group }) => group);
+  const [down, stopped] = [new Set<SiteMember>(), new Set<SiteMember>()];
+  return script.flatMap((step) => {
+    if (step.action.verb === 'start') for (const member of step.members) down.delete(member);
+    if (step.action.verb !== 'stop') return [];
+    for (const member of step.members) {
+      down.add(member);
+      stopped.add(member);
+    }
+    return [...new Set(step.members.map(({ group }) => group))]
+      .map((group) => ({ step, replicas: groups.get(group) ?? [] }))
+      .filter(({ replicas }) => replicas.every((one) => stopped.has(one)) && replicas.some((one) => !down.has(one)));
+  });
+}

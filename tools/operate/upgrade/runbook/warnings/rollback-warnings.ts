@@ -1,0 +1,77 @@
+import { satisfies } from 'semver';
+import { t, translated } from '../../../../base/text/language.ts';
+import { knownIssues } from '../../../../model/known-issues/known-issue.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import type { Upgrade } from '../../plan/fit.ts';
+import type { PlannedFiles } from '../../plan/new-files.ts';
+import { type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { rollbackFailoverWarnings } from './planned-failovers.ts';
+
+export interface RollbackWarning {
+  readonly instruction: Instruction;
+  /** The numbers of the steps after which the warning applies. */
+  readonly steps: readonly number[];
+}
+
+export function rollbackWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
+  if (!files.script.some(({ rollback }) => rollback !== null)) return [];
+  const ofFailovers = rollbackFailoverWarnings(files).map(({ first, text }) => ({
+    instruction: { host: null, parts: [textPart(text)] },
+    steps: files.script.slice(first - 1).map(({ number }) => number),
+  }));
+  return [...oldMasters(files), ...ofFailovers, ...unreadByOld(files)];
+}
+
+/**
+ * Warns that a rollback restores the old master, although a group that entered controller mode may have failed over
+ * since.
+ */
+function oldMasters({ script }: PlannedFiles): RollbackWarning[] {
+  return script.flatMap(({ number, rollback }) => {
+    const task = rollback?.tasks.find(({ place }) => place === 'before');
+    if (task === undefined) return [];
+    const { labels, group } = task.master;
+    const text = t`The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost, so stop no broker before the entry "${task.title}".`;
+    return { instruction: { host: null, parts: [textPart(text)] }, steps: [number] };
+  });
+}
+
+/** Warns about the old release's known issues with stores that the new release has written to. */
+function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
+  const first = firstOwnMessages(script);
+  const [old, next] = [from.rocketmq, to.rocketmq];
+  if (first === null || old === null || next === null) return [];
+  const issues = knownIssues().filter(
+    ({ hits, affected }) => hits.during === 'way-back' && satisfies(old, affected) && !satisfies(next, affected),
+  );
+  const steps = script.flatMap(({ number }) => (number >= first ? [number] : []));
+  return issues.map(({ title, avoid }) => ({
+    instruction: {
+      host: null,
+      parts: [
+        textPart(
+          t`This risk applies once step ${first} has started. ${translated(title)} ${translated(avoid?.text ?? '')}`.trim(),
+        ),
+      ],
+    },
+    steps,
+  }));
+}
+
+/**
+ * Returns the first step that starts an upgraded broker that can be master. Until then, all messages were written by
+ * the old release.
+ */
+function firstOwnMessages(script: readonly ScriptStep[]): number | null {
+  const upgraded = new Set<SiteMember>();
+  for (const { number, action, members } of script) {
+    if (action.verb === 'upgrade' && action.of === 'to') for (const member of members) upgraded.add(member);
+    if (action.verb === 'start' && members.some((member) => upgraded.has(member) && mayBeMaster(member))) return number;
+  }
+  return null;
+}
+
+function mayBeMaster({ role, prepared: { config } }: SiteMember): boolean {
+  return role === 'broker' && (roleModeOf(config) !== 'fixed' || isConfiguredMaster(config));
+}

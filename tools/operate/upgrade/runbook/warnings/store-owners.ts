@@ -1,0 +1,38 @@
+import path from 'node:path';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import type { PlannedFiles } from '../../plan/new-files.ts';
+import { stepsOn } from '../../plan/steps-on.ts';
+import type { DeployedServer } from '../../site/server.ts';
+
+/** A server that has a store and is affected by the plan's steps. */
+export interface StoreOwner {
+  readonly member: SiteMember;
+  readonly server: DeployedServer;
+  readonly store: string;
+}
+
+export function storeOwnersIn({ members, script, serverOf }: PlannedFiles): StoreOwner[] {
+  return members.flatMap((member) => {
+    const server = serverOf(member);
+    const store = member.labels.store ?? '';
+    const isTouched = stepsOn(script, member).length > 0;
+    return server === null || store === '' || !isTouched ? [] : [{ member, server, store }];
+  });
+}
+
+export function dataFolders({ server, store }: StoreOwner): string[] {
+  const keys = ['storePathDLedgerCommitLog', 'storePathEpochFile', 'storePathBrokerIdentity'];
+  const others = keys.flatMap((key) => foldersIn(server.file.given(key)?.value));
+  return [store, ...logFolders(server), ...others].map((folder) => path.posix.normalize(folder));
+}
+
+export function logFolders({ file, role }: DeployedServer): string[] {
+  return role === 'broker' ? foldersIn(file.given('storePathCommitLog')?.value) : [];
+}
+
+export function foldersIn(list = ''): string[] {
+  return list
+    .split(',')
+    .map((folder) => folder.trim())
+    .filter((folder) => folder !== '');
+}

@@ -1,0 +1,53 @@
+import { clearScreenDown, moveCursor } from 'node:readline';
+import type { WriteStream } from 'node:tty';
+import { wrapForTerminal } from '../../../base/text/wrap.ts';
+import { shortened } from '../../report/text/readable-json.ts';
+
+export interface Screen {
+  /** Prints a permanent line. */
+  say(line: string): void;
+  /** Shows a summary and the running scenarios, oldest first, replacing the previous status. */
+  status(now: string, running: readonly string[]): void;
+  end(): void;
+}
+
+/** A log cannot replace lines, so it prints the status at most this often. */
+const logEveryMs = 30_000;
+const logLineLengthMax = 180;
+
+/** On a terminal, shows a live status below the permanent lines. Any other stream gets plain lines. */
+export function screenOf(stream: NodeJS.WriteStream): Screen {
+  if (stream.isTTY && process.env.TERM !== 'dumb' && process.env.CI === undefined) return terminal(stream);
+  return logScreen((line) => stream.write(`${line}\n`));
+}
+
+export function logScreen(print: (line: string) => void, now = () => Date.now()): Screen {
+  let toldMs = now();
+  return {
+    say: print,
+    status(text, running) {
+      if (now() - toldMs < logEveryMs) return;
+      toldMs = now();
+      const [oldest] = running;
+      const which = running.length === 1 ? 'now' : `oldest of ${running.length} running`;
+      print(shortened(oldest === undefined ? text : `${text}; ${which}: ${oldest}`, logLineLengthMax));
+    },
+    end: () => undefined,
+  };
+}
+
+function terminal(stream: WriteStream): Screen {
+  let shown: readonly string[] = [];
+  const replace = (lines: readonly string[], stay = '') => {
+    if (shown.length > 0) moveCursor(stream, -stream.columns, -shown.length);
+    clearScreenDown(stream);
+    // Clip to the terminal's size: wrapped lines, and lines that scroll off the top, could not be erased.
+    shown = lines.slice(0, Math.max(1, stream.rows - 2)).map((line) => line.slice(0, stream.columns - 1));
+    stream.write([stay, ...shown.map((line) => `${line}\n`)].join(''));
+  };
+  return {
+    say: (line) => replace(shown, `${wrapForTerminal(line, stream)}\n`),
+    status: (text, running) => replace([text, ...running.map((line) => `  ${line}`)]),
+    end: () => replace([]),
+  };
+}

@@ -1,0 +1,117 @@
+// Derives each scenario's topology, traits and hash before it runs.
+import { globSync, readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { z } from 'zod';
+import { SetupError } from '../../../base/errors.ts';
+import { inputLimits } from '../../../base/input/input-limits.ts';
+import { readYaml } from '../../../base/input/yaml-file.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import type { Profile } from '../../../lab/settings/profile.ts';
+import type { StepTraits } from '../../../lab/settings/step-traits.ts';
+import { readTopology, type Topology } from '../../../lab/settings/topology.ts';
+import { readPlan, type PlanStep } from '../../../lab/upgrade/plan-file.ts';
+import { hashOf } from '../../matrix/content-hash.ts';
+import { isPrecondition } from '../../report/decide.ts';
+import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
+
+export interface DescribedScenario extends DefinedScenario {
+  readonly traits: readonly StepTraits[];
+  /** Undefined if no step names a topology, or if it cannot be read. */
+  readonly topology: Topology | undefined;
+  /** A hash of the steps with their tables, the files that they name, and the profile. Titles, line numbers and comments are excluded. */
+  readonly hash: string;
+}
+
+/** The tags that change how a scenario runs. The others only select it. */
+const decidingTag = /^@(ending:|as-far-as-possible$)/;
+
+/** @param traits the traits of each scenario's steps */
+export function described(
+  scenarios: readonly DefinedScenario[],
+  traits: readonly (readonly StepTraits[])[],
+  profile: Profile,
+): DescribedScenario[] {
+  const [topologyOf, planOf, filesOf] = [once(readTopology), once(hashedPlan), once(hashOfFiles)];
+  return scenarios.map((scenario, i) => {
+    const own = traits[i]!;
+    const parts = own.find((one) => one.topology !== undefined)?.topology;
+    const topology = parts && topologyOf(...parts);
+    const steps = scenario.steps.filter((step) => !isPrecondition(step)).map(({ text, argument }) => [text, argument]);
+    const named = own.map(
+      ({ plan, clusterFiles }) => (plan && planOf(plan)) ?? (clusterFiles && filesOf(clusterFiles)),
+    );
+    const tags = scenario.tags.filter((tag) => decidingTag.test(tag));
+    const hash = hashOf([
+      JSON.stringify([steps, tags, hashedTopology(scenario, topology), named.filter(Boolean), profile]),
+    ]).slice(0, 12);
+    return { ...scenario, traits: own, topology, hash: formerHashes()[hash] ?? hash };
+  });
+}
+
+/** What the lab does with a plan. Its prose cannot change a result. */
+function hashedPlan(name: string): object {
+  const { from, to, start, mayKeepRelease, stages } = readPlan(name);
+  const hashedStep = ({
+    do: action,
+    on,
+    before,
+    after,
+    rollback,
+    noReturn,
+    harm,
+    onlyTo,
+    onlyOn,
+    onlyWith,
+  }: PlanStep) => [
+    action,
+    on,
+    before,
+    after,
+    rollback === null,
+    rollback?.do,
+    rollback?.after,
+    noReturn !== undefined,
+    harm?.unless,
+    onlyTo,
+    onlyOn,
+    onlyWith,
+  ];
+  return [from, to, start, mayKeepRelease, stages.map((stage) => [stage.for, stage.steps.map(hashedStep)])];
+}
+
+let former: Readonly<Record<string, string>> | undefined;
+const formerHashes = () =>
+  (former ??= readYaml(path.join(projectRoot, 'matrix/former-hashes.yaml'), z.record(z.string(), z.string())));
+
+/** Published results of this group had a NameServer of the old release. No scenario with it is about its NameServer, so they stay current. */
+function hashedTopology({ steps }: DefinedScenario, topology: Topology | undefined): Topology | undefined {
+  if (topology === undefined || !steps.some(({ text }) => text.includes('a group under one controller')))
+    return topology;
+  return { ...topology, namesrvs: topology.namesrvs.map((one) => Object.assign({}, one, { release: 'old' as const })) };
+}
+
+/** Caches a reader of files. An invalid file reads as undefined, and is reported by the step that names it. */
+function once<T>(read: (...names: string[]) => T): (...names: string[]) => T | undefined {
+  const known = new Map<string, T | undefined>();
+  return (...names) => {
+    const key = names.join('\n');
+    try {
+      if (!known.has(key)) known.set(key, read(...names));
+    } catch (thrown) {
+      if (!(thrown instanceof SetupError) && !(thrown instanceof Error && 'syscall' in thrown)) throw thrown;
+      known.set(key, undefined);
+    }
+    return known.get(key);
+  };
+}
+
+/** Files that are too large to be configuration, such as logs and stores, are left out. */
+function hashOfFiles(place: string): string {
+  const names = statSync(place).isDirectory() ? globSync('**/{*,.*}', { cwd: place }).sort() : [''];
+  const hashes = names.flatMap((name) => {
+    const stats = statSync(path.join(place, name), { throwIfNoEntry: false });
+    if (stats?.isFile() !== true || stats.size > inputLimits.settingsBytes) return [];
+    return hashOf([name, readFileSync(path.join(place, name), 'latin1')]);
+  });
+  return hashOf(hashes);
+}

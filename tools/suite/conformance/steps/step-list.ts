@@ -1,0 +1,107 @@
+import path from 'node:path';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
+import { settingsToEnv } from '../../../lab/settings/run-settings.ts';
+import { sentencesOfFeatures } from './sentences.ts';
+import {
+  loadParameterValues,
+  loadSteps,
+  type ParameterValues,
+  type StepText,
+  stepTextsOf,
+} from '../runner/step-library.ts';
+import { hasWords } from './step-words.ts';
+
+/** One entry of `list steps`. */
+export interface ListedStep {
+  readonly name: string;
+  /** The definition's `file:line`. */
+  readonly about: string;
+  /** The subject of the step's file, taken from its name. */
+  readonly topic: string;
+  readonly keyword: string;
+  readonly text: string;
+  /** Example uses with values filled in, several if they are short. In a search, only those that match. */
+  readonly examples: readonly string[];
+  /** `after: …` or `before: …`. Null if the step needs only a running cluster. */
+  readonly order: string | null;
+}
+
+/** Placeholder settings. Step modules read a run's settings when they load, and listing them involves no run. */
+const noRun = {
+  target: 'reference',
+  guest: null,
+  roles: {},
+  client: null,
+  profile: 'compressed',
+  seed: 1,
+  runFolder: '',
+  toxiproxyUrl: null,
+  labDefect: null,
+  computing: 1,
+};
+
+/** The most characters for one example, and for a line of examples. A longer example is shown alone. */
+const exampleMost = 60;
+const examplesMost = 150;
+
+/** Loads the steps for inspection only. They cannot be run afterwards. */
+export function loadStepsWithoutRun(): ReturnType<typeof loadSteps> {
+  Object.assign(process.env, settingsToEnv(noRun));
+  return loadSteps();
+}
+
+/** Lists all steps by topic. With `words`, only the steps whose text or parameter values contain all of them. */
+export async function listSteps(words = ''): Promise<ListedStep[]> {
+  const steps = [...stepTextsOf(await loadStepsWithoutRun()).values()].filter(({ former }) => !former);
+  const places = await loadParameterValues();
+  const sentences = sentencesOfFeatures();
+  return steps
+    .flatMap((step) => {
+      const { keyword, text, uri, line, order, fits } = step;
+      const topic = path.basename(uri).split('.')[0]!.replaceAll('-', ' ');
+      const name = `${keyword} ${text}`;
+      const written = sentences.filter(fits);
+      const isAbout = (sentence: string) => hasWords(`${name} ${sentence} ${topic}`, words);
+      const inFeatures = written.filter(isAbout);
+      const found = inFeatures.length > 0 ? inFeatures : sentencesWith(step, places).filter(isAbout);
+      if (found.length === 0 && !isAbout('')) return [];
+      return [{ name, about: `${uri}:${line}`, topic, keyword, text, examples: shortest(found), order }];
+    })
+    .sort((a, b) => a.topic.localeCompare(b.topic));
+}
+
+/**
+ * Fills in each value of each parameter, so that a search also finds uses that no feature has, such as `the master has
+ * a slow disk`.
+ */
+function sentencesWith({ text }: StepText, places: ParameterValues): string[] {
+  const names = [...text.matchAll(/\{(\w+)\}/g)].map(([, name]) => name!);
+  const valuesOf = (name: string) => places.get(name) ?? [];
+  if (new Set(names).size < names.length || names.some((name) => valuesOf(name).length === 0)) return [];
+  const fill = (varied: string, value: string) =>
+    text
+      .replace(/\{(\w+)\}/g, (_, name: string) => (name === varied ? value : valuesOf(name)[0]!))
+      .replace(/\((\w+)\)/g, '$1');
+  return names.filter((name) => name !== 'who').flatMap((name) => valuesOf(name).map((value) => fill(name, value)));
+}
+
+function shortest(sentences: readonly string[]): string[] {
+  const short = [...new Set(sentences)].filter((sentence) => sentence.length <= exampleMost);
+  const fitting = short.filter((_, i) => short.slice(0, i + 1).join(' | ').length <= examplesMost);
+  return fitting.length > 0 ? fitting : sentences.slice(0, 1);
+}
+
+export function renderSteps(steps: readonly ListedStep[]): string {
+  if (steps.length === 0) return `No step contains these words. All steps: ${switchlabCommand('list', 'steps')}`;
+  return [...Map.groupBy(steps, ({ topic }) => topic)].map(renderTopic).join('\n');
+}
+
+function renderTopic([topic, steps]: readonly [string, readonly ListedStep[]]): string {
+  return [topic].concat(steps.flatMap(lines)).join('\n');
+}
+
+function lines({ name, text, examples, order }: ListedStep): string[] {
+  const others = examples.filter((example) => example !== text);
+  const more = [...(others.length === 0 ? [] : [`such as: ${others.join(' | ')}`]), ...(order === null ? [] : [order])];
+  return [`  ${name}`, ...more.map((line) => `      ${line}`)];
+}

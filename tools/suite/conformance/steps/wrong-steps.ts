@@ -1,0 +1,121 @@
+import path from 'node:path';
+import { type ISupportCodeLibrary, runCucumber } from '../runner/cucumber.ts';
+import type { Envelope, GherkinDocument, Pickle } from '@cucumber/messages';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { displayPath } from '../../../base/paths/user-folder.ts';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
+import { type DroppedLine, droppedLinesOf, droppedLineText } from './dropped-steps.ts';
+import { nearestStep } from './nearest-step.ts';
+import { sentencesOfFeatures } from './sentences.ts';
+import {
+  cucumberEnvironment,
+  runConfigurationOf,
+  type ScenarioSelection,
+  type StepText,
+  stepTextsOf,
+} from '../runner/step-library.ts';
+import { nullStream } from '../runner/silent.ts';
+
+/** A step in a feature file that matches no definition or more than one, or that Gherkin does not read as a step. */
+export type UnmatchedStep = Mismatch | (DroppedLine & { readonly uri: string });
+
+interface Mismatch {
+  readonly uri: string;
+  readonly line: number;
+  readonly text: string;
+  /** All matching definitions if the step is ambiguous. Otherwise the closest one, if any is close. */
+  readonly candidates: readonly StepText[];
+  readonly ambiguous: boolean;
+}
+
+/**
+ * Finds dropped, undefined and ambiguous steps in the selected scenarios with a dry run.
+ * @param also receives the dry run's Cucumber messages too
+ */
+export async function findUnmatchedSteps(
+  selected: ScenarioSelection,
+  library: ISupportCodeLibrary,
+  also: (envelope: Envelope) => void = () => undefined,
+): Promise<UnmatchedStep[]> {
+  const steps = stepTextsOf(library);
+  const pickles = new Map<string, Pickle>();
+  const lines = new Map<string, number>();
+  const found = new Map<string, UnmatchedStep>();
+  const sources = new Map<string, string>();
+  const scenarios = new Set<string>();
+  const documents: GherkinDocument[] = [];
+  const listen = (envelope: Envelope) => {
+    also(envelope);
+    const { source, gherkinDocument, pickle, testCase } = envelope;
+    if (source) sources.set(source.uri, source.data);
+    if (gherkinDocument) documents.push(gherkinDocument);
+    if (gherkinDocument) for (const [id, line] of stepLines(gherkinDocument)) lines.set(id, line);
+    if (pickle) pickles.set(pickle.id, pickle);
+    if (testCase) scenarios.add(pickles.get(testCase.pickleId)!.astNodeIds[0]!);
+    for (const { pickleStepId, stepDefinitionIds = [] } of testCase?.testSteps ?? []) {
+      if (pickleStepId === undefined || stepDefinitionIds.length === 1) continue;
+      const { uri, steps: own } = pickles.get(testCase!.pickleId)!;
+      const { text, astNodeIds } = own.find(({ id }) => id === pickleStepId)!;
+      const near = nearestStep(text, withSentences([...steps.values()]));
+      const candidates =
+        stepDefinitionIds.length > 0 ? stepDefinitionIds.map((id) => steps.get(id)!) : near ? [near] : [];
+      const wrong = {
+        uri,
+        line: lines.get(astNodeIds[0]!)!,
+        text,
+        candidates,
+        ambiguous: stepDefinitionIds.length > 0,
+      };
+      found.set(`${uri}:${wrong.line}`, wrong);
+    }
+  };
+  const configuration = await runConfigurationOf(selected);
+  const dry = { ...configuration, support: library, runtime: { ...configuration.runtime, dryRun: true } };
+  await runCucumber(dry, { ...cucumberEnvironment, stdout: nullStream() }, listen);
+  const isStep = (text: string) => text !== '' && [...steps.values()].some(({ fits }) => fits(text));
+  const dropped = documents.flatMap(({ uri = '', feature }) =>
+    (feature ? droppedLinesOf(feature, sources.get(uri)!, isStep, scenarios) : []).map((one) =>
+      Object.assign({ uri }, one),
+    ),
+  );
+  return [...dropped, ...found.values()];
+}
+
+/**
+ * The current steps, plus their uses in the built-in features: a mistyped step is closer to a text with values than to
+ * a pattern.
+ */
+function withSentences(steps: readonly StepText[]): StepText[] {
+  const present = steps.filter(({ former }) => !former);
+  const sentences = sentencesOfFeatures();
+  const asWritten = present
+    .filter(({ text }) => /\{\w+\}/.test(text))
+    .flatMap((step) => sentences.filter(step.fits).map((text) => Object.assign({}, step, { text })));
+  return present.concat(asWritten);
+}
+
+/** The line of each step in a Gherkin document, by id. Recurses into rules, backgrounds and scenarios. */
+function stepLines(node: object): (readonly [id: string, line: number])[] {
+  return Object.values(node).flatMap((value: unknown) => {
+    if (typeof value !== 'object' || value === null) return [];
+    const { id, keywordType, location } = value as { id?: string; keywordType?: string; location?: { line: number } };
+    if (id !== undefined && keywordType !== undefined && location) return [[id, location.line] as const];
+    return stepLines(value);
+  });
+}
+
+/** Cucumber's paths are relative to Switchlab's folder, and the user's to their own. */
+export function placeText({ uri, line }: Pick<Mismatch, 'uri' | 'line'>): string {
+  return `${displayPath(path.resolve(projectRoot, uri))}:${line}`;
+}
+
+export function renderUnmatchedStep(wrong: UnmatchedStep): string {
+  const head = `${placeText(wrong)}: `;
+  if ('problem' in wrong) return head + droppedLineText(wrong);
+  const { text, candidates, ambiguous } = wrong;
+  const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);
+  if (ambiguous) return [`${head}several steps match "${text}":`, ...places].join('\n');
+  if (places.length === 0)
+    return `${head}there is no step "${text}", and none is similar. All steps: ${switchlabCommand('list', 'steps')}`;
+  return [`${head}there is no step "${text}". The closest match:`, ...places].join('\n');
+}

@@ -1,5 +1,0 @@
-import { currentHashes } from '../conformance/current-hashes.ts';
-import { writePages } from './pages.ts';
-
-// Run this script after changing a scenario, a known issue, a patch, a procedure, the requirements or a record in `matrix`.
-writePages(await currentHashes());
