@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeFiles } from '../testing/containers.fixture.ts';
-import { dryRunOf } from '../testing/dry-run.fixture.ts';
+import { dryRun, dryRunOf } from '../testing/dry-run.fixture.ts';
 const broker = (i: number, more = '') =>
   `brokerName=a\nbrokerIP1=mq${i}\nnamesrvAddr=ns:9876\nenableControllerMode=true\ncontrollerAddr=ctl:9878\nallAckInSyncStateSet=true\n${more}`;
 const group = (size: number, more = '') =>
@@ -117,4 +117,20 @@ test("a user's plan may not change the layout of a store, or drop pending messag
   assert.doesNotMatch(await printedWith('{ wait: drained }'), /lost with (the|its) store/);
   const emptied = await printedWith('{ stop: replicas, rollback: none }', '{ clear: { except: [] }, on: replicas }');
   assert.match(emptied, /own\.yaml:\d+ .*delayed messages/);
+});
+
+test('a DLedger broker is configured while it is stopped, and before any upgrade if it shares its image', async () => {
+  const verbsOf = async (name: string, image: string[] = []) => {
+    const { printed } = await dryRun([path.join(import.meta.dirname, '../testing/cases', name)], {
+      plan: 'dledger-one-by-one',
+      to: '5.5.1',
+      image,
+    });
+    return printed.match(/(?<="action": ")\w+/g)!.join(' ');
+  };
+  assert.match(await verbsOf('compose-release-variable'), /^stop upgrade start( stop upgrade set start){3}$/);
+  assert.match(
+    await verbsOf('dledger-pods', ['example/rocketmq-broker:4.9.4=example/rocketmq-broker:5.5.1']),
+    /start( stop set start){3}( stop upgrade start){3}$/,
+  );
 });
