@@ -7,10 +7,10 @@ import {
   type Failover,
   hasCurrentFault,
 } from '../../model/known-issues/failovers.ts';
-import { fixedRelease } from '../../model/known-issues/patches.ts';
+import { fixedRelease, seriesDigest } from '../../model/known-issues/patches.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios } from '../../suite/report/scenarios/scenario-ids.ts';
-import { earlierBuilds, presentBuilds } from './shown-builds.ts';
+import { presentBuilds } from './shown-builds.ts';
 import { isDecided, type ScenarioHashes } from '../../suite/published/standing.ts';
 
 const dledgerRelease = '4.9.7';
@@ -18,16 +18,16 @@ const dledgerRelease = '4.9.7';
 const words = {
   en: {
     failovers: ['Two replicas', 'Failovers', 'Lost messages or topics', 'Replicas diverged', 'Outcome unknown'],
-    patched: ' with our patches',
-    earlier: ' with an earlier series of our patches',
+    patched: (series?: string) => ` with our patches ${series}`,
+    earlier: (series?: string) => ` with our earlier patches ${series}`,
     unmeasured: 'not measured',
     typed: ', if a topic has a `message.type`',
     dledger: [`DLedger mode on ${dledgerRelease}`, 'Runs', 'With loss', 'Of those, unexplained', 'Inconclusive'],
   },
   zh: {
     failovers: ['两个副本', '主备切换次数', '丢失消息或 Topic', '副本不一致', '结果未知'],
-    patched: '（打上我们的补丁）',
-    earlier: '（打上较早一版补丁）',
+    patched: (series?: string) => `（打上我们的补丁 ${series}）`,
+    earlier: (series?: string) => `（打上较早的补丁 ${series}）`,
     unmeasured: '未实测',
     typed: '（有 Topic 设置了 `message.type`）',
     dledger: [`${dledgerRelease} 的 DLedger 模式`, '运行次数', '丢消息的次数', '其中原因不明', '无结论'],
@@ -44,7 +44,7 @@ const table = (headings: readonly string[], rows: readonly (readonly (number | s
 const isOfPair = (one: Failover) => one.layout === 'pair' && one.longLived !== undefined && hasCurrentFault(one);
 const losesTopics = ({ release, longLived }: Failover) => longLived!.hasTypedTopics && dropsTypedTopics(release);
 
-/** One row for the long-lived pairs of each build. Until today's patch series is measured, the last measured one follows it. */
+/** One row for the long-lived pairs of each build. Today's patch series has a row even if it is not measured. */
 export function findingsTable(all: readonly Failover[], language: PageLanguage = 'en'): string {
   const { failovers, patched, unmeasured } = words[language];
   const pairs = all.filter(isOfPair);
@@ -54,8 +54,9 @@ export function findingsTable(all: readonly Failover[], language: PageLanguage =
       return [name, total, losing, diverging, unchecked];
     });
   const present = presentBuilds(pairs).flat();
-  const pending = [[fixedRelease + patched, unmeasured, '-', '-', '-'], ...rowsOf(earlierBuilds(pairs)[0] ?? [])];
-  return table(failovers, [...rowsOf(present), ...(present.every(isStock) ? pending : [])]);
+  const isMeasured = present.some(({ series }) => series === seriesDigest());
+  const pending = [fixedRelease + patched(seriesDigest()), unmeasured, '-', '-', '-'];
+  return table(failovers, [...rowsOf(present), ...(isMeasured ? [] : [pending])]);
 }
 
 /** The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is irrelevant. */
@@ -82,6 +83,6 @@ export function dledgerTable(results: readonly RecordedResult[], language: PageL
 /** Typed topics get a name of their own where they trigger a known issue. */
 function byName(events: readonly Failover[], language: PageLanguage): Map<string, Failover[]> {
   const { patched, earlier, typed } = words[language];
-  const changesOf = (one: Failover) => (isStock(one) ? '' : isSuperseded(one) ? earlier : patched);
+  const changesOf = (one: Failover) => (isStock(one) ? '' : (isSuperseded(one) ? earlier : patched)(one.series));
   return Map.groupBy(events, (one) => one.release + changesOf(one) + (losesTopics(one) ? typed : ''));
 }

@@ -7,6 +7,7 @@ import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
+import { recordedSimulations } from '../../model/known-issues/simulations.ts';
 import { scenarioWith } from '../../suite/conformance/scenario.fixture.ts';
 import { failedStepWith } from '../../suite/report/fixture/failed.ts';
 import { fixtureReport } from '../../suite/report/fixture/run.ts';
@@ -217,15 +218,17 @@ test('the digest covers the code of a patch, and not its message', () => {
   assert.notEqual(seriesDigest([{ ...first, code: `${first.code}x` }]), seriesDigest([first]));
 });
 
-test('the search of an earlier series has a row of its own', () => {
-  const page = pageOf([runOf({}, {})], [searchOf({ patches, series: 'older' })]);
-  assert.match(page, /\| 5\.5\.1 with patches older \(an earlier series\) \| 1 \| 40 \|/);
+test('the simulated losses of a superseded series stay on the page without its rows', () => {
+  const page = resultsPage(hashes, [runOf({}, {})], [], recordedSimulations());
+  assert.match(page, /lost protected messages.* 3 of 1195 clusters of 46c522e8/);
+  assert.doesNotMatch(page, /^\|.*46c522e8/m);
 });
 
-test('the runs of an earlier series keep their totals, and those with Byteman rules are not shown', () => {
+test('the runs and searches of a superseded series or with Byteman rules are not shown', () => {
   const runs = [runOf({}, {}), runOf({ patches, series: 'older' }, lost)];
   const page = pageOf(runs);
-  assert.match(page, /older \(an earlier series\) \|.* 1 \| 0 \|\n\n\*\*The present series.* has no published run/);
+  assert.equal(page, pageOf([runs[0]!], [searchOf({ patches, series: 'older' })]));
+  assert.match(page, /\*\*The present series.* has no published run/);
   assert.doesNotMatch(page, /lone-master-acknowledges/);
   assert.doesNotMatch(pageOf([...runs, runOf(patched, {})]), /has no published run/);
   assert.equal(pageOf([...runs, runOf({ fixes: ['a'] }, lost)], [searchOf({ fixes: ['a'] })]), page);

@@ -13,20 +13,20 @@ import {
 } from '../../model/known-issues/failovers.ts';
 import { causeLink } from './cause-link.ts';
 import { lineTable, totalsTable } from '../../suite/published/failover-tables.ts';
-import { earlierBuilds, presentBuilds, shownName } from './shown-builds.ts';
+import { presentBuilds, shownName } from './shown-builds.ts';
 
 export const failoversPageFile = path.join(projectRoot, failoversPagePath);
 
 export function failoversPage(all = recordedFailovers()): string {
   const present = presentBuilds(all).flatMap(byLayout);
-  const shown = [...present, ...earlierBuilds(all).flatMap(byLayout)].flat().filter(hasCurrentFault);
+  const shown = present.flat().filter(hasCurrentFault);
   const sections = Array.from(
     Map.groupBy(present.flatMap(decisive).filter(hasCurrentFault), lineName),
     ([name, line]) => `### ${name}\n\n${lineTable(line).join('\n')}`,
   );
   return `# Measured failovers
 
-*Generated from \`matrix/failovers.ndjson\`.*
+*Generated from \`matrix/failovers.ndjson\`, which also has the records of the earlier patch series that are not shown.*
 
 These are failovers of real processes in controller mode. The [analysis](../analysis.md) draws the conclusions. A line is one build in one
 layout: "pair" has ${layouts.pair}, and "three" has ${layouts.three}. A typed topic has a \`message.type\`.

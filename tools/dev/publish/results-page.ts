@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { buildName, isStock, isSuperseded, patchedBuild } from '../../model/known-issues/builds.ts';
+import { buildName, fullyTestedSeries, isStock, isSuperseded, patchedBuild } from '../../model/known-issues/builds.ts';
 import { evidenceOf } from '../../model/known-issues/evidence.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
@@ -13,7 +13,7 @@ import { amendmentsTable } from './amendments.ts';
 import { observedCauses, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { searchesSection } from './searches-section.ts';
 import { simulationsSection } from './simulations-section.ts';
-import { earlierBuilds, presentBuilds } from './shown-builds.ts';
+import { presentBuilds } from './shown-builds.ts';
 import {
   hasFailed,
   isDecided,
@@ -45,7 +45,6 @@ export function resultsPage(
 ): string {
   const ofSuite = recorded.filter(({ purpose }) => purpose === 'suite');
   const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
-  const superseded = earlierBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
   const stock = published.find(({ release, runs }) => release === fixedRelease && isStock(runs[0]!));
   const patched = published.filter(({ runs }) => !isStock(runs[0]!));
   const isTested = patched.some(({ runs }) => !isSuperseded(runs[0]!));
@@ -71,11 +70,11 @@ export function resultsPage(
 These tables count the [scenarios](../conformance.md) that failed on real processes. The [analysis](../analysis.md) draws the conclusions, and the
 [statements](statements.md) and [runs](runs.md) have the details.
 
-${summaryTable([...published, ...superseded]).join('\n')}${untested}
+${summaryTable(published).join('\n')}${untested}
 
 Every build is counted by one rule. A result is current if the scenario's steps, files and profile have not changed since, and a scenario counts with
 its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. A patched build is named by the digest of
-its patches. Of the earlier series, only the last that ran the whole suite has more than its totals here.
+its patches. Of the earlier series, only ${fullyTestedSeries} is shown: the records of the others, which include losses, are in \`matrix/results\` and \`matrix/*.ndjson\`.
 
 **A zero does not mean that a build is safe.** [Endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
 that [a scenario's settings allow](../results.md#lost-messages) are not counted.

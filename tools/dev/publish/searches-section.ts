@@ -1,14 +1,12 @@
 // The part of the results page that shows `matrix/searches.ndjson`.
 import { markdownTable } from '../../base/text/table.ts';
-import { isSuperseded } from '../../model/known-issues/builds.ts';
 import { type Search, totalsOf } from '../../model/known-issues/searches.ts';
 import { markdownText } from '../../suite/report/text/markdown.ts';
 import { causeLink } from './cause-link.ts';
-import { earlierBuilds, presentBuilds, shownName } from './shown-builds.ts';
+import { presentBuilds, shownName } from './shown-builds.ts';
 
 export function searchesSection(searches: readonly Search[]): string {
-  // An earlier series shows how long a run without a loss can be in a build that does lose messages.
-  const builds = [...presentBuilds(searches), ...earlierBuilds(searches)].map((own) => ({
+  const builds = presentBuilds(searches).map((own) => ({
     own,
     name: shownName(own[0]!),
     totals: totalsOf(own),
@@ -28,8 +26,7 @@ export function searchesSection(searches: readonly Search[]): string {
         longestRun,
       ].map(String),
   );
-  const present = builds.filter(({ own }) => !isSuperseded(own[0]!));
-  const details = present.map(({ own, name, totals: { kinds, losses, settings } }) => {
+  const details = builds.map(({ own, name, totals: { kinds, losses, settings } }) => {
     const causes = Map.groupBy(losses, ({ issues, unexplained }) =>
       issues
         .map((id) => causeLink(id, id))

@@ -13,15 +13,9 @@ export function presentBuilds<T extends Build>(records: readonly T[]): T[][] {
   return byBuild(records.filter((one) => !hasRules(one)));
 }
 
-/** The records of each other patch series, the last measured first. The pages show only their totals. */
-export function earlierBuilds<T extends Build & { readonly started: string }>(records: readonly T[]): T[][] {
-  const own = records.filter((one) => !isShownInDetail(one) && !hasRules(one));
-  return [
-    ...Map.groupBy(
-      own.sort((a, b) => a.started.localeCompare(b.started)),
-      buildName,
-    ).values(),
-  ].reverse();
+/** The records of the other patch series, which have no rows. */
+export function omittedRecords<T extends Build>(records: readonly T[]): T[] {
+  return records.filter((one) => !isShownInDetail(one) && !hasRules(one));
 }
 
 export const shownName = (build: Build): string =>

@@ -50,7 +50,7 @@ function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): Co
   );
   const judged = judgeSections([...current, ...proofs], suspected).flatMap(({ statements }) => statements);
   return {
-    name: isStock(first) ? release : `${release} patched`,
+    name: isStock(first) ? release : `patched ${first.series}`,
     build,
     verdicts: new Map(judged.map((one) => [one.statement.id, one])),
   };

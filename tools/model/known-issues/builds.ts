@@ -28,7 +28,7 @@ export const isSuperseded = ({ patches, series }: Build): boolean => patches !==
 /** The last series on which the whole suite ran. Its results stay on the pages, under its own name, until a later one has as many. */
 export const fullyTestedSeries = '25d88321';
 
-/** Whether the pages show more of a build than its totals. */
+/** Whether the pages have rows for a build. */
 export const isShownInDetail = (build: Build): boolean => !isSuperseded(build) || build.series === fullyTestedSeries;
 
 /** The build that `patch.sh` writes today. Byteman rules on top of it could hide its losses. */
