@@ -463,6 +463,7 @@
     mqshutdown.
   confirm: Compare the time with `last`, `journalctl` or `kubectl get events`.
   follows: [store-not-loaded, port-in-use, store-locked]
+  asEffect: The server that could not start shut itself down.
 
 - id: started-on-console
   impact: notice

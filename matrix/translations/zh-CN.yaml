@@ -49,8 +49,10 @@
   "为导致检查失败的每个已知问题，以及主备切换试验中的消息丢失做好准备。"
 "A check failed through the known issue {0}.":
   "已知问题 {0} 导致一项检查失败。"
-"Settle the open decisions.":
-  "处理完待决事项。"
+"Settle the \"Open decisions\" in the runbook ({0}).{1}":
+  "处理完操作手册中的“待决事项”（{0} 项）。{1}"
+" For example: {0}":
+  "例如：{0}"
 "Apply the workarounds for the known issues that this upgrade adds, or accept those risks.":
   "对本次升级引入的已知问题采取规避措施，或接受这些风险。"
 "Prevent the loss that the trial failover showed, or accept it.":
@@ -63,8 +65,8 @@
   "可以执行，但故障切换试验丢失了已确认的消息。已接受的内容见注意事项。"
 "Go ahead: the rehearsal passed. The decisions and risks that you accepted still apply; the notes list them.":
   "可以执行：演练已通过。已接受的决定和风险仍然存在，详见注意事项。"
-"Go ahead only after these changes:":
-  "完成以下事项后方可执行："
+"Not ready yet. Before you go ahead:":
+  "尚不能执行。请先完成以下事项："
 "Recovery would erase the commit log from the first message that lacks the expected property.":
   "恢复过程会从第一条缺少所需属性的消息起清除 CommitLog。"
 "The broker could not load the commit log.":
@@ -2079,8 +2081,14 @@
   "角色由 Controller 分配，因此你的 Master 可能与演练时不同。请用 mqadmin getSyncStateSet 查看每个副本组当前的 Master。如果是另一个 Broker，请在每一步（包括回滚）中对调这两个 Broker。"
 " as {0}":
   "（作为 {0}）"
-"This rehearsal runs Switchlab's own server{0}, not Apache RocketMQ. To rehearse with Apache RocketMQ, run:":
-  "本次演练运行的是 Switchlab 自带的服务端{0}，不是 Apache RocketMQ。如需用 Apache RocketMQ 演练，请执行："
+"This rehearsal runs Switchlab's own server{0}, not Apache RocketMQ. To rehearse with Apache RocketMQ{1}, run:":
+  "本次演练运行的是 Switchlab 自带的服务端{0}，不是 Apache RocketMQ。如需用 Apache RocketMQ 演练{1}，请执行："
+"Switchlab's own server imitates {0}{1}. Rehearse the advised release, Apache RocketMQ {2}{3}:":
+  "Switchlab 自带的服务端模拟的是 {0}{1}。请演练建议的版本 Apache RocketMQ {2}{3}："
+" (correct --from unless you run {0})":
+  "（如果当前版本不是 {0}，请修改 --from）"
+", which you should not upgrade to":
+  "，不应升级到该版本"
 "{0} runs {1}, not {2}":
   "{0} 运行的是 {1}，而不是 {2}"
 "; and {0} more":
@@ -2649,8 +2657,10 @@
   "目前没有方案能把这些文件迁到 {0}。"
 "You can rehearse controller mode on {0}.":
   "可以演练在 {0} 上启用 Controller 模式。"
-"No move from {0} is advised.":
-  "不建议从 {0} 更换版本。"
+"Stay on {0} for now: no upgrade is known to be better.":
+  "暂时保持在 {0}：没有已知更好的升级目标。"
+"{0} still loses data when {1}.":
+  "{1}时，{0} 仍会丢数据。"
 "You can rehearse a move to {0}.":
   "可以演练升级到 {0}。"
 "Your files show no release, so no move is advised. Name the running release with --from.":
@@ -3073,6 +3083,8 @@
   "复制账号："
 "By hand: ":
   "手动操作："
+"Maintenance window, working by hand: {0}":
+  "维护窗口（手动操作）：{0}"
 "Copy":
   "复制"
 "Copied":
@@ -3089,8 +3101,6 @@
   "本方案让 {0} 保持在 {1}。"
 "This plan assumes that the {0} already run {1}. Their upgrade is not rehearsed.":
   "本方案假定 {0} 已运行 {1}，没有演练它们的升级。"
-" and the ":
-  " 和 "
 "All {0} steps are done.":
   "全部 {0} 步均已完成。"
 "{0} has no master: {1} is running on a different store than before. It has broker id {2} now, and the SyncStateSet has its former id {3}":

@@ -5,17 +5,25 @@ import { tallyOf } from '../model/comparison/figures.ts';
 import { renderChoices } from '../operate/doctor/output/render-choices.ts';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
 import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../operate/doctor/releases/advice.ts';
-import { adviceText, canRehearse, changesOf, unknownReleaseText } from '../operate/doctor/releases/advice-text.ts';
+import {
+  adviceText,
+  answerText,
+  canRehearse,
+  changesOf,
+  unknownReleaseText,
+} from '../operate/doctor/releases/advice-text.ts';
 import { hazardsOf } from '../operate/doctor/releases/hazards.ts';
 import { type Layout, measuredChoices } from '../model/known-issues/failovers.ts';
 import { renderIssues } from '../operate/doctor/output/render-issues.ts';
 import { filesText, incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
-import { renderClosing, renderHazards, renderReleases } from '../operate/doctor/output/render-releases.ts';
+import { renderHazards, renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
 import { SetupError } from '../base/errors.ts';
 import type { Deployment } from '../model/deployment/deployment.ts';
 import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
+import { type NextStep, resultText } from '../base/text/result.ts';
+import { wrap } from '../base/text/wrap.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 import { folderHostsLines } from '../model/deployment/read/folder-hosts.ts';
@@ -72,43 +80,48 @@ function releases(
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const screenOf = ({ cluster, advice, assumed, files }: typeof whole) =>
     [
-      ...(agree ? [] : [`The cluster of ${filesText(files)}:`]),
-      advice.isFromUnknown
-        ? standIn === undefined
-          ? unknownReleaseText()
-          : `Assumed: ${standIn.text}`
-        : renderReleases(advice, columns, assumed),
+      ...(agree ? [] : [`The cluster of ${filesText(files)}:`, wrap(verdictOf(advice), columns, '')]),
+      ...(advice.isFromUnknown ? [] : [renderReleases(advice, columns, assumed)]),
+      ...(advice.isFromUnknown && standIn !== undefined ? [`Assumed: ${standIn.text}`] : []),
       ...folderHostsLines(cluster.files),
       ...(all || advice.isFromUnknown ? ['', renderHazards(hazardsOf(advice.releases), columns)] : []),
       ...(all && !advice.isFromUnknown ? [renderIssues(advice, columns)] : []),
-    ].join('\n');
+    ]
+      .join('\n')
+      .trimStart();
   const isGeneral = standIn !== undefined && named === undefined;
   const screens = [
     ...(isGeneral && !all ? [] : answers.map(screenOf)),
     ...(isGeneral || all ? [renderChoices(columns)] : []),
   ];
   const input = [...given, ...host.flatMap((one) => ['--host', one]), ...(hostsByFolder ? ['--hosts-by-folder'] : [])];
-  return [
-    screens.join('\n\n'),
-    ...(leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)]),
-    closingOf(whole.advice, standIn === undefined && agree ? input.map(shellQuoted).join(' ') : null),
-  ].join('\n');
+  const answer = agree ? verdictOf(whole.advice) : 'These clusters need different advice, which is above.';
+  const result = {
+    details: [...screens, notCheckedLines(leftOut).join('\n')],
+    verdict: isGeneral ? 'No release is known to be safe. Choose a row above by what you need.' : answer,
+    evidence: leftOut.length === 0 ? [] : [incompleteText(leftOut.length)],
+    notTested: ['your cluster', 'real power cuts', 'several faults at once'],
+    next: nextStep(whole.advice, standIn === undefined && agree ? input.map(shellQuoted).join(' ') : null),
+  };
+  return resultText(result, process.stdout);
 }
 
+const verdictOf = (advice: Advice) => (advice.isFromUnknown ? unknownReleaseText() : answerText(advice));
+
 /** @param input the arguments that name the user's one cluster */
-function closingOf(advice: Advice, input: string | null): string {
+function nextStep(advice: Advice, input: string | null): NextStep {
   if (input === null || advice.isFromUnknown)
-    return renderClosing(
-      'name the files of one cluster, and its release.',
+    return [
+      'Name the files of one cluster, and its release:',
       switchlabCommand('releases', `${input ?? 'conf/'} --from <version>`),
-    );
+    ];
   if (!canRehearse(advice))
-    return renderClosing('compare the modes, or add --all for every release and issue.', switchlabCommand('releases'));
+    return ['Add --all for every release and issue, or compare the modes:', switchlabCommand('releases')];
   const goal: Goal = advice.controllerMode === 'entered' ? 'controller-mode' : 'new-release';
-  return renderClosing(
-    'rehearse the move, or add --all for every mode, release and issue.',
+  return [
+    'Add --all for every mode, release and issue, or rehearse the move:',
     switchlabCommand('rehearse', `${input} --from ${advice.from} --to ${advice.best.version} --goal ${goal}`),
-  );
+  ];
 }
 
 function choicesJson() {

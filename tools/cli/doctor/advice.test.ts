@@ -175,5 +175,5 @@ test('files that show no release get the hazards of each, and no move', async ()
   assert.match(stdout, /^Your files show no release.*--from[^]*\nHazard +5\.3\.4: Slaves delete/);
   const { printed } = await dryRun([caseNamed('issues-of-other-layouts')], { to: '5.5.1' });
   assert.match(printed, /Your files show no release/);
-  assert.doesNotMatch(stdout + printed, /You can rehearse|No move from|Compared with/);
+  assert.doesNotMatch(stdout + printed, /You can rehearse|Stay on|Compared with/);
 });

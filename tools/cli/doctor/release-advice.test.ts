@@ -32,7 +32,7 @@ async function printed(command: string, ...args: readonly string[]): Promise<str
 const comparison = async (...args: string[]) => JSON.parse(await printed('releases', ...args, '--json')) as Comparison;
 const report = async (...args: string[]) => JSON.parse(await printed('doctor', ...args, '--json')) as Report;
 const answersIn = (text: string) => [
-  ...new Set(text.match(/(?<=(You can rehearse [a-z ]+|No move from|No plan takes these files to) )\d\.\d\.\d/g)),
+  ...new Set(text.match(/(?<=(You can rehearse [a-z ]+|Stay on|No plan takes these files to) )\d\.\d\.\d/g)),
 ];
 
 const upgrades: readonly (readonly [paths: string[], from: string, to: string])[] = [
@@ -91,8 +91,8 @@ test('accounts keep no cluster on an old release, because the upgrade migrates t
     assert.match(
       await printed('releases', caseNamed('stay-on-an-old-release'), '--from', from),
       from === '5.3.3'
-        ? /^You can rehearse a move to 5\.5\.1\. .* Change Every client has access today.*: move the accounts now/
-        : /^You can rehearse a move to 5\.5\.1\. .* Change Move the accounts to users and rules/,
+        ? /^Change Every client has access today.*: move the accounts now.* Result: You can rehearse a move to 5\.5\.1\./
+        : /^Change Move the accounts to users and rules.* Result: You can rehearse a move to 5\.5\.1\./,
     );
 });
 
@@ -121,7 +121,7 @@ test('without files, releases answers for pairs in controller mode, and says so'
   }
   assert.match(
     await printed('releases', '--from', '4.9.7', '--goal', 'new-release'),
-    /^You can rehearse a move to 5\.5\.1\. .*inSyncReplicas = 2/,
+    /inSyncReplicas = 2.* Result: You can rehearse a move to 5\.5\.1\./,
   );
   assert.match(await printed('releases', '--all', '--from', '5.5.1'), /Known issues of /);
 });
@@ -131,7 +131,7 @@ test('without arguments, releases prints the choices of its JSON, with their cou
     choices: { simulated: { events: number } }[];
   };
   const { stdout } = await runInProcess('releases.ts', []);
-  assert.match(stdout, /^No release is known to be safe[^]*You need +Run +It costs[^]*\nNot tested: .*\nNext: /);
+  assert.match(stdout, /You need +Run +It costs[^]*\nResult: No release is known to be safe.*\nNot tested: .*\nNext: /);
   assert.equal(stdout.match(/^\d {2}/gm)!.length, choices.length);
   assert.match(stdout, new RegExp(`\\s${choices[0]!.simulated.events}\\s`));
   assert.ok(stdout.split('\n').length <= 28, stdout);

@@ -16,7 +16,7 @@ import { inAuditPhase } from './audit-phase.ts';
 import { EndingMessages } from './ending-messages.ts';
 import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
 import { KnownFindings, notingIssues } from './known-findings.ts';
-import { type AvoidsTrigger, noteLeftOut } from './loss-triggers.ts';
+import { type AvoidsTrigger, knownLossReason, noteLeftOut } from './loss-triggers.ts';
 import { auditNotes } from './notes.ts';
 import { ScenarioMessages } from './scenario-messages.ts';
 import { OperatorChanges } from './changes/operator-changes.ts';
@@ -251,11 +251,7 @@ export class Audit {
   readonly #avoids: AvoidsTrigger = (trigger) => {
     const isAvoided = this.#known.avoids(trigger);
     if (isAvoided)
-      noteLeftOut(
-        this.#trial,
-        trigger,
-        `a known issue of this release loses messages then (${this.#known.triggeredBy(trigger).join(', ')})`,
-      );
+      noteLeftOut(this.#trial, trigger, `${knownLossReason} (${this.#known.triggeredBy(trigger).join(', ')})`);
     return isAvoided;
   };
 

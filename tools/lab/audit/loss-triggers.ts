@@ -23,3 +23,10 @@ export function noteLeftOut(trial: Pick<Trial, 'observe'>, trigger: EndingTrigge
 export function isLeftOutFault({ what, value }: { readonly what: string; readonly value: unknown }): boolean {
   return what === auditNotes.notChecked && Object.values(triggerTexts).some((text) => String(value).startsWith(text));
 }
+
+export const knownLossReason = 'a known issue of this release loses messages then';
+
+/** Whether an observation says that a fault was left out because it triggers a known loss. */
+export function isAvoidedLoss(note: Parameters<typeof isLeftOutFault>[0]): boolean {
+  return isLeftOutFault(note) && String(note.value).includes(knownLossReason);
+}

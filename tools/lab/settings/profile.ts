@@ -67,6 +67,11 @@ export function readProfile(name: string): Profile {
   return { name, accessControl: timings !== name, ...readNamedYaml('profile', timings, profileFile) };
 }
 
+/** Goes by the name, because the profile file of a stored run may no longer exist. */
+export function hasShortTimeouts(name: string): boolean {
+  return targetProfiles.slice(0, -1).some((short) => short === baseProfileName(name));
+}
+
 export function baseProfileName(name: string): string {
   return name.endsWith(withAccessControl) ? name.slice(0, -withAccessControl.length) : name;
 }

@@ -37,6 +37,8 @@ export interface RuleCase {
   readonly severity: Severity;
   /** Default: `service`. */
   readonly harm?: Harm;
+  /** Given where `harm` does not tell, as for the known issues of a release. */
+  readonly losesData?: boolean;
   /** A description of what the case detects, for the table that `--rules` prints. */
   readonly finds: string;
   readonly consequence: string;

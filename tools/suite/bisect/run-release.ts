@@ -103,7 +103,7 @@ async function runOnce(
     const asked = { run: own, features: [feature], tags: null, profile, seed, parallel: 1, confirm };
     const quiet: Screen = {
       say: () => undefined,
-      status: (now, running) => screen.status(`${release}: ${now}`, running),
+      status: (now, ...rest) => screen.status(`${release}: ${now}`, ...rest),
       end: () => screen.end(),
     };
     screen.status(`${release}: starting`, []);

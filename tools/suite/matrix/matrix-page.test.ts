@@ -44,9 +44,12 @@ test('the text report begins with the grid of the named releases, and has one li
   assert.match(text, /^ +documented +4\.9\.7 → 5\.3\.3\nold broker\n {2}old NameServer +works, no failover +✕\n/);
   assert.match(
     text,
-    /\nFAILED {2}old broker with old NameServer \(Apache RocketMQ 5\.3\.3 and 4\.9\.7\)\n {2}documented: works, no failover; seen: works, fails over\n {2}The slave took over\.\n\nResult: 1 of 1 combination does not work as documented\. 11 more were not tested\.\n/,
+    /\nFAILED {2}old broker with old NameServer \(Apache RocketMQ 5\.3\.3 and 4\.9\.7\)\n {2}documented: works, no failover; seen: works, fails over\n {2}The slave took over\.\n\nResult: 1 of 1 combination does not behave as documented\. 11 more were not tested\.\n/,
   );
-  assert.match(text, /\nWith Switchlab’s own server: All 12 combinations work as documented\.\n/);
+  assert.match(
+    text,
+    /\nWith Switchlab’s own server: All 12 combinations behave as documented\. For 2, .* do not come online\.\n/,
+  );
   assert.match(text, /^Not tested: .*apache:5\.3\.3 as controller.*\nNext: Open the report/m);
   assert.match(
     text,
@@ -131,5 +134,5 @@ test('a failure with the reference is in the headline if it alone decides the ex
     { ...reference!, cells: apache!.cells },
     { ...apache!, cells: reference!.cells },
   ];
-  assert.match(matrixSummary({ ...sample(), lineUps }), /^All 12 .* own server: 1 of 1 combination does not work/);
+  assert.match(matrixSummary({ ...sample(), lineUps }), /^All 12 .* own server: 1 of 1 combination does not behave/);
 });

@@ -156,7 +156,9 @@ test('the merged matrix has the evidence and the reports of all shards', async (
     [1, 2],
   );
   assert.ok(existsSync(path.join(whole, '1-reference/scenarios/table-2/timeline.ndjson')));
-  assert.ok(readFileSync(path.join(whole, 'matrix.html'), 'utf8').includes('All 12 combinations work as documented.'));
+  assert.ok(
+    readFileSync(path.join(whole, 'matrix.html'), 'utf8').includes('All 12 combinations behave as documented.'),
+  );
   assert.equal(readMatrix(folder.path), null);
 });
 

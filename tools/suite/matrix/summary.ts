@@ -75,7 +75,7 @@ function summaryOf(matrix: Matrix): string {
   return `No result for ${skipped.join(', ')}: the time ran out after ${tested} of ${counted(cells.length, 'combination')}. Raise --budget.`;
 }
 
-/** For example, `2 of 24 combinations do not work as documented.` */
+/** For example, `2 of 24 combinations do not behave as documented.` */
 function countsText(matrix: Matrix): string {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const count = (verdict: Verdict) => cells.filter((cell) => cell.verdict === verdict).length;
@@ -90,10 +90,12 @@ function countsText(matrix: Matrix): string {
   const more = rest === 0 ? '' : ` ${rest} more ${rest === 1 ? 'was' : 'were'} not tested.`;
   const of = counted(tested, 'combination');
   if (tested === 0) return 'No combination was tested.';
-  if (fail > 0) return `${fail} of ${of} ${fail === 1 ? 'does' : 'do'} not work as documented.${more}`;
+  if (fail > 0) return `${fail} of ${of} ${fail === 1 ? 'does' : 'do'} not behave as documented.${more}`;
   if (open > 0) return `No difference from the documentation, but ${open} of ${of} could not be completed.${more}`;
   const apart = known === 0 ? '' : `, apart from ${known} with a known issue`;
-  return `${tested === 1 ? 'The combination works' : `All ${of} work`} as documented${apart}.${more}`;
+  const offline = cells.filter(({ verdict, observed }) => verdict === 'pass' && observed === 'not online').length;
+  const meaning = offline === 0 ? '' : ` For ${offline}, that means that the brokers do not come online.`;
+  return `${tested === 1 ? 'The combination behaves' : `All ${of} behave`} as documented${apart}.${meaning}${more}`;
 }
 
 /** The display title of a line-up: `Apache RocketMQ 5.3.3 and 4.9.7, client go`. */

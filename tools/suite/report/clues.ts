@@ -48,7 +48,7 @@ function circumstances(result: ScenarioResult, parts: readonly FailurePart[], ti
   return [
     `${origin.broker} acknowledged the first missing message ${at(origin.fromMs)}.`,
     ...told('Last fault before that', before),
-    ...told('Next fault', next),
+    ...told('What the test did next', next),
     ...told('Last fault before the loss was found', later.at(-1)),
   ];
 }

@@ -23,11 +23,7 @@ export function renderChoices(columns: number): string {
             wrap(`${number} ${need}: run ${run}. ${cost} ${risk}`, columns - 2, '  '),
           )
       : tableLines(rows.flatMap((cells) => wrapped(cells, columns)));
-  return [
-    'No release is known to be safe. Choose by what you need:',
-    ...lines,
-    wrap(notes.join(' '), columns, ''),
-  ].join('\n');
+  return [...lines, wrap(notes.join(' '), columns, '')].join('\n');
 }
 
 function wrapped(cells: readonly string[], columns: number): string[][] {

@@ -1,14 +1,14 @@
 // The output of `releases`.
 import { wrap } from '../../../base/text/wrap.ts';
 import { measuredOutcome } from '../../../model/comparison/choice-text.ts';
-import { answerText, cautionTexts, changeTexts, dataTexts } from '../releases/advice-text.ts';
+import { cautionTexts, changeTexts, dataTexts } from '../releases/advice-text.ts';
 import type { Advice } from '../releases/advice.ts';
 import { dataHazardsOf, type Hazard, hazardsOf } from '../releases/hazards.ts';
 
 const labelWidth = 9;
 
 /**
- * The answer, what to change, and the main hazards of the running, the advised and the newest release. It fits on a screen of 80 by 24.
+ * What to change, and the main hazards of the running, the advised and the newest release.
  * @param assumed what the advice takes for granted because the user did not say it
  */
 export function renderReleases(advice: Advice, columns: number, assumed: readonly string[] = []): string {
@@ -16,18 +16,12 @@ export function renderReleases(advice: Advice, columns: number, assumed: readonl
   // The row "Change" states open access where it asks to move the accounts.
   const shownOf = best.migrations.includes('accounts') ? dataHazardsOf : hazardsOf;
   return [
-    wrap(answerText(advice), columns, ''),
     ...row('Assumed', assumed, columns),
     ...row('Change', [...dataTexts(advice), ...changeTexts(best)], columns),
     ...row('Caution', cautionTexts(advice), columns),
     renderHazards(shownOf([best.current, best, releases[0]!]), columns, best.current.version),
     ...row('Evidence', [measuredOutcome(best.version, advice.shape)], columns),
   ].join('\n');
-}
-
-/** The last lines. The command stays whole. */
-export function renderClosing(next: string, command: string): string {
-  return `Not tested: your cluster, real power cuts, several faults at once.\nNext: ${next}\n  ${command}`;
 }
 
 export function renderHazards(hazards: readonly Hazard[], columns: number, running?: string): string {

@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
 import { styleText } from 'node:util';
+import { listText } from '../../../base/text/list.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 import { releasesCommand, unsavedFolder } from '../releases/better-release.ts';
 import { coverageOf } from './coverage.ts';
@@ -80,7 +81,7 @@ export function renderText(
       [...accepted.map(acceptedText), ...notCheckedLines(leftOut), ...ignoredLines(ignored)].join('\n'),
       [...known, ...notRehearsed].join('\n'),
     ],
-    verdict: summary({ clusters, leftOut, templates }, findings, accepted.length),
+    verdict: lossText(findings) + summary({ clusters, leftOut, templates }, findings, accepted.length),
     evidence: checked.concat(liveOffer({ clusters, leftOut }) ?? []),
     notTested: notChecked,
     next: nextStep(roots, clusters, isVerbose),
@@ -175,6 +176,15 @@ function renderFinding(
       : [row('demo', demoText(references.scenario(about.proof)))]),
     ...below,
   ];
+}
+
+/** Opens the verdict if an error or a warning is about data loss. */
+function lossText(findings: readonly Finding[]): string {
+  const losing = inReportOrder(findings).filter(
+    ({ severity, about }) => severity !== 'note' && (about.losesData ?? about.harm === 'data'),
+  );
+  const names = [...new Set(losing.map(({ severity, rule }) => `${severity} ${rule.id}`))];
+  return names.length === 0 ? '' : `This cluster can lose data: see ${listText(names)}. `;
 }
 
 function summary(

@@ -108,10 +108,10 @@ test('a move that removes no confirmed issue and adds data loss is not recommend
   const withoutTimers = (facts: Facts) =>
     new Deployment([0, 1].map((i) => broker(i, { timerWheelEnable: false }, facts)));
   const cluster = withoutTimers({ version: '5.3.1' });
-  assert.match(screenOf(cluster, '5.3.1'), /^No move from 5\.3\.1/);
-  assert.match(releaseAdvice(cluster, '5.3.1'), /^No move from 5\.3\.1/);
+  assert.match(screenOf(cluster, '5.3.1'), /^Stay on 5\.3\.1/);
+  assert.match(releaseAdvice(cluster, '5.3.1'), /^Stay on 5\.3\.1/);
   const { text } = verdictOn(cluster, '5.3.1', '5.3.3');
-  assert.match(text, /^Do not upgrade to 5\.3\.3.* No move from 5\.3\.1/);
+  assert.match(text, /^Do not upgrade to 5\.3\.3.* Stay on 5\.3\.1/);
 });
 
 test('the issues of controller mode count as added for a cluster that enters it', () => {
@@ -132,7 +132,7 @@ test('a finding that names a fixed release says so if that release is not the re
     });
     assert.ok(naming.length > 0, version);
     for (const { fixed, remedy } of naming) {
-      assert.match(remedy, new RegExp(`(move to|No move from|these files to) ${best}`));
+      assert.match(remedy, new RegExp(`(move to|Stay on|these files to) ${best}`));
       // An issue that the advised release has too is no reason against a fix.
       assert.equal(
         /advises against .*a master that loses its last slave/.test(remedy),

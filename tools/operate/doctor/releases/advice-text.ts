@@ -20,24 +20,27 @@ import {
 import type { Migration, ReleaseHits } from './release-hits.ts';
 import type { PlanGap } from './plan-gaps.ts';
 
-/** The answer, what to change, and its conditions. */
-export function adviceText(advice: Advice): string {
+/**
+ * The answer, what to change, and its conditions.
+ * @param described the issues that the same output describes elsewhere
+ */
+export function adviceText(advice: Advice, described: readonly KnownIssue[] = []): string {
   return [
     answerText(advice, moveText(advice.best)),
     ...dataTexts(advice),
     ...changeTexts(advice.best),
-    ...graveTexts(advice.best),
+    ...graveTexts(advice.best, described),
     ...cautionTexts(advice),
   ].reduce(followedBy);
 }
 
 /** `adviceText` with the command that explains it; null if the running release is unknown. */
-export function adviceWithCommand(deployment: Deployment): string | null {
+export function adviceWithCommand(deployment: Deployment, described: readonly KnownIssue[] = []): string | null {
   const advice = adviceOn(deployment);
   if (advice === null) return null;
   const otherMode =
     advice.controllerMode === 'unused' ? ' Controller mode can need another release: add --goal controller-mode.' : '';
-  return `${adviceText(advice)} ${releasesCommand(deployment, advice.from)} compares the releases.${otherMode}`;
+  return `${adviceText(advice, described)} ${releasesCommand(deployment, advice.from)} compares the releases.${otherMode}`;
 }
 
 /** Names no winner: every measured release has lost data, so a move exchanges one set of issues for another. */
@@ -65,7 +68,7 @@ function nextMoveText(advice: Advice): string {
     best: { version },
     controllerMode,
   } = advice;
-  if (stays(advice)) return t`No move from ${version} is advised.`;
+  if (stays(advice)) return t`Stay on ${version} for now: no upgrade is known to be better.`;
   if (!canRehearse(advice)) return t`No plan takes these files to ${version} yet.`;
   if (controllerMode === 'entered') return t`You can rehearse controller mode on ${version}.`;
   return t`You can rehearse a move to ${version}.`;
@@ -91,14 +94,16 @@ export function changeTexts({ settings, migrations, current, lacksSyncFlush }: R
 }
 
 /** The worst issue that remains in a release, if it needs at most one failure. */
-export function graveTexts(release: ReleaseHits): string[] {
+export function graveTexts(release: ReleaseHits, described: readonly KnownIssue[] = []): string[] {
   return graveIssues(release)
     .filter(({ always, avoid }) => always !== true || avoid?.settings === undefined)
     .slice(0, 1)
     .map((issue) =>
       issue.trigger === undefined
         ? titleWithEvidence(issue)
-        : t`${release.version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
+        : described.includes(issue)
+          ? t`${release.version} still loses data when ${translated(issue.trigger)}.`
+          : t`${release.version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
     );
 }
 

@@ -1,12 +1,15 @@
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { renderReleases } from '../output/render-releases.ts';
-import { adviceText, upgradeVerdict } from './advice-text.ts';
+import { adviceText, answerText, upgradeVerdict } from './advice-text.ts';
 import { adviceFor } from './advice.ts';
 
 export const releaseAdvice = (cluster: Deployment, from: string) => adviceText(adviceFor(cluster, from)!);
 
-/** The output of `releases`, without line breaks in its sentences. */
-export const screenOf = (cluster: Deployment, from: string) => renderReleases(adviceFor(cluster, from)!, 10_000);
+/** The verdict of `releases` and then its details, without line breaks in their sentences. */
+export function screenOf(cluster: Deployment, from: string): string {
+  const advice = adviceFor(cluster, from)!;
+  return `${answerText(advice)}\n${renderReleases(advice, 10_000)}`;
+}
 
 export const verdictOn = (cluster: Deployment, from: string, to: string) =>
   upgradeVerdict(adviceFor(cluster, from), to);

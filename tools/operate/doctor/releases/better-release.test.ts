@@ -2,13 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
+import { wrap } from '../../../base/text/wrap.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
 import { broker, dledgerGroup, file, fixedBroker } from '../testing/cluster.fixture.ts';
 import { classOf, releaseToTake } from './severity.ts';
 import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
 import { adviceFor } from './advice.ts';
-import { adviceWithCommand, changeTexts } from './advice-text.ts';
+import { adviceWithCommand, answerText, changeTexts } from './advice-text.ts';
 import { renderIssues } from '../output/render-issues.ts';
 import { laterReleases } from './better-release.ts';
 
@@ -51,7 +52,8 @@ test('the answer fits on a screen of 80 by 24, and states the risk', () => {
     [new Deployment(dledgerGroup())],
   ] as const)
     for (const from of ['4.9.7', '5.1.0', '5.3.3', '5.5.0']) {
-      const text = renderReleases(adviceFor(cluster, from, goal)!, 80, ['One line.']);
+      const advice = adviceFor(cluster, from, goal)!;
+      const text = `${wrap(answerText(advice), 80, '')}\n${renderReleases(advice, 80, ['One line.'])}`;
       const lines = text.split('\n');
       assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80), text);
       assert.match(text, /known\sto\sbe\ssafe[^]*\nHazard[^]*\nRemedy/);
@@ -97,14 +99,14 @@ test('a loss through one failure outweighs rarer ones, even with a workaround th
   for (const cluster of [groupOf(2), groupOf(3, 0, { minInSyncReplicas: 2 })]) {
     assert.match(
       screenOf(cluster, '5.3.1'),
-      /^No move from 5\.3\.1 [^]*\nHazard +5\.5\.1: A master that loses its last slave/,
+      /^Stay on 5\.3\.1 [^]*\nHazard +5\.5\.1: A master that loses its last slave/,
     );
     assert.ok(verdictOn(cluster, '5.3.1', '5.5.1').isAdvisedAgainst);
   }
 });
 
 test('a grave issue that only a downgrade avoids is stated, and no move is advised', () => {
-  assert.match(releaseAdvice(groupOf(2), '5.5.1'), /^No move from 5\.5\.1 .*still loses data when a master is cut off/);
+  assert.match(releaseAdvice(groupOf(2), '5.5.1'), /^Stay on 5\.5\.1 .*still loses data when a master is cut off/);
 });
 
 test('the answer names a grave issue of the running release', () => {

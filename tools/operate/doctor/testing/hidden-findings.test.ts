@@ -74,7 +74,10 @@ test('warnings about a release are printed as warnings, before the notes', () =>
   });
   const text = renderText(read, diagnose(...read.clusters), references, plain);
   assert.match(text.match(/^(error|warning|note)\b/gm)!.join(), /^warning,warning,warning(,note)+$/);
-  assert.match(text, /^warning .*\n.*slaves lose topics.*\n +effect .*\n +fix [^]*: 3 warnings, \d+ notes\.$/m);
+  assert.match(
+    text,
+    /^warning .*\n.*slaves lose topics.*\n +effect .*\n +fix [^]*^Result: This cluster can lose data: see warning D19.*: 3 warnings, \d+ notes\.$/m,
+  );
 });
 
 test('every error and warning that the summary counts is printed with its severity', () => {

@@ -111,6 +111,8 @@ const signature = z.strictObject({
   issue: text.optional(),
   /** The ids of the signatures that can cause this one, the most direct first. */
   follows: z.array(text).default([]),
+  /** Replaces `cause` below one of those signatures, where its usual reasons do not apply. */
+  asEffect: text.optional(),
   /** True if the signature is only indirect evidence, to be dropped when the logs have anything more informative. */
   lastResort: z.literal(true).optional(),
   /** The log files that contain the cause, if no signature in `follows` matches. */

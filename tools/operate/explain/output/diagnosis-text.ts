@@ -38,7 +38,10 @@ export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
         `${issue.id}, in ${rangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
       ),
     ),
-    ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoteLogLines(newPlaces(symptom, diagnosis))),
+    ...consequences.map(
+      (symptom) =>
+        row('effect', symptom.signature.asEffect ?? causeText(symptom)) + quoteLogLines(newPlaces(symptom, diagnosis)),
+    ),
     ...adviceRows(diagnosis),
     ...(unchecked === null ? [] : [row('limit', uncheckedText(unchecked, 'This signature was'))]),
   ].join('\n');
@@ -82,7 +85,7 @@ function adviceRows(diagnosis: Diagnosis): string[] {
     ({ candidate, because }) =>
       row('not', `${filledIn(candidate.cause, verdict.values)} Ruled out, because ${because}.`),
   );
-  if (options.length === 0) return [...ruledOut, row('fix', remedy), row('confirm', `${confirm} ${doctor}`.trim())];
+  if (options.length === 0) return [...ruledOut, row('confirm', `${confirm} ${doctor}`.trim()), row('fix', remedy)];
   const open = options.flatMap(({ text, check, remedy: fix }) => [
     row('maybe', text),
     row('  check', check),

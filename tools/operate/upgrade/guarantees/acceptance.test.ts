@@ -19,7 +19,7 @@ async function rehearsed(image: string, findings: readonly string[], images: str
 
 test('--accept settles a question that no option answers, and follow still shows it', async () => {
   const { printed, written } = await rehearsed('apache/rocketmq:5.3.3', ['upgrade/autoscaler']);
-  assert.doesNotMatch(printed, /Settle the open decisions/);
+  assert.doesNotMatch(printed, /Settle the "Open decisions"/);
   for (const name of ['runbook.md', 'steps.json'])
     assert.match(String(written.get(name)), /Accepted, upgrade\/autoscaler \(ticket 7\).* Keep the autoscaler/);
 });

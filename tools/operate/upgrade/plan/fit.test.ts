@@ -19,9 +19,9 @@ test('the servers that a plan does not upgrade are derived from its steps', () =
 test('the scope text names the servers whose upgrade the plan does not rehearse', () => {
   const [from, to] = ['reference:old', 'reference:new'].map(parseOneTarget);
   const textOf = (plan: string) => planScopeText(readPlan(plan), from!, to!);
-  assert.deepEqual(textOf('nameservers-one-by-one'), ['This plan leaves the brokers on reference:old.']);
+  assert.deepEqual(textOf('nameservers-one-by-one'), ['This plan leaves the brokers on 4.9.7.']);
   assert.deepEqual(textOf('master-slave-aligned'), [
-    'This plan assumes that the NameServers and the controllers already run reference:new. Their upgrade is not rehearsed.',
+    'This plan assumes that the NameServers and controllers already run 5.3.3. Their upgrade is not rehearsed.',
   ]);
   assert.deepEqual(textOf('cluster-to-controller-mode'), []);
 });

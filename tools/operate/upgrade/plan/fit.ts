@@ -1,5 +1,5 @@
 import { lt } from 'semver';
-import { t } from '../../../base/text/language.ts';
+import { currentLanguage, t } from '../../../base/text/language.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -86,15 +86,17 @@ export function planScopeOf({ start, stages }: UpgradePlan): Record<'left' | 'do
 export function planScopeText(plan: UpgradePlan, from: Target, to: Target): string[] {
   const { left, done } = planScopeOf(plan);
   return [
-    ...(left.length === 0 ? [] : [t`This plan leaves the ${namesOf(left)} on ${from.name}.`]),
+    ...(left.length === 0 ? [] : [t`This plan leaves the ${namesOf(left)} on ${releaseOf(from)}.`]),
     ...(done.length === 0 || from.name === to.name
       ? []
-      : [t`This plan assumes that the ${namesOf(done)} already run ${to.name}. Their upgrade is not rehearsed.`]),
+      : [t`This plan assumes that the ${namesOf(done)} already run ${releaseOf(to)}. Their upgrade is not rehearsed.`]),
   ];
 }
 
+const releaseOf = ({ isReference, rocketmq, name }: Target) => (isReference ? rocketmq : name);
+
 function namesOf(some: readonly Role[]): string {
-  return some.map((role) => pluralRoleNames[role]).join(t` and the `);
+  return new Intl.ListFormat(currentLanguage()).format(some.map((role) => pluralRoleNames[role]));
 }
 
 export const pluralRoleNames: Readonly<Record<Role, string>> = {

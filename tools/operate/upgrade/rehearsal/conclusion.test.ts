@@ -24,7 +24,7 @@ test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ah
 test('a verdict begins with its conclusion, and follow gets the advice against a release in every language', async () => {
   const page = String((await dryRunOf(nightSite(), { to: '5.5.1' })).written.get('runbook.md'));
   const verdict = page.split(/^## /m)[1]!;
-  assert.match(verdict, /^Verdict\n\*\*Go ahead only after these changes:/);
+  assert.match(verdict, /^Verdict\n\*\*Not ready yet\. Before you go ahead:/);
   assert.equal(verdict.match(/^\*\*.*\*\*$/gm)!.length, 1);
   const { written, printed } = await dryRunOf(nightSite(), { to: '5.3.3', language: 'zh-CN' });
   assert.match(printed, /"conclusion": "do not"/);
@@ -46,7 +46,10 @@ test('the offered entries settle the decisions and risks, each only its own, and
 
   const entries = offered.map((entry) => entry.replace('""', 'ticket 7'));
   const all = await rehearsedWith(entries);
-  assert.match(all.printed, /after these changes:\n- Rehearse all steps on Apache RocketMQ\.\nNothing was rehearsed/);
+  assert.match(
+    all.printed,
+    /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nMaintenance window.*\nNothing was rehearsed/,
+  );
   assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/risks-of-5\.5\.1 \(ticket 7\)/);
   const one = await rehearsedWith(
     ['idle-failover-mixes-epochs', 'risks-of-5.3.3'].map((name) => `- { finding: upgrade/${name}, reason: ticket 8 }`),
@@ -56,7 +59,10 @@ test('the offered entries settle the decisions and risks, each only its own, and
 
   const most = await rehearsedWith([...entries.slice(1, -1), '- { finding: upgrade/typo, reason: none }']);
   assert.deepEqual(offerIn(most), [offered[0], offered.at(-1)]);
-  assert.match(most.printed, /upgrade\/typo matches nothing[^]*- Settle the open decisions\.\n- Apply the workarounds/);
+  assert.match(
+    most.printed,
+    /upgrade\/typo matches nothing[^]*- Settle the "Open decisions" in the runbook \(\d\).*\n- Apply the workarounds/,
+  );
 });
 
 test('an accepted loss in a trial excuses no failure, and the doctor leaves such entries to rehearse', () => {

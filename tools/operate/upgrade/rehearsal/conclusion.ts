@@ -46,7 +46,7 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
     ...surprises,
     dangers.length > 0 && t`Resolve each warning about your files or the plan.`,
     fixFirst.length > 0 && t`Fix the errors that your files already have.`,
-    decisions.length > 0 && t`Settle the open decisions.`,
+    decisions.length > 0 && decisionsText(decisions),
     risks.length > 0 && t`Apply the workarounds for the known issues that this upgrade adds, or accept those risks.`,
     outcome === 'lossy' &&
       !settlement.acceptsTrialLoss &&
@@ -61,7 +61,13 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
   ].filter((change) => change !== false);
   return changes.length === 0
     ? { kind: 'go ahead', text: goAheadText(facts, outcome), changes }
-    : { kind: 'after changes', text: t`Go ahead only after these changes:`, changes };
+    : { kind: 'after changes', text: t`Not ready yet. Before you go ahead:`, changes };
+}
+
+function decisionsText(decisions: readonly string[]): string {
+  const [question] = decisions.flatMap((text) => /^[^.。?？]+[?？]/.exec(text) ?? []);
+  const example = question === undefined ? '' : t` For example: ${question}`;
+  return t`Settle the "Open decisions" in the runbook (${decisions.length}).${example}`;
 }
 
 function goAheadText({ settlement }: Facts, outcome: RehearsalOutcome): string {

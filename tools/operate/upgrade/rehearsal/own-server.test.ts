@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
+import { asAssumedRelease } from '../site/running-release.ts';
 import { ownServerNoticeOf } from './own-server.ts';
 
 const said = (from: string, to: string, argv: readonly string[]) =>
@@ -30,4 +31,9 @@ test('secrets in the arguments are masked in the suggested command, which goes i
   const { command } = said('reference:old', 'reference:new', argv)!;
   assert.doesNotMatch(command, /geheim/);
   assert.match(command, /"username":"u","password":"\*\*\*"\}' 'tls\.server\.keyPassword=\*\*\*' a=1 /);
+});
+
+test('an assumed release is in the command, and the notice asks to correct it', () => {
+  const own = ownServerNoticeOf(asAssumedRelease(parseOneTarget('reference:old')), parseOneTarget('5.5.1'), ['a/'])!;
+  assert.match(`${own.said} ${own.command}`, /correct --from unless you run 4\.9\.7.* --from apache:4\.9\.7 /);
 });

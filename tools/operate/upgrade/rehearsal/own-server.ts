@@ -9,18 +9,31 @@ export interface OwnServerNotice {
   readonly command: string;
 }
 
+/** The release to rehearse instead of the one that Switchlab's own server imitates. */
+interface AdvisedRelease {
+  readonly version: string;
+  readonly isAgainstImitated: boolean;
+}
+
 /** Returns null if neither target is Switchlab's own server. */
-export function ownServerNoticeOf(from: Target, to: Target, argv: readonly string[]): OwnServerNotice | null {
+export function ownServerNoticeOf(
+  from: Target,
+  to: Target,
+  argv: readonly string[],
+  advised?: AdvisedRelease,
+): OwnServerNotice | null {
   const own = [from, to].filter(({ isReference }) => isReference);
   if (own.length === 0) return null;
   const what = from === to || own.length === 2 ? '' : t` as ${own[0]!.name}`;
-  const real = (option: '--from' | '--to', target: Target) => [
-    option,
-    isReleaseAssumed(target) ? 'YOUR_RELEASE' : target.isReference ? `apache:${target.rocketmq}` : target.name,
-  ];
+  const real = (target: Target, version = target.rocketmq) => (target.isReference ? `apache:${version}` : target.name);
+  const guess = isReleaseAssumed(from) ? t` (correct --from unless you run ${from.rocketmq})` : '';
+  const objection = advised?.isAgainstImitated ? t`, which you should not upgrade to` : '';
   return {
-    said: t`This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ, run:`,
-    command: rehearsalCommand([...withoutTargets(argv), ...real('--from', from), ...real('--to', to)]),
+    said:
+      advised === undefined || advised.version === to.rocketmq
+        ? t`This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ${guess}, run:`
+        : t`Switchlab's own server imitates ${to.rocketmq}${objection}. Rehearse the advised release, Apache RocketMQ ${advised.version}${guess}:`,
+    command: rehearsalCommand([...withoutTargets(argv), '--from', real(from), '--to', real(to, advised?.version)]),
   };
 }
 

@@ -111,7 +111,10 @@ async function runRehearsal(
   assertStoppedAlone(rehearsal.files);
   const hasControllers = rehearsal.files.members.some(({ controllerAddress }) => controllerAddress !== null);
   const phases = phasesOf(rehearsal.script(), { ...settings, hasControllers }, readWorkDurations([from, to]));
-  using progress: RehearsalProgress = new RehearsalProgress(phases, say);
+  using progress: RehearsalProgress = new RehearsalProgress(phases, (text) => {
+    // Each step has had its line already.
+    if (verbose) say(text);
+  });
   const assessment = assessUpgrade(rehearsal, resolved, request.argv);
   const { mistakes, dangers, risks, decisions, advice, fixFirst } = assessment;
   const names = { from: from.name, to: to.name };

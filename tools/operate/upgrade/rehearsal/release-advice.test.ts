@@ -22,6 +22,7 @@ test('if no release is named, one is recommended for the upgraded cluster, with 
     advice!,
     /^You can rehearse controller mode on 5\.5\.1\. Compared with 4\.9\.7, .*timerEnableRetryUntilSuccess = true.* losses in \d+ of \d+ simulated.* docs\/reference\/comparison\.md/,
   );
+  assert.match(ownServer!.said, /imitates 5\.3\.3, which you should not upgrade to\. .*advised release.* 5\.5\.1:$/);
   assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.5\.1$/);
 });
 

@@ -37,12 +37,14 @@ export function releaseAdviceFor(
   const found = adviceFor(before, from.rocketmq ?? to.rocketmq, after);
   const advice = found && { ...found, isFromUnknown: from.rocketmq === null };
   const noticeFor = ({ best: { version } }: Advice) => {
-    const best = { ...to, rocketmq: version };
-    return planFitOf(plan, { ...upgrade, to: best }).reason === null ? ownServerNoticeOf(from, best, argv) : ownServer;
+    if (planFitOf(plan, { ...upgrade, to: { ...to, rocketmq: version } }).reason !== null) return ownServer;
+    const isAgainstImitated = upgradeVerdict(advice, to.rocketmq!).isAdvisedAgainst;
+    return ownServerNoticeOf(from, to, argv, { version, isAgainstImitated });
   };
   if (isReleaseAssumed(from)) {
     // A grave issue of the target does not depend on the guess.
-    const hazards = advice?.releases.filter(({ version }) => version === to.rocketmq).flatMap(graveTexts) ?? [];
+    const hazards =
+      advice?.releases.filter(({ version }) => version === to.rocketmq).flatMap((one) => graveTexts(one)) ?? [];
     return {
       advice: withAckHint([unknownReleaseText(), ...hazards].join(' '), files),
       isAdvisedAgainst: !to.isReference && upgradeVerdict(advice, to.rocketmq).isAdvisedAgainst,

@@ -71,15 +71,16 @@ interface Closing {
 export function rehearsalResult(closing: Closing): CommandResult {
   const { runbook, script, evidence, offer, parts, folder } = closing;
   const { overview, conclusion, outages } = runbook;
+  const findings = [parts === null ? dryRunScope() : t`Rehearsed on a local copy, with ${parts.servers}.`, ...evidence];
+  const window = outages.length === 0 ? [] : [t`Maintenance window, working by hand: ${outageSummary(outages)}`];
   return {
     details: [offer.join('\n'), tableLines(overview, { indent: '  ' }).join('\n')],
     verdict: conclusion.text,
     evidence: [
       ...conclusion.changes.map((change) => `- ${change}`),
       ...mistakeLines(script),
-      parts === null ? dryRunScope() : t`Rehearsed on a local copy, with ${parts.servers}.`,
-      ...evidence,
-      ...(outages.length === 0 ? [] : [t`By hand: ` + outageSummary(outages)]),
+      // The reason for a refusal matters more than the time to plan for.
+      ...(conclusion.kind === 'do not' ? [...findings, ...window] : [...window, ...findings]),
     ],
     notTested: parts?.missing,
     next: nextStep(closing),

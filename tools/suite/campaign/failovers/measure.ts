@@ -68,7 +68,7 @@ export async function measureFailovers(
     const quiet: Screen = {
       ...screen,
       say: () => undefined,
-      status: (_, running) => screen.status('measuring', running),
+      status: (_, ...rest) => screen.status('measuring', ...rest),
     };
     const text = failoverScenario(wanted, events, profile === 'documented' ? 30 : 1);
     const { report, runFolder } = await runScenarios(() => [text], {

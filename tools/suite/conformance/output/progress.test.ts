@@ -85,7 +85,7 @@ test('the first estimate allows for the cores and the limit on busy scenarios, e
   assert.match(planOf('features/upgrade/a.feature', 2), /about 20 min/);
 });
 
-test('the status names the current step, and an overdue scenario does not raise the estimate', ({ mock }) => {
+test('a log names the current step once, and an overdue scenario does not raise the estimate', ({ mock }) => {
   mock.timers.enable({ apis: ['setInterval', 'Date'] });
   const lines: string[] = [];
   const screen = logScreen((line) => lines.push(line));
@@ -93,9 +93,11 @@ test('the status names the current step, and an overdue scenario does not raise 
   progress.onEvent({ what: 'begins', scenario: scenario('a', 1) });
   progress.onEvent({ what: 'step', uri: 'a', line: 1, text: 'step 2 of 3: the outage is measured' });
   for (const ms of [30_000, 300_000]) mock.timers.tick(ms);
+  progress.onEvent({ what: 'step', uri: 'a', line: 1, text: 'step 3 of 3: nothing is lost' });
+  mock.timers.tick(1_000);
   assert.deepEqual(lines, [
     '0 of 1 done, about 1 min left; now: scenario 1 (30 s), step 2 of 3: the outage is measured',
-    '0 of 1 done, taking longer than estimated; now: scenario 1 (330 s), step 2 of 3: the outage is measured',
+    '0 of 1 done, taking longer than estimated; now: scenario 1 (331 s), step 3 of 3: nothing is lost',
   ]);
 });
 

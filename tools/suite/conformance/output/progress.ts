@@ -118,6 +118,7 @@ export class RunProgress implements Disposable {
       running.map(
         (one) => `${one.label} (${Math.round(this.#elapsed(one))} s), ${this.#steps.get(keyOf(one)) ?? 'starting'}`,
       ),
+      [left, ...running.slice(0, 1).flatMap((one) => [keyOf(one), this.#steps.get(keyOf(one))])].join(),
     );
   }
 

@@ -6,8 +6,11 @@ import { shortened } from '../../report/text/readable-json.ts';
 export interface Screen {
   /** Prints a permanent line. */
   say(line: string): void;
-  /** Shows a summary and the running scenarios, oldest first, replacing the previous status. */
-  status(now: string, running: readonly string[]): void;
+  /**
+   * Shows a summary and the running scenarios, oldest first, replacing the previous status.
+   * @param step identifies how far the work is. A log prints at most one line for each
+   */
+  status(now: string, running: readonly string[], step?: string): void;
   end(): void;
 }
 
@@ -23,11 +26,12 @@ export function screenOf(stream: NodeJS.WriteStream): Screen {
 
 export function logScreen(print: (line: string) => void, now = () => Date.now()): Screen {
   let toldMs = now();
+  let toldStep: string | undefined;
   return {
     say: print,
-    status(text, running) {
-      if (now() - toldMs < logEveryMs) return;
-      toldMs = now();
+    status(text, running, step) {
+      if (now() - toldMs < logEveryMs || (step !== undefined && step === toldStep)) return;
+      [toldMs, toldStep] = [now(), step];
       const [oldest] = running;
       const which = running.length === 1 ? 'now' : `oldest of ${running.length} running`;
       print(shortened(oldest === undefined ? text : `${text}; ${which}: ${oldest}`, logLineLengthMax));

@@ -5,6 +5,7 @@ import type { CommandResult, NextStep } from '../../../base/text/result.ts';
 import { tableLines } from '../../../base/text/table.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { wrapForTerminal } from '../../../base/text/wrap.ts';
+import { hasShortTimeouts } from '../../../lab/settings/profile.ts';
 import { readCompatibilityTable, testsCell } from '../compatibility.ts';
 import { readEvidence } from '../evidence.ts';
 import { replayCommand, selectionCommand } from '../replay.ts';
@@ -56,7 +57,7 @@ export function runResult(report: RunReport, view: RunView = {}): CommandResult 
     ],
     verdict: runHeadline(report),
     evidence: [
-      `${countVerdicts(scenarios)}; ${reportTitle(report)}, profile ${profile}, seed ${seed}, ${durationText(durationMs)}.`,
+      `${countVerdicts(scenarios)}; ${reportTitle(report)}, profile ${profile}${hasShortTimeouts(profile) ? ' (shortened timeouts)' : ''}, seed ${seed}, ${durationText(durationMs)}.`,
       ...(isVerbose ? [runRemarks(report)].filter((text) => text !== '') : runEvidence(report)),
       ...changeLines(report, isVerbose),
     ],
@@ -104,7 +105,11 @@ function nextStep(report: RunReport): NextStep {
   const [first, second] = unexplainedIn(report);
   if (first !== undefined) {
     const which = second === undefined ? 'it' : 'the first';
-    return [`Read the timeline and the server logs in the report. To repeat ${which}:`, replayCommand(report, first)];
+    const advice =
+      report.labDefect === undefined
+        ? 'Read the timeline and the server logs in the report.'
+        : 'Nothing needs fixing, unless it also fails without --lab-defect.';
+    return [`${advice} To repeat ${which}:`, replayCommand(report, first)];
   }
   if (shard !== null)
     return [

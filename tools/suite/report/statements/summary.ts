@@ -17,7 +17,10 @@ export interface GuideSummary {
 
 /** The verdict of a run. A statement can be false although no scenario failed, so it counts those too. */
 export function runHeadline(report: RunReport): string {
-  const count = overallVerdict(report) === 'fail' ? 0 : countFalseStatements(report);
+  const hasFailed = overallVerdict(report) === 'fail';
+  if (hasFailed && report.labDefect !== undefined)
+    return `${runSummary(report)} A failure was intended: --lab-defect breaks the server.`;
+  const count = hasFailed ? 0 : countFalseStatements(report);
   if (count === 0) return runSummary(report);
   return `${runSummary(report)} The run also shows that ${counted(count, 'statement about RocketMQ does', 'statements about RocketMQ do')} not hold.`;
 }

@@ -67,3 +67,13 @@ test('the servers are named with the release on which they began, and each setti
     'Settings: allAckInSyncStateSet=true.',
   ]);
 });
+
+test('slow sends before the first fault share a line, and refused ones keep theirs', () => {
+  const attempts = [ok(1_000), ok(1_100, 3_000), ok(3_100, 4_200), failed(4_300), ok(5_000), ok(6_100, 8_000)];
+  assert.deepEqual(told(attempts, [{ atMs: 6_000, kind: 'fault', server: 'a-0', fault: 'killed', what: 'begins' }]), [
+    '3.0 s  before any fault, some sends take 2.0 s to succeed',
+    '5.0 s  writes resume after 0.8 s',
+    '6.0 s  a-0 is killed',
+    '8.0 s  writes resume after 3.0 s',
+  ]);
+});

@@ -23,6 +23,11 @@ interface NarratedEvent {
   readonly text: string;
 }
 
+interface WriteOutage extends NarratedEvent {
+  /** Its length, if sends only waited and none failed. */
+  readonly waitedMs?: number;
+}
+
 /** A table of failures has its own summary. */
 export function isNarrated({ scenarios, table }: Pick<RunReport, 'scenarios' | 'table'>): boolean {
   return table === undefined && scenarios.length <= scenariosMost;
@@ -40,7 +45,9 @@ export function narrativeOf(
   { timeline, attempts }: Pick<ScenarioEvidence, 'timeline' | 'attempts'>,
 ): string[] {
   const endMs = steps.findLast(({ kind }) => kind !== 'Hook')?.endedMs ?? startedMs;
-  const events = [...serverEvents(timeline), ...writeOutages(attempts)]
+  const faultMs = timeline.find(({ kind, atMs }) => (kind === 'fault' || kind === 'link') && atMs <= endMs)?.atMs ?? 0;
+  const wasBusy = observations.some(({ what }) => what === 'starved');
+  const events = [...serverEvents(timeline), ...withEarlyWaitsJoined(writeOutages(attempts), faultMs, wasBusy)]
     .filter(({ atMs }) => atMs <= endMs)
     .sort((a, b) => a.atMs - b.atMs);
   const ended = observations.filter(({ what }) => what === auditNotes.ending);
@@ -87,11 +94,24 @@ function serverEvents(timeline: readonly Timed[]): NarratedEvent[] {
   return [...masters, ...injected];
 }
 
+/** Slow sends before the first fault share one line, so that they are not taken for failovers. */
+function withEarlyWaitsJoined(
+  outages: readonly WriteOutage[],
+  faultMs: number,
+  wasBusy: boolean,
+): readonly NarratedEvent[] {
+  const early = outages.filter(({ atMs, waitedMs }) => atMs < faultMs && waitedMs !== undefined);
+  if (early.length === 0) return outages;
+  const longest = secondsText(Math.max(...early.map(({ waitedMs }) => waitedMs!)));
+  const text = `before any fault, some sends take ${longest} to succeed${wasBusy ? ' (this machine was busy)' : ''}`;
+  return [{ atMs: early[0]!.atMs, text }, ...outages.filter((one) => !early.includes(one))];
+}
+
 /** The gaps between acknowledgements in which sends failed or waited. A gap in which the producers had stopped is no outage. */
-function writeOutages(attempts: readonly SendAttempt[]): NarratedEvent[] {
+function writeOutages(attempts: readonly SendAttempt[]): WriteOutage[] {
   const isAcknowledged = ({ outcome }: SendAttempt) => outcome === 'SEND_OK';
   const timeOf = (attempt: SendAttempt) => (isAcknowledged(attempt) ? attempt.answeredMs : attempt.sentMs);
-  const outages: NarratedEvent[] = [];
+  const outages: WriteOutage[] = [];
   let acknowledgedMs: number | null = null;
   let failedMs: number | null = null;
   const endUnresolved = () => {
@@ -109,7 +129,11 @@ function writeOutages(attempts: readonly SendAttempt[]): NarratedEvent[] {
     const gapMs = atMs - (acknowledgedMs ?? atMs);
     const hasWaited = atMs - attempt.sentMs >= slowSendMs;
     if (gapMs >= outageLeastMs && (failedMs !== null || hasWaited))
-      outages.push({ atMs, text: `writes resume after ${secondsText(gapMs)}` });
+      outages.push({
+        atMs,
+        text: `writes resume after ${secondsText(gapMs)}`,
+        ...(failedMs === null && { waitedMs: gapMs }),
+      });
     [acknowledgedMs, failedMs] = [atMs, null];
   }
   endUnresolved();

@@ -1,9 +1,10 @@
 // The short form of a run's remarks, for its result in the terminal and the headline of its page. `runRemarks` has the long form.
 import { listText } from '../../../base/text/list.ts';
 import { counted } from '../../../base/text/units.ts';
-import { isLeftOutFault } from '../../../lab/audit/loss-triggers.ts';
+import { isAvoidedLoss, isLeftOutFault } from '../../../lab/audit/loss-triggers.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
-import type { RunReport } from '../types.ts';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
+import type { RunReport, ScenarioResult } from '../types.ts';
 import { countUnfinished, faultsLeftOutOfGate, optionWithoutEndings } from '../verdict.ts';
 import { absentIssueRemarks } from './audit-remarks.ts';
 import { leftUncheckedText } from './left-unchecked.ts';
@@ -17,20 +18,21 @@ export function runEvidence({ scenarios }: RunReport): string[] {
   ];
   return [
     ...accountRemarks(scenarios),
-    ...(issues.length === 0
-      ? []
-      : [`Known issues that appeared without failing a scenario: ${listText(issues.sort())}.`]),
+    ...(issues.length === 0 ? [] : [notedIssuesText(issues)]),
     ...absentIssueRemarks(scenarios),
   ];
+}
+
+function notedIssuesText(ids: readonly string[]): string {
+  const title = ids.length === 1 ? knownIssues().find(({ id }) => id === ids[0])?.title : undefined;
+  return title === undefined
+    ? `Known issues that failed no scenario, and that the report describes: ${listText(ids.toSorted())}.`
+    : `Known issue seen, which failed no scenario: ${title}`;
 }
 
 export function notTestedIn(report: RunReport): string[] {
   const { scenarios, shard, simulated } = report;
   const notes = scenarios.flatMap(({ observations }) => observations);
-  const leftOut = notes.filter(
-    (note) => isLeftOutFault(note) || note.what === auditNotes.skipped || note.what === auditNotes.skippedEnding,
-  );
-  const checks = new Set(leftOut.map(({ value }) => value)).size;
   const unread = notes.filter(({ value }) => value === auditNotes.unreadMessages).length;
   const [unfinished, unsimulated] = [countUnfinished(report), realOnly(scenarios).length];
   const unsupported = scenarios.filter(({ verdict }) => verdict === 'unsupported').length - unsimulated;
@@ -48,10 +50,26 @@ export function notTestedIn(report: RunReport): string[] {
     cut > 0 && `what follows the failure in ${counted(cut, 'scenario')}`,
     unread > 0 && `in ${counted(unread, 'scenario')}, ${auditNotes.unreadMessages}`,
     option !== null && `restarts and failovers in the final audit, because of ${option}`,
-    checks > 0 && `${counted(checks, 'check')} of the final audit, which the report lists`,
+    ...skippedChecks(notes),
     faultsLeftOutOfGate(report).length > 0 && 'the faults that the gate left out, which the report lists',
     report.table === undefined && 'your own configuration (--cluster)',
   ].filter((clause) => clause !== false);
+}
+
+/** Counts the checks that the final audit left out, by reason. */
+function skippedChecks(notes: ScenarioResult['observations']): string[] {
+  const reasons = new Map<unknown, string>();
+  for (const note of notes) {
+    if (note.what === auditNotes.skipped) reasons.set(note.value, 'not promised by this server');
+    else if (isAvoidedLoss(note)) reasons.set(note.value, 'known to lose messages on this release');
+    else if (isLeftOutFault(note) || note.what === auditNotes.skippedEnding)
+      reasons.set(note.value, 'explained in the report');
+  }
+  const counts = Array.from(
+    Map.groupBy([...reasons.values()].sort(), String),
+    ([why, { length }]) => `${length} ${why}`,
+  );
+  return reasons.size === 0 ? [] : [`${counted(reasons.size, 'case')} of the final audit (${counts.join(', ')})`];
 }
 
 /** Whether every server of the run was Switchlab's own. */

@@ -53,6 +53,7 @@ const cases = Object.fromEntries(
       severity: severityOf(issue),
       // Rare issues rank below errors in the files, which apply all the time.
       harm: always ? harms[harm] : 'release',
+      losesData: harm === 'lost',
       finds: `a ${role} of ${rangeText(affected)}: ${title}`,
       consequence: `${capital(harmLevels[harm])}. Releases: ${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}. ${capital(evidenceText(evidenceOf(issue)))}.`,
       remedy: remedyOf(issue),
@@ -114,7 +115,8 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
     });
   });
   const folded = reported.filter(({ issue }) => !standsAlone(issue)).flatMap(({ files }) => files);
-  return folded.length === 0 ? diagnostics : [summary(deployment, folded), ...diagnostics];
+  const described = reported.map(({ issue }) => issue).filter((issue) => standsAlone(issue) || isTriggered(issue));
+  return folded.length === 0 ? diagnostics : [summary(deployment, folded, described), ...diagnostics];
 }
 
 /**
@@ -139,9 +141,9 @@ function observationOf(issue: KnownIssue, files: readonly ConfFile[]): Diagnosti
   );
 }
 
-function summary(deployment: Deployment, files: readonly ConfFile[]): Diagnostic {
+function summary(deployment: Deployment, files: readonly ConfFile[], described: readonly KnownIssue[]): Diagnostic {
   const { text, worst } = issueCount(deployment)!;
-  const remedy = adviceWithCommand(deployment) ?? issueCases.release!.remedy;
+  const remedy = adviceWithCommand(deployment, described) ?? issueCases.release!.remedy;
   return { ...diagnosticAt('release', files[0]!, usualKeys.broker, text), consequence: `At worst, ${worst}.`, remedy };
 }
 

@@ -37,7 +37,7 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* No move from 5\.3\.4.*failovers\.md\.$/,
+      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay on 5\.3\.4.*failovers\.md\.$/,
     );
   }
 });
