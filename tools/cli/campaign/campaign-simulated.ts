@@ -37,7 +37,7 @@ import { type CampaignOptions, commandLine } from './campaign-options.ts';
 import { replayExitCodes } from '../../suite/campaign/simulated/verdict.ts';
 import { type GatedBuild, levelOf, runGate } from '../../suite/campaign/gate/gate.ts';
 import type { ScenarioCommand } from '../../suite/campaign/gate/scenario-cases.ts';
-import { gateExitCode, gateVerdict, renderGateSummary } from '../../suite/campaign/gate/summary.ts';
+import { gateExitCode, gateVerdict, gateSummary } from '../../suite/campaign/gate/summary.ts';
 import { baselineBuild, findBaseline } from '../../suite/conformance/verdict/named-baseline.ts';
 import { resultText } from '../../base/text/result.ts';
 import { campaignNextStep } from '../../suite/campaign/outcome.ts';
@@ -184,19 +184,11 @@ export async function runSimulated(
   const exitCodes = [ofGate, hasSearch ? simulatedExitCode(journal) : 0];
   const next = campaignNextStep(exitCodes.includes(1), switchlabCommand('campaign', commandLine(options)));
   const search = hasSearch ? simulatedSummary(journal, commands) : undefined;
-  const outcome = (isWhole: boolean) => {
-    if (gate === undefined) return resultText({ ...search!, next });
-    const ofSearch = search === undefined ? [] : [`Random search: ${search.verdict}`, ...(search.evidence ?? [])];
-    const details = [...(search?.details ?? []), renderGateSummary(gate, isWhole)];
-    return resultText({
-      notTested: ['real processes'],
-      ...search,
-      details,
-      verdict: gateVerdict(gate),
-      evidence: ofSearch,
+  const outcome = (isWhole: boolean) =>
+    resultText({
+      ...(gate === undefined ? search! : gateSummary(gate, search && { ...search, exitCode: exitCodes[1]! }, isWhole)),
       next,
     });
-  };
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome(true)}\n`);
   console.log(`\n${outcome(false)}`);
   return exitCodes.includes(1) ? 1 : Math.max(...exitCodes);
@@ -234,7 +226,7 @@ async function prepareBaseline(
   await prepareRules([target], { fixes, labDefect: null });
   const build = await buildSimulator(target);
   return {
-    setup: { build, issues: issuesOf(target, {}).issues, stop: interrupted, interrupted },
+    setup: { build, ...issuesOf(target, { fixes }), stop: interrupted, interrupted },
     requested: requestedBuild(list, { fixes }),
   };
 }

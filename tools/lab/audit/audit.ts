@@ -148,6 +148,10 @@ export class Audit {
     this.#assertNone(all.filter((one) => isGrave(one) && !this.#reported.has(one.text)));
   }
 
+  get sifted(): KnownFindings['sifted'] {
+    return this.#known.sifted;
+  }
+
   get knownLosses(): KnownLosses {
     return this.#known.losses;
   }

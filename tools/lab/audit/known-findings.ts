@@ -17,6 +17,8 @@ import { KnownLosses } from './known-losses.ts';
 import type { Observe } from '../trial/trial.ts';
 import { auditNotes } from './notes.ts';
 
+export type SiftedViolation = Pick<Violation, 'check' | 'id' | 'count'>;
+
 export interface KnownFindingsOptions {
   /** The target of each broker, before and after an upgrade. */
   readonly brokers: readonly Target[];
@@ -32,6 +34,8 @@ export interface KnownFindingsOptions {
  */
 export class KnownFindings {
   readonly losses: KnownLosses;
+  /** What `sift` has taken out. A comparison of builds counts these violations too. */
+  readonly sifted: SiftedViolation[] = [];
   readonly #options: KnownFindingsOptions;
   readonly #issues: readonly KnownIssue[];
   readonly #reported = new Set<KnownIssue>();
@@ -73,6 +77,8 @@ export class KnownFindings {
     return violations.filter((violation) => {
       const issue = this.#issueOf(violation, after);
       if (issue === undefined) return true;
+      const { check, id, count } = violation;
+      this.sifted.push({ check, id, count });
       if (!this.#reported.has(issue)) this.#options.onIssue?.(issue);
       this.#reported.add(issue);
       return false;

@@ -1,12 +1,11 @@
 import type { Runner } from '../simulated/runner.ts';
 import type { ObservedBuild } from './compare.ts';
 import type { CachedRun, RunCache } from './run-cache.ts';
-import { type Observation, observationOfRun } from './symptoms.ts';
+import type { Observation } from './symptoms.ts';
 
 /** A cell or a scenario. The number of an attempt decides its seed. */
 export interface Case {
-  /** Returns a text after an error of the simulator. */
-  run(runner: Runner, attempt: number): Promise<Observation | string>;
+  run(runner: Runner, attempt: number): Promise<Observation>;
   /** The Gherkin of a run, and the commands that repeat it. @param folder receives its evidence, if it has any */
   show(runner: Runner, attempt: number, folder: string): Promise<string[]>;
 }
@@ -57,8 +56,7 @@ export class BuildRuns implements ObservedBuild {
     return this.#withRunner(async (runner) => {
       if (stop?.aborted) return;
       const result = await cases.get(name)!.run(runner, attempt);
-      if (typeof result === 'string') cache.set(name, attempt, observationOfRun({ error: result }), false);
-      else cache.set(name, attempt, { ...result, loaded: loadedClasses?.() });
+      cache.set(name, attempt, { ...result, loaded: loadedClasses?.() });
       onRun?.(name);
     });
   }

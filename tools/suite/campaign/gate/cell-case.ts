@@ -8,7 +8,7 @@ export function cellCase(name: string, cell: Cell, commands: Commands): Case {
   return {
     async run(runner, attempt) {
       const judged = await runner.run(cell.scheduleFor(attempt));
-      return judged.run === undefined ? judged.error! : observationOfRun(judged, cell.missedBy?.(judged.run));
+      return observationOfRun(judged, judged.run && cell.missedBy?.(judged.run));
     },
     async show(runner, attempt, folder) {
       const schedule = cell.scheduleFor(attempt);

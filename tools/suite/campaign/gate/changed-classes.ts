@@ -19,8 +19,7 @@ export function loggingClasses(build: SimulatorBuild, folder: string): Simulator
 
 export function loadedAmong(classes: readonly string[], folder: string): string[] {
   const logs = globSync('*.log', { cwd: folder }).map((file) => readFileSync(path.join(folder, file), 'latin1'));
-  const loaded = new Set(logs.flatMap((log) => log.match(/^[\w.]+/gm) ?? []));
-  return classes.filter((name) => loaded.has(name));
+  return classes.filter((name) => logs.some((log) => log.includes(`\n${name} `) || log.includes(`\n${name}$`)));
 }
 
 function checksumsIn(jars: readonly string[]): Map<string, string> {

@@ -8,7 +8,7 @@ import { Runner, type SimulatedSetup } from '../simulated/runner.ts';
 import { BuildRuns } from './build-runs.ts';
 import { cellCase } from './cell-case.ts';
 import { changedClasses, loadedAmong, loggingClasses } from './changed-classes.ts';
-import { type Builds, compareBuilds, type Comparison } from './compare.ts';
+import { type Builds, compareBuilds, type Comparison, type Difference } from './compare.ts';
 import { differenceLines, findingLines } from './finding.ts';
 import { gridCells } from './grid.ts';
 import { RunCache } from './run-cache.ts';
@@ -16,8 +16,9 @@ import { type RequestedBuild, type ScenarioCommand, scenarioCases } from './scen
 import type { GateResult, PartResult } from './summary.ts';
 import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
-import { setRunRules } from '../../../lab/faults/rule-files.ts';
+import { runRules, setRunRules } from '../../../lab/faults/rule-files.ts';
 import type { Screen } from '../../conformance/output/screen.ts';
+import { knownIssues, releaseMayHaveIssue } from '../../../model/known-issues/known-issue.ts';
 
 export interface GatedBuild {
   readonly setup: SimulatedSetup;
@@ -50,13 +51,11 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
   const { builds, shard, workers, commands, screen } = options;
   const startedMs = Date.now();
   const changed = changedClasses(builds.build.setup.build, builds.baseline.setup.build);
-  // Endings avoid the triggers of known issues. Both builds must get the same faults, so an issue that either lacks counts as fixed.
-  const fixes = Object.values(builds).flatMap(({ requested }) =>
-    ruledOutIssues([parseTargets(requested.target).new], requested),
-  );
-  setRunRules({ agent: null, files: {}, fixes });
+  const fixes = provokedIssues(builds);
   await using classLogs = await temporaryFolder();
   await using resources = new AsyncDisposableStack();
+  resources.adopt(runRules(), setRunRules);
+  setRunRules({ agent: null, files: {}, fixes });
   const cells = new Map(Array.from(gridCells(), ([name, cell]) => [name, cellCase(name, cell, commands)]));
   let count = 0;
   const prepare = async ({ setup, requested }: GatedBuild, watched: readonly string[]) => {
@@ -87,6 +86,19 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
   };
 }
 
+/** Endings avoid the triggers of a build's known issues. The baseline must not be spared what the build gets, nor the build what was patched. */
+function provokedIssues({ build, baseline }: Builds<GatedBuild>): string[] {
+  const fixedSince = knownIssues().filter(
+    (issue) =>
+      releaseMayHaveIssue(baseline.setup.build.release, issue) &&
+      !releaseMayHaveIssue(build.setup.build.release, issue),
+  );
+  return [
+    ...[build, baseline].flatMap(({ requested }) => ruledOutIssues([parseTargets(requested.target).new], requested)),
+    ...fixedSince.map(({ id }) => id),
+  ];
+}
+
 async function compareInRounds(
   cases: readonly string[],
   runs: Builds<BuildRuns>,
@@ -94,6 +106,8 @@ async function compareInRounds(
 ): Promise<Pick<GateResult, 'suspects' | 'undecided' | 'finding'> & { readonly done: readonly string[] }> {
   let done: readonly string[] = [];
   let last: Comparison = { worse: [], undecided: [], suspects: 0 };
+  // A later round can dilute an undecided pool with further cases.
+  const undecided = new Map<string, Difference>();
   try {
     for (let round = 0; round < rounds && last.worse.length === 0 && !stop.aborted; round++) {
       const some = cases.filter((_, i) => i % rounds === round);
@@ -101,6 +115,7 @@ async function compareInRounds(
       const soFar = done.concat(some.filter((name) => runs.build.observed(name, 0) !== undefined));
       await runs.baseline.observe(soFar, [0]);
       last = await compareBuilds(soFar, runs, levelOf(shard) / rounds, workers);
+      for (const one of last.undecided) undecided.set(one.symptom, one);
       done = soFar;
     }
   } catch (thrown) {
@@ -112,9 +127,15 @@ async function compareInRounds(
       undecided: ['The run was interrupted before its suspects were decided.'],
     };
   }
-  const { worse, undecided, suspects } = last;
-  const finding = worse.length === 0 ? [] : await findingLines(worse, runs.build, folder);
-  return { done, suspects, finding, undecided: undecided.flatMap(differenceLines) };
+  const { worse, suspects } = last;
+  const finding =
+    worse.length === 0
+      ? []
+      : await findingLines(worse, runs.build, folder).catch((thrown: unknown) => {
+          if (!interrupted.aborted) throw thrown;
+          return differenceLines(worse[0]!);
+        });
+  return { done, suspects, finding, undecided: [...undecided.values()].flatMap(differenceLines) };
 }
 
 function partOf(cases: readonly string[], done: readonly string[], { build, baseline }: Builds): PartResult {

@@ -64,6 +64,7 @@ export function gridCells(): Map<string, Cell> {
   return new Map(cells.sort(([a], [b]) => seedOf(a, 0) - seedOf(b, 0)));
 }
 
+/** Each case has its own seeds. Cases that begin alike would otherwise share their accidents, which the test takes for independent. */
 export function seedOf(name: string, attempt: number): number {
   return hash('sha1', `${name} ${attempt}`, 'buffer').readUInt32BE();
 }

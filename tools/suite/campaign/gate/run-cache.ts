@@ -28,7 +28,10 @@ export class RunCache {
 
   /** @param build all that decides its runs, besides Switchlab's own files */
   static async open(build: unknown): Promise<RunCache> {
-    const own = [hashOfSuite(), ...sourceContents(['tools/suite/campaign/**', 'features/**'])];
+    const own = [
+      hashOfSuite(),
+      ...sourceContents(['tools/suite/{campaign,report}/**', 'matrix/failpoints/**', 'features/**']),
+    ];
     return new RunCache(path.join(await cacheFolder('gate'), `${hashOf([JSON.stringify(build), ...own])}.ndjson`));
   }
 
@@ -36,10 +39,9 @@ export class RunCache {
     return this.#runs.get(`${attempt} ${name}`);
   }
 
-  /** @param isRepeatable false after an error of the simulator, which the machine may have caused */
-  set(name: string, attempt: number, run: CachedRun, isRepeatable = true): void {
+  set(name: string, attempt: number, run: CachedRun): void {
     this.#runs.set(`${attempt} ${name}`, run);
-    if (this.#file !== undefined && isRepeatable)
+    if (this.#file !== undefined && !run.hasError)
       appendFileSync(this.#file, `\n${JSON.stringify([name, attempt, run])}`);
   }
 }

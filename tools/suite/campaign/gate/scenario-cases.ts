@@ -8,7 +8,8 @@ import { selectScenarios } from '../../conformance/selection/select-scenarios.ts
 import { gateTag } from '../../report/gate-faults.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { Case } from './build-runs.ts';
-import { observationOfScenario } from './symptoms.ts';
+import { observationOfRun, observationOfScenario } from './symptoms.ts';
+import { seedOf } from './grid.ts';
 
 export type RequestedBuild = Pick<ConformanceRequest, 'target' | 'fixes' | 'knownFailing'>;
 
@@ -22,9 +23,6 @@ export type ScenarioCommand = (
 const profile = 'tuned';
 const plain = { guest: null, roles: {}, client: null, labDefect: null, isSimulated: true, profile } as const;
 const keywords: Readonly<Record<string, string>> = { Context: 'Given', Action: 'When', Outcome: 'Then' };
-
-/** Attempts can be negative, and seeds cannot. */
-const seedOf = (attempt: number) => 100 + attempt;
 
 /** The gate's scenarios on one build, by id. */
 export async function scenarioCases(build: RequestedBuild, command: ScenarioCommand): Promise<Map<string, Case>> {
@@ -44,13 +42,19 @@ export async function scenarioCases(build: RequestedBuild, command: ScenarioComm
   const caseOf = (scenario: DefinedScenario, ending = pinnedEnding(scenario) ?? ('none' as const)): Case => ({
     async run(runner, attempt) {
       await using folder = await temporaryFolder();
-      const own = { seed: seedOf(attempt), runFolder: folder.path, endings: chosenEndings([scenario], ending) };
+      const own = {
+        seed: seedOf(scenario.id!, attempt),
+        runFolder: folder.path,
+        endings: chosenEndings([scenario], ending),
+      };
       const settings = { ...plain, ...own, target: build.target, toxiproxyUrl: null, computing: 1 };
-      const result = await runner.runScenario({ place: locationKey(scenario), settings });
-      return typeof result === 'string' ? result : observationOfScenario(assess([result], folder.path)[0]!);
+      const run = await runner.runScenario({ place: locationKey(scenario), settings });
+      return typeof run === 'string'
+        ? observationOfRun({ error: run })
+        : observationOfScenario(assess([run.result], folder.path)[0]!, run.sifted);
     },
     async show(_runner, attempt) {
-      const options = { seed: seedOf(attempt), ending, profile };
+      const options = { seed: seedOf(scenario.id!, attempt), ending, profile };
       return [
         `  Scenario: ${scenario.name}`,
         ...scenario.steps.map(({ type = '', text }) => `    ${keywords[type] ?? '*'} ${text}`),

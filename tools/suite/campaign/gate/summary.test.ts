@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { gateExitCode, type GateResult, type PartResult, renderGateSummary } from './summary.ts';
+import { gateExitCode, type GateResult, type PartResult, gateSummary } from './summary.ts';
+import { resultText } from '../../../base/text/result.ts';
 
 const nothing: PartResult = {
   cases: ['a', 'b', 'c'],
@@ -28,13 +29,23 @@ test('a comparison of nothing, with mostly untested cases, or with an undecided 
     { compared, untested: ['b', 'c'].map(missed) },
     { compared, undecided: ['lost'] },
   ];
-  assert.deepEqual(all.map(resultOf).map(gateExitCode), [0, 1, 2, 2, 2]);
+  assert.deepEqual(
+    all.map(resultOf).map((one) => gateExitCode(one)),
+    [0, 1, 2, 2, 2],
+  );
 });
 
 test('a run whose time ended says what it covered', () => {
-  const text = renderGateSummary(resultOf({ compared: ['a'], untested: [missed('b')] }));
+  const text = resultText({ ...gateSummary(resultOf({ compared: ['a'], untested: [missed('b')] })), next: [''] });
   assert.match(
     text,
-    /1 of 3 cells of the grid, and 0 of 1 scenario[^]*- b: The group did not[^]*time ended.*\n- c\n- s\n[^]*executed:\n- x\.Y/,
+    /- b: The group did not[^]*time ended.*\n- c\n- s\n[^]*executed:\n- x\.Y[^]*1 of 3 cells of the grid, and 0 of 1 scenario/,
+  );
+});
+
+test('a finding of the random search decides the verdict, although the grid found nothing', () => {
+  assert.match(
+    gateSummary(resultOf({ compared: ['a'] }), { verdict: '', exitCode: 1 }).verdict,
+    /^This build is worse/,
   );
 });

@@ -1,4 +1,5 @@
 import { counted, durationText } from '../../../base/text/units.ts';
+import type { CommandResult } from '../../../base/text/result.ts';
 
 /** The cases of the grid, or the gate's scenarios. */
 export interface PartResult {
@@ -23,45 +24,65 @@ export interface GateResult {
 
 const namesShown = 5;
 
-export function gateExitCode({ grid, scenarios, undecided, finding }: GateResult): 0 | 1 | 2 {
-  if (finding.length > 0) return 1;
-  if (undecided.length > 0) return 2;
+/** @param ofSearch the exit code of the random search */
+export function gateExitCode({ grid, scenarios, undecided, finding }: GateResult, ofSearch = 0): 0 | 1 | 2 {
+  if (finding.length > 0 || ofSearch === 1) return 1;
+  if (undecided.length > 0 || ofSearch === 2) return 2;
   const isOpen = ({ untested, compared }: PartResult) => untested.length > compared.length;
   return grid.compared.length + scenarios.compared.length === 0 || isOpen(grid) || isOpen(scenarios) ? 2 : 0;
 }
 
-export function gateVerdict(result: GateResult): string {
+export function gateVerdict(result: GateResult, ofSearch?: number): string {
   const { baseline } = result;
   return [
     `No compared cell or scenario is worse than on ${baseline}, in simulation.`,
     `This build is worse than ${baseline}, in simulation.`,
     `The comparison with ${baseline} is inconclusive.`,
-  ][gateExitCode(result)]!;
+  ][gateExitCode(result, ofSearch)]!;
 }
 
-/** @param isWhole names every case and class, instead of the first few */
-export function renderGateSummary(result: GateResult, isWhole = false): string {
+type Summary = Omit<CommandResult, 'next'>;
+
+/**
+ * @param search the result of the random search, if it ran
+ * @param isWhole names every case and class, instead of the first few
+ */
+export function gateSummary(
+  result: GateResult,
+  search?: Summary & { readonly exitCode: number },
+  isWhole = false,
+): Summary {
   const { grid, scenarios, suspects, undecided, finding, durationMs, unusedClasses } = result;
   const list = (title: string, names: readonly string[]) => {
     const shown = isWhole ? names : names.slice(0, namesShown);
     const more = shown.length < names.length ? [`${names.length - shown.length} more in outcome.txt`] : [];
-    return names.length === 0 ? [] : ['', title, ...[...shown, ...more].map((name) => `- ${name}`)];
+    return names.length === 0 ? '' : [title, ...[...shown, ...more].map((name) => `- ${name}`)].join('\n');
   };
-  const parts = [grid, scenarios];
-  const exitCode = gateExitCode(result);
-  const left = parts.flatMap(({ cases, compared, untested }) =>
-    cases.filter((name) => !compared.includes(name) && untested.every((one) => one.name !== name)),
-  );
-  return [
-    gateVerdict(result),
-    `Compared: ${grid.compared.length} of ${counted(grid.cases.length, 'cell')} of the grid, and ${scenarios.compared.length} of ${counted(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Rerun with new seeds: ${counted(suspects, 'suspect')}.`,
-    ...(finding.length === 0 ? [] : ['', ...finding]),
-    ...(undecided.length === 0 ? [] : ['', 'Possibly worse:', ...undecided]),
-    ...list(
-      'Not tested:',
-      parts.flatMap(({ untested }) => untested.map(({ name, reason }) => `${name}: ${reason}`)),
+  const untested = [...grid.untested, ...scenarios.untested];
+  const ran = new Set([...grid.compared, ...scenarios.compared, ...untested.map(({ name }) => name)]);
+  const left = [...grid.cases, ...scenarios.cases].filter((name) => !ran.has(name));
+  const gaps = [
+    list(
+      'Without a result:',
+      untested.map(({ name, reason }) => `${name}: ${reason}`),
     ),
-    ...list('Not run, because the time ended. The same command continues with them:', exitCode === 1 ? [] : left),
-    ...list('Changed classes that no cell or scenario executed:', exitCode === 1 ? [] : unusedClasses),
-  ].join('\n');
+    list('Not run, because the time ended. The same command continues with them:', left),
+    list('Changed classes that no cell or scenario executed:', unusedClasses),
+  ];
+  return {
+    details: [
+      ...(finding.length > 0 ? [finding.join('\n')] : gaps),
+      ...(undecided.length === 0 ? [] : [['Possibly worse:', ...undecided].join('\n')]),
+      ...(search?.details ?? []),
+    ],
+    verdict: gateVerdict(result, search?.exitCode),
+    evidence: [
+      `Compared: ${grid.compared.length} of ${counted(grid.cases.length, 'cell')} of the grid, and ${scenarios.compared.length} of ${counted(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Rerun with new seeds: ${counted(suspects, 'suspect')}.`,
+      ...(search === undefined ? [] : [`Random search: ${search.verdict}`, ...(search.evidence ?? [])]),
+    ],
+    notTested: [
+      ...(untested.length + left.length === 0 ? [] : [`${untested.length + left.length} of the cells and scenarios`]),
+      ...(search?.notTested ?? ['real processes']),
+    ],
+  };
 }

@@ -1,5 +1,4 @@
 // Reduces a run to counts that two builds can be compared by. Known issues take nothing away from them.
-import { auditNotes } from '../../../lab/audit/notes.ts';
 import { masterObservations } from '../../../lab/assertions/roles/lost-masters.ts';
 import { recoveryMs } from '../../../lab/judge/recovery.ts';
 import { failureParts } from '../../../model/known-issues/signature.ts';
@@ -10,6 +9,7 @@ import { reasonOf } from '../../report/verdict.ts';
 import type { JudgedRun } from '../simulated/runner.ts';
 import { writeStopsOf } from '../simulated/write-stops.ts';
 import { type Samples, sumOf } from './rank-test.ts';
+import type { SiftedViolation } from '../../../lab/audit/known-findings.ts';
 
 export interface Observation {
   readonly symptoms: Readonly<Record<string, number>>;
@@ -17,6 +17,8 @@ export interface Observation {
   readonly resembles: readonly string[];
   /** Why the run does not test its case. */
   readonly untested?: string;
+  /** The machine may have caused the result, as with a full disk. */
+  readonly hasError?: boolean;
 }
 
 type Count = readonly [symptom: string, count: number];
@@ -41,14 +43,14 @@ export function observationOfRun(
   { run, error, cause, knownIssues = [] }: Partial<JudgedRun>,
   missed?: string,
 ): Observation {
-  if (run === undefined) return observationOf([], [], error);
-  const { violations, allowed, repeated, brokenPromises, schedule, played, sends } = run;
+  if (run === undefined || run.startFailure !== undefined) return { ...observationOf([], [], error), hasError: true };
+  const { violations, sifted = [], allowed, repeated, brokenPromises, schedule, played, sends } = run;
   const stopsMs = writeStopsOf(schedule.actions, played, sends).map(
     ([, ms]) => ms ?? schedule.recoveryMs ?? recoveryMs,
   );
   const returned = cause?.key?.fields?.like;
   const counts: Count[] = [
-    ...violations.map(({ check, id, count }): Count => [nameOf(check, id), count ?? 1]),
+    ...[...violations, ...sifted].map(countOf),
     ...Object.entries(brokenPromises),
     [allowedLoss, allowed],
     [repeats, repeated],
@@ -58,7 +60,7 @@ export function observationOfRun(
   return observationOf(counts, knownIssues, error ?? missed);
 }
 
-export function observationOfScenario(result: ScenarioResult): Observation {
+export function observationOfScenario(result: ScenarioResult, sifted: readonly SiftedViolation[]): Observation {
   const { verdict, steps, messages, observations, knownIssues = [] } = result;
   const valuesOf = (note: string) => observations.flatMap(({ what, value }) => (what === note ? [value] : []));
   const awayMs = valuesOf(masterObservations.away).filter((ms) => typeof ms === 'number');
@@ -72,19 +74,17 @@ export function observationOfScenario(result: ScenarioResult): Observation {
   );
   const counts: Count[] = [
     ...failures,
-    // The audit reports these violations only by the name of an issue.
-    ...valuesOf(auditNotes.knownIssue).map((id): Count => [`violations like ${id}`, 1]),
+    ...sifted.map(countOf),
     [allowedLoss, messages?.allowed ?? 0],
     [repeats, messages?.duplicated ?? 0],
     [outage, Math.round(Math.max(0, ...awayMs) / 1000)],
   ];
-  return observationOf(
-    counts,
-    knownIssues,
-    ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined,
-  );
+  const untested = ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined;
+  const hasError = failedSteps(steps).some((step) => detailsOfStep(step).kind === 'error');
+  return { ...observationOf(counts, knownIssues, untested), ...(hasError && { hasError }) };
 }
 
+const countOf = ({ check, id, count }: SiftedViolation): Count => [nameOf(check, id), count ?? 1];
 const nameOf = (check: string, id?: string) => (id === undefined ? check : `${check} (${id})`);
 
 /** A build that keeps a case from being tested is worse than one that does not. */

@@ -7,8 +7,7 @@ import type { SimulatedIssue } from '../../../model/known-issues/simulated-issue
 import type { SimulatedRun } from './simulate.ts';
 import { type SimulatedVerdict, verdictOf } from './verdict.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
-import type { ScenarioOrder } from './simulate-scenario.ts';
-import type { ScenarioResult } from '../../report/types.ts';
+import type { ScenarioOrder, ScenarioRun } from './simulate-scenario.ts';
 
 export interface SimulatedSetup {
   readonly build: SimulatorBuild;
@@ -31,6 +30,8 @@ export interface JudgedRun extends SimulatedVerdict {
 export class Runner implements AsyncDisposable {
   readonly #setup: SimulatedSetup;
   #thread: { readonly worker: Worker; readonly exited: Promise<unknown> } | undefined;
+  /** Aborted by disposal, and by an error of the thread, even between two runs. */
+  readonly #ended = new AbortController();
 
   constructor(setup: SimulatedSetup) {
     this.#setup = setup;
@@ -43,40 +44,45 @@ export class Runner implements AsyncDisposable {
     return { ...verdictOf(run, this.#setup.issues, this.#setup.ruledOut), run };
   }
 
-  /** Returns the result before known issues are applied, or the text of the simulator's error. Throws the reason of `stop`. */
-  runScenario(order: ScenarioOrder): Promise<ScenarioResult | string> {
+  /** Returns a text after an error of the simulator. Throws the reason of `stop`. */
+  runScenario(order: ScenarioOrder): Promise<ScenarioRun | string> {
     return this.#ask(order);
   }
 
   async #ask<Result>(order: SimulatedSchedule | ScenarioOrder): Promise<Result | string> {
     const { build, stop, interrupted } = this.#setup;
     stop.throwIfAborted();
-    this.#thread ??= startThread(build);
+    this.#ended.signal.throwIfAborted();
+    this.#thread ??= startThread(build, (error) => this.#ended.abort(error));
     const { worker } = this.#thread;
     worker.postMessage(order, []);
     const [result] = (await once(worker, 'message', { signal: interrupted }).catch((thrown: unknown) => {
       if (interrupted?.aborted) stop.throwIfAborted();
       throw thrown;
     })) as [Result | string];
-    if (typeof result === 'string') await this[Symbol.asyncDispose]();
+    if (typeof result === 'string') await this.#stopThread();
     return result;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    this.#ended.abort();
+    await this.#stopThread();
+  }
+
+  async #stopThread(): Promise<void> {
     this.#thread?.worker.postMessage(null, []);
     await this.#thread?.exited;
     this.#thread = undefined;
   }
 }
 
-function startThread(workerData: SimulatorBuild) {
+function startThread(workerData: SimulatorBuild, onError: (error: Error) => void) {
   const program = path.join(import.meta.dirname, `runner-program${moduleExtension}`);
   const worker = new Worker(program, {
     workerData,
     resourceLimits: { maxYoungGenerationSizeMb: 192 },
     execArgv: ['--disable-warning=ExperimentalWarning'],
   });
-  // An error during a run rejects that run. One after an interruption comes from the deleted files.
-  worker.on('error', () => undefined);
+  worker.on('error', onError);
   return { worker, exited: new Promise((resolve) => worker.once('exit', resolve)) };
 }

@@ -4,7 +4,8 @@ import { runCucumber } from '../../conformance/runner/cucumber.ts';
 import { nullStream } from '../../conformance/runner/silent.ts';
 import { cucumberEnvironment, loadSteps, runConfigurationOf } from '../../conformance/runner/step-library.ts';
 import { MessageStream } from '../../report/messages.ts';
-import type { ScenarioResult } from '../../report/types.ts';
+import { type ScenarioResult, siftedMediaType } from '../../report/types.ts';
+import type { SiftedViolation } from '../../../lab/audit/known-findings.ts';
 
 export interface ScenarioOrder {
   /** As `file:line`. */
@@ -13,11 +14,14 @@ export interface ScenarioOrder {
   readonly settings: RunSettings;
 }
 
+export interface ScenarioRun {
+  /** Known issues are not applied yet. */
+  readonly result: ScenarioResult;
+  readonly sifted: readonly SiftedViolation[];
+}
+
 /** Runs one scenario in this thread, which saves the start of a runner and a JVM. Throws `SimulatorError`. */
-export async function simulateScenario(
-  simulator: Simulator,
-  { place, settings }: ScenarioOrder,
-): Promise<ScenarioResult> {
+export async function simulateScenario(simulator: Simulator, { place, settings }: ScenarioOrder): Promise<ScenarioRun> {
   Object.assign(process.env, settingsToEnv(settings));
   ofThread.simulator = simulator;
   const { seed, runFolder, endings } = settings;
@@ -29,14 +33,17 @@ export async function simulateScenario(
   } satisfies ScenarioSettings as unknown as typeof configuration.runtime.worldParameters;
   const stream = new MessageStream();
   let result: ScenarioResult | undefined;
+  let sifted: SiftedViolation[] = [];
   await runCucumber(
     { ...configuration, runtime: { ...configuration.runtime, worldParameters }, support: await loadSteps() },
     { ...cucumberEnvironment, stdout: nullStream() },
     (envelope) => {
       stream.add(envelope);
+      if (envelope.attachment?.mediaType === siftedMediaType)
+        sifted = JSON.parse(envelope.attachment.body) as SiftedViolation[];
       if (envelope.testCaseFinished) result = stream.resultOf(envelope.testCaseFinished.testCaseStartedId);
     },
   );
   if (ofThread.failure !== undefined) throw ofThread.failure;
-  return { ...result!, savesChecks: true };
+  return { result: { ...result!, savesChecks: true }, sifted };
 }
