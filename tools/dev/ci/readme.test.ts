@@ -47,3 +47,8 @@ test('the Chinese analysis has the links of the English one, in the same order',
   const linksOf = (page: string) => pagesIn(read(page).replaceAll('.zh-CN.md', '.md'));
   assert.deepEqual(linksOf('docs/analysis.zh-CN.md'), linksOf('docs/analysis.md'));
 });
+
+test('the tutorial shows the files that its commands run', () => {
+  for (const file of ['topology.yaml', 'failover.feature', 'plan.yaml'])
+    assert.ok(read('docs/tutorial.md').includes(read(`examples/tutorial/${file}`)), file);
+});
