@@ -172,7 +172,7 @@ test('the doctor warns of the recommended configuration without SYNC_FLUSH', asy
 
 test('files that show no release get the hazards of each, and no move', async () => {
   const { stdout } = await runInProcess('releases.ts', [production]);
-  assert.match(stdout, /^Your files show no release.*--from[^]*\nHazard +5\.3\.4: Slaves delete/);
+  assert.match(stdout, /\nHazard +5\.3\.4: Slaves delete[^]*\nResult: Your files show no release.*--from/);
   const { printed } = await dryRun([caseNamed('issues-of-other-layouts')], { to: '5.5.1' });
   assert.match(printed, /Your files show no release/);
   assert.doesNotMatch(stdout + printed, /You can rehearse|Stay on|Compared with/);

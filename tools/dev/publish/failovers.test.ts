@@ -218,7 +218,7 @@ test('every build is counted by one rule, and what a record cannot tell is unkno
   const all = [{}, patched].flatMap((build) => kinds.map((kind) => events('5.5.1', 1, { ...build, ...kind })[0]!));
   assert.deepEqual(findingsTable(all).split('\n').slice(2), [
     '| 5.5.1 | 8 | 1 | 1 | 4 |',
-    '| 5.5.1 with our patches | 8 | 1 | 1 | 4 |',
+    `| 5.5.1 with our patches ${patchedBuild().series} | 8 | 1 | 1 | 4 |`,
   ]);
   assert.partialDeepStrictEqual(firstRow(all.slice(0, kinds.length)), {
     'With missing messages': '1',

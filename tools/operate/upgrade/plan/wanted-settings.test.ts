@@ -128,7 +128,7 @@ test('a DLedger broker is configured while it is stopped, and before any upgrade
     });
     return printed.match(/(?<="action": ")\w+/g)!.join(' ');
   };
-  assert.match(await verbsOf('compose-release-variable'), /^stop upgrade start( stop upgrade set start){3}$/);
+  assert.match(await verbsOf('compose-release-variable'), /^(stop upgrade start ){2}(stop upgrade set start ?){3}$/);
   assert.match(
     await verbsOf('dledger-pods', ['example/rocketmq-broker:4.9.4=example/rocketmq-broker:5.5.1']),
     /start( stop set start){3}( stop upgrade start){3}$/,

@@ -121,6 +121,7 @@ export const rule: Rule = {
       severity: 'warning',
       harm: 'advice',
       finds: 'controller mode with the default acknowledgement: allAckInSyncStateSet false, inSyncReplicas 1',
+      losesData: true,
       consequence:
         'The master acknowledges messages before a slave has them. A failover loses those that were not replicated yet.',
       remedy: 'Set allAckInSyncStateSet = true on every replica, or set it to false explicitly to accept the loss.',
@@ -139,6 +140,7 @@ export const rule: Rule = {
     'sync-master': {
       severity: 'error',
       finds: 'SYNC_MASTER in controller mode without allAckInSyncStateSet',
+      losesData: true,
       consequence:
         'The master does not wait for a slave, so a failover can lose acknowledged messages. With fixed roles, SYNC_MASTER prevented that.',
       remedy: 'Remove brokerRole and set allAckInSyncStateSet = true.',
@@ -148,6 +150,7 @@ export const rule: Rule = {
     'waits-for-nobody': {
       severity: 'error',
       finds: 'a fixed-role SYNC_MASTER with inSyncReplicas 1, the default from 5.0 on',
+      losesData: true,
       consequence:
         'The master acknowledges messages before a slave has them, whereas 4.9 waits for a slave. If the master is lost, so are the messages that were not replicated yet.',
       remedy:
@@ -168,6 +171,7 @@ export const rule: Rule = {
     differs: {
       severity: 'error',
       finds: 'replicas of one group with and without allAckInSyncStateSet',
+      losesData: true,
       consequence: 'After a failover to the other replica, acknowledged messages can be lost.',
       remedy: 'Set allAckInSyncStateSet = true on every replica.',
       requirement: 'CTL-BRK-14',
@@ -176,6 +180,7 @@ export const rule: Rule = {
     memory: {
       severity: 'warning',
       finds: 'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, not on loopback',
+      losesData: true,
       consequence:
         'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
       remedy: 'Set flushDiskType = SYNC_FLUSH. Every send then waits for the disk, which lowers throughput.',

@@ -64,6 +64,7 @@ export const rule: Rule = {
     unclean: {
       severity: 'error',
       finds: 'a learner with enableElectUncleanMaster',
+      losesData: true,
       consequence: `Releases ${affected} elect the learner when no other replica is left, and the messages that it does not have are lost.`,
       remedy: 'Remove enableElectUncleanMaster.',
       requirement: 'CTL-BRK-16',

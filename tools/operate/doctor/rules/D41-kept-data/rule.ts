@@ -70,6 +70,7 @@ export const rule: Rule = {
     none: {
       severity: 'error',
       finds: 'the data of a broker or controller that is not on a volume',
+      losesData: true,
       consequence: 'The data is stored in the container itself, and is lost whenever the container restarts.',
       remedy: `${saveFirst} Then mount a volume from volumeClaimTemplates there, in a StatefulSet.`,
       reason,
@@ -78,6 +79,7 @@ export const rule: Rule = {
     beside: {
       severity: 'error',
       finds: 'a volume that is not mounted at the data folder',
+      losesData: true,
       consequence:
         'The volume stays empty. The data is stored in the container itself, and is lost whenever the container restarts.',
       remedy: `${saveFirst} Then mount the volume at the data folder.`,

@@ -80,6 +80,7 @@ export const rule: Rule = {
       severity: 'error',
       harm: 'now',
       finds: 'a NameServer that lists a different master than the others',
+      losesData: true,
       consequence:
         'Some producers send to a broker that is no longer master. It refuses them, or their messages are lost.',
       remedy:

@@ -55,6 +55,7 @@ export const rule: Rule = {
       severity: 'warning',
       harm: 'now',
       finds: 'a slave without topics or consumer groups that its master has had for a while',
+      losesData: true,
       consequence:
         'If the slave becomes master, they are lost, and clients get "topic not exist" or "subscription group not exist".',
       remedy,

@@ -114,6 +114,7 @@ export const rule: Rule = {
     'controller-mode': {
       severity: 'warning',
       finds: 'a fixed-role broker on a store that was used in controller mode (--store)',
+      losesData: true,
       consequence:
         'The broker takes the role set in its file. If another replica was the last master, the messages that exist only on that replica are lost.',
       remedy:

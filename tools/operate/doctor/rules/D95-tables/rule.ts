@@ -55,6 +55,7 @@ export const rule: Rule = {
       ...like,
       severity: 'warning',
       finds: 'a damaged, empty or missing table with a readable .bak (--store)',
+      losesData: true,
       consequence: 'The broker uses the .bak file. Later changes are lost, usually those of the last few seconds.',
       remedy: 'Check whether a newer copy exists. If not, let the broker start: it rewrites the table.',
       procedures: { 'restore-file': 'If there is one' },
