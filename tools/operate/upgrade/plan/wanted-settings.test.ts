@@ -119,7 +119,7 @@ test("a user's plan may not change the layout of a store, or drop pending messag
   assert.match(emptied, /own\.yaml:\d+ .*delayed messages/);
 });
 
-test('a DLedger broker is configured while it is stopped, and before any upgrade if it shares its image', async () => {
+test('a DLedger broker is configured while it is stopped, or before any upgrade if it shares its image', async () => {
   const verbsOf = async (name: string, image: string[] = []) => {
     const { printed } = await dryRun([path.join(import.meta.dirname, '../testing/cases', name)], {
       plan: 'dledger-one-by-one',
@@ -131,6 +131,6 @@ test('a DLedger broker is configured while it is stopped, and before any upgrade
   assert.match(await verbsOf('compose-release-variable'), /^(stop upgrade start ){2}(stop upgrade set start ?){3}$/);
   assert.match(
     await verbsOf('dledger-pods', ['example/rocketmq-broker:4.9.4=example/rocketmq-broker:5.5.1']),
-    /start( stop set start){3}( stop upgrade start){3}$/,
+    /start set( stop upgrade start){3}$/,
   );
 });

@@ -40,29 +40,17 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
   const stages = plan.stages.map(withSteps);
   const early = Object.fromEntries(Object.entries(others).filter(([key]) => !Object.hasOwn(chosen, key)));
   const sharesImage = upgrade.servers.some(({ role, container }) => role === 'broker' && (container?.count ?? 1) > 1);
-  const isEarly = plan.start.roles === 'dledger' && sharesImage && Object.keys(early).length > 0;
-  return { ...plan, stages: isEarly ? withSettingsFirst(stages, early) : stages };
-}
-
-/**
- * The pods of a DLedger group have a file each, but the first upgrade switches the image of all, so they get their settings before it.
- * That takes a restart of its own: a rollback undoes the steps in reverse, and must restore each file before the broker's last start.
- */
-function withSettingsFirst(stages: readonly PlanStage[], chosen: Settings): PlanStage[] {
-  const stepOf = ({ steps }: PlanStage, verb: 'stop' | 'start') => steps.find((step) => step.do.verb === verb);
-  const rolling = stages.filter(
-    (stage) => /^each (slave|master)$/.test(stage.for) && stepOf(stage, 'stop') && stepOf(stage, 'start'),
-  );
-  const restarts = rolling.map((stage): PlanStage => {
-    const [stop, start] = [stepOf(stage, 'stop')!, stepOf(stage, 'start')!];
-    const configure: PlanStep = {
-      do: { verb: 'configure', of: { recommended: {}, chosen } },
-      on: start.on,
-      place: start.place,
-    };
-    return { title: 'Configure', for: stage.for, steps: [stop, configure, start] };
-  });
-  return stages.flatMap((stage) => (stage === rolling[0] ? restarts.concat(stage) : stage));
+  const first = stages.findIndex((stage) => /^each (slave|master)$/.test(stage.for));
+  if (plan.start.roles !== 'dledger' || !sharesImage || first === -1 || Object.keys(early).length === 0)
+    return { ...plan, stages };
+  // The pods of a DLedger group have a file each, but the first upgrade switches the image of all. Other brokers get no such stage,
+  // because the rollback undoes it after their last start, which leaves them running with the new settings.
+  const step: PlanStep = {
+    do: { verb: 'configure', of: { recommended: {}, chosen: early } },
+    on: 'replicas',
+    place: stages[first]!.steps[0]!.place,
+  };
+  return { ...plan, stages: stages.toSpliced(first, 0, { title: 'Configure', for: 'each group', steps: [step] }) };
 }
 
 /** The steps before which a stage can configure its brokers. `keep synchronous` is preferred, because it keeps existing values. */
