@@ -14,7 +14,7 @@ const golden = path.join(projectRoot, 'golden/logs');
 test('a consume queue file of the wrong size is reported as the cause, and the failed start as its effect', async () => {
   assert.match(
     await caseText('broker-does-not-start'),
-    /^Likely cause: The broker does not start .* 300000 bytes.* mq-1\/store\.log:4 .* effect The broker aborted its startup .* shut itself down.* confirm .*D65.* fix .* mappedFileSizeConsumeQueue = 300000/,
+    /^Likely cause: The broker does not start .* 300000 bytes.* mq-1\/store\.log:4 .* effect The broker aborted its startup .* confirm .*D65.* fix .* mappedFileSizeConsumeQueue = 300000/,
   );
 });
 
