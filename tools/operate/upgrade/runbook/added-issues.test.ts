@@ -37,7 +37,7 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* No move from 5\.3\.4.*failovers\.md\.$/,
+      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* No move from 5\.3\.4.*comparison\.md\.$/,
     );
   }
 });
@@ -51,7 +51,7 @@ test('a move into controller mode is warned of the losses of either release', as
   assert.doesNotMatch(older, /adds a way/);
   assert.match(older, /^- Do not upgrade to 5\.3\.3 .*message type/m);
   assert.ok(newer.includes(warning));
-  assert.match(newer, /^You can rehearse .* 5\.5\.1 still loses data.*failovers\.md\.$/m);
+  assert.match(newer, /^You can rehearse .* 5\.5\.1 still loses data.*comparison\.md\.$/m);
 });
 
 test('the runbook lists every loss that its verdict counts, and the outages that have a workaround', async () => {
