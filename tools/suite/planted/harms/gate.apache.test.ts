@@ -16,17 +16,10 @@ const gate = (target: string, output: string, ...more: string[]) =>
 test('the gate fails a build that never fails over, and shows both counts and the steps', { skip }, async () => {
   await using folder = await temporaryFolder();
   const target = await defectiveBuild(folder.path, noFailover);
-  // This shard is one cell, in which the master of a healthy pair is killed.
-  const { exitCode, stdout, all } = await gate(
-    target,
-    `${folder.path}/out`,
-    '--baseline',
-    '5.5.1',
-    '--shard',
-    '34/132',
-  );
+  // This shard is one scenario, and the cell in which the master of a healthy pair is killed.
+  const { exitCode, stdout, all } = await gate(target, `${folder.path}/out`, '--baseline', '5.5.1', '--shard', '25/98');
   assert.equal(exitCode, 1, all);
-  assert.match(stdout, /worse than apache:5\.5\.1[^]*against the baseline's[^]*Scenario: [^]*To replay it/);
+  assert.match(stdout, /against the baseline's[^]*Scenario: [^]*To replay it[^]*is worse than apache:5\.5\.1/);
   assert.doesNotMatch(stdout, /ControllerManager/);
   assert.ok(existsSync(`${folder.path}/out/gate/violation-0/schedule.json`));
 });
@@ -50,6 +43,6 @@ test('the gate compares a snapshot with the nearest release, and names the chang
   );
   assert.match(
     (await run).all,
-    /No compared cell or scenario is worse than on apache:5\.5\.1[^]*4 of 4 cells.* [1-3] of 3 scenarios[^]*executed:\n- \S+JRaftControllerStateMachine\n\n/,
+    /No compared cell or scenario is worse than on apache:5\.5\.1[^]*executed:\n- \S+JRaftControllerStateMachine\n\n[^]*3 of 3 cells.* [1-3] of 3 scenarios/,
   );
 });
