@@ -34,7 +34,8 @@ for (const [language, suffix] of [
       phrases.filter((phrase) => analysis.search(phrase) < 0),
       [],
     );
-    const prose = analysis + proseOf(read(`README${suffix}`).split('\n## ')[1]!);
+    const prose =
+      analysis + proseOf(/\n## (?:What it has found|发现的问题)[^]*?\n## /.exec(read(`README${suffix}`))![0]);
     const unproven = phrases.reduce((rest, phrase) => rest.replaceAll(phrase, ''), prose);
     assert.deepEqual(unproven.match(/\d.{0,30}/g), null);
   });
