@@ -6,7 +6,7 @@ import type { Observation } from './symptoms.ts';
 /** A cell or a scenario. The number of an attempt decides its seed. */
 export interface Case {
   run(runner: Runner, attempt: number): Promise<Observation>;
-  /** The Gherkin of a run, and the commands that repeat it. @param folder receives its evidence, if it has any */
+  /** The Gherkin of a run, and the commands that repeat it. @param folder receives the logs and history of a cell */
   show(runner: Runner, attempt: number, folder: string): Promise<string[]>;
 }
 

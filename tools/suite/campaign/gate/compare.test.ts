@@ -8,8 +8,6 @@ import { RunCache } from './run-cache.ts';
 type Behavior = (cell: number, random: Random) => Record<string, number>;
 
 const cells = Array.from({ length: 60 }, (_, i) => String(i));
-/** That of one of the gate's five rounds. */
-const level = 0.01 / 5;
 const outage = 'seconds without writes';
 /** A known race loses messages in up to half of a cell's runs. */
 const stock: Behavior = (cell, random) => ({
@@ -34,7 +32,7 @@ async function alarmsFor(change: Behavior): Promise<number> {
   let alarms = 0;
   for (let seed = 1; seed <= 30; seed++) {
     const build = await buildOf((cell, random) => ({ ...stock(cell, random), ...change(cell, random) }), seed);
-    const { worse } = await compareBuilds(cells, { build, baseline: await buildOf(stock, 1_000 + seed) }, level);
+    const { worse } = await compareBuilds(cells, { build, baseline: await buildOf(stock, 1_000 + seed) }, 0.01);
     alarms += Math.sign(worse.length);
   }
   return alarms;

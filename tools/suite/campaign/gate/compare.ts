@@ -80,7 +80,7 @@ export async function compareBuilds(
       const { difference, look } = open.sort((a, b) => byYield(a.difference, b.difference)).shift()!;
       const next = await lookAt(difference, looks[look]!, builds, confirmed.signal);
       if (next === undefined) continue;
-      if (matters(next) && next.chance <= level / 2 / suspects.length / looks.length) {
+      if (next.chance <= level / 2 / suspects.length / looks.length) {
         worse.push(next);
         confirmed.abort();
       } else if (look === looks.length - 1) undecided.push(next);
@@ -106,11 +106,7 @@ async function lookAt(
   await builds.baseline.observe(cases, attempts, stop);
   if (stop.aborted) return undefined;
   const difference = differenceOf(suspect, attempts, builds);
-  // Two seeds are too few for the factor: one accident of the baseline would clear a symptom that the build always has.
-  return (matters(difference) || (seeds < absentSeeds && difference.chance <= 0.5 + 1e-9)) &&
-    difference.chance <= promising + 1e-9
-    ? difference
-    : undefined;
+  return matters(difference) && difference.chance <= promising + 1e-9 ? difference : undefined;
 }
 
 async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Difference[]> {
