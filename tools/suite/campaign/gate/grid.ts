@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { lastingFaultsStep } from '../../../lab/actions/faults/recovery-check.ts';
 import { faultOf, type Operation, plannedSwitch } from '../action.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
-import { outsiderElection, retries, type SimulatedSchedule } from '../simulated/vocabulary.ts';
+import { outsiderElection, retries, type SimulatedSchedule, smallBufferBytes } from '../simulated/vocabulary.ts';
 import { command, housekeepingMs, type Moment, recovery, states, wait } from './states.ts';
 
 /** A schedule that can run with any number of seeds. */
@@ -80,8 +80,7 @@ function cellOf(layout: string, state: string, event: string): [string, Cell] {
       seed,
       profile: 'tuned',
       settings: { ...commonSettings, ...layouts[layout]!.settings },
-      // The workload fills it within a second, as that of production fills a real one.
-      socketBufferBytes: 8_192,
+      socketBufferBytes: smallBufferBytes,
       // Known issues make a third of the cells wait for this deadline. It is that of the profile on real processes.
       recoveryMs: 60_000,
       workload: { without: ['typed-topics'], isAlone: true },

@@ -57,7 +57,7 @@ export async function scenarioCases(build: RequestedBuild, command: ScenarioComm
       const options = { seed: seedOf(scenario.id!, attempt), ending, profile };
       return [
         `  Scenario: ${scenario.name}`,
-        ...scenario.steps.map(({ type = '', text }) => `    ${keywords[type] ?? '*'} ${text}`),
+        ...scenario.steps.flatMap(stepLines),
         `To replay it: ${command(scenario.id!, { ...options, simulated: true })}`,
         `To try it on real processes: ${command(scenario.id!, options)}`,
       ];
@@ -65,4 +65,9 @@ export async function scenarioCases(build: RequestedBuild, command: ScenarioComm
   });
   const scenarios = await selectScenarios(request.features, tagsOf(request, targets));
   return new Map(scenarios.map((one) => [one.id!, caseOf(one)]));
+}
+
+function stepLines({ type, text, argument }: DefinedScenario['steps'][number]): string[] {
+  const rows = (argument?.dataTable?.rows ?? []).map(({ cells }) => cells.map(({ value }) => value).join(' | '));
+  return [`    ${keywords[type ?? ''] ?? '*'} ${text}`, ...rows.map((row) => `      | ${row} |`)];
 }

@@ -80,7 +80,7 @@ export function observationOfScenario(result: ScenarioResult, sifted: readonly S
     [outage, Math.round(Math.max(0, ...awayMs) / 1000)],
   ];
   const untested = ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined;
-  const hasError = failedSteps(steps).some((step) => detailsOfStep(step).kind === 'error');
+  const hasError = verdict !== 'unsupported' && failedSteps(steps).some((step) => detailsOfStep(step).kind === 'error');
   return { ...observationOf(counts, knownIssues, untested), ...(hasError && { hasError }) };
 }
 

@@ -22,6 +22,7 @@ import {
   randomHolds,
   roleEvents,
   type SimulatedSchedule,
+  smallBufferBytes,
 } from './vocabulary.ts';
 
 export interface SimulatedSpace {
@@ -90,7 +91,7 @@ export function spaceOf(
 export function generateSchedule(seed: number, space: SimulatedSpace): SimulatedSchedule {
   const random = seededRandom(seed);
   const hasAll = space.faults === 'all';
-  const cluster = { ...(hasAll ? drawCluster(random) : drawBusyCluster(random)), ...space.given };
+  const cluster = withLagLimitFirst({ ...(hasAll ? drawCluster(random) : drawBusyCluster(random)), ...space.given });
   if (space.faults === 'single') return { seed, ...drawSingleFaults(random, cluster) };
   const layout = layouts[cluster.group]!;
   // Each cluster has only a few kinds of fault. They then meet often, and many clusters lack the trigger of any one known issue.
@@ -121,8 +122,15 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
     ...cluster,
     settings: { ...cluster.settings, ...(layout.roles === 'elected' && space.settings) },
     workload: { without, isAlone: true },
+    ...(random.int(2) === 0 && { socketBufferBytes: smallBufferBytes }),
     actions,
   };
+}
+
+/** By default, a lagging slave leaves the SyncStateSet before its silent connection is closed. `tuned` gives both timeouts one value. */
+function withLagLimitFirst(cluster: ClusterFactors): ClusterFactors {
+  if (cluster.profile !== 'tuned') return cluster;
+  return { ...cluster, settings: { haHousekeepingInterval: '6000', ...cluster.settings } };
 }
 
 function drawMove(random: Random, { roles, replicas, controllers }: Layout, space: SimulatedSpace): Operation {

@@ -5,6 +5,7 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import { failpoints } from '../../../lab/faults/failpoint.ts';
 import { faultNames } from '../../../lab/faults/faults.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { readProfile } from '../../../lab/settings/profile.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { modeFolders } from '../../../model/known-issues/simulations.ts';
 import { faultKind, isFault } from '../action.ts';
@@ -40,6 +41,14 @@ test('a short search has every layout and fault, and nearly all pairs of a long 
   const count = (schedules: typeof unselected) => new Set(schedules.flatMap(pairsIn)).size;
   assert.ok(count(tenMinutes) > count(unselected.slice(0, tenMinutes.length)));
   assert.ok(count(tenMinutes) > 0.95 * count(unselected));
+});
+
+test('the lag limit can fire: it precedes the timeout of connections, and buffers can fill in each profile', () => {
+  for (const { profile, settings } of tenMinutes) {
+    const keys: Record<string, unknown> = { ...readProfile(profile).keys.broker, ...settings };
+    assert.ok(Number(keys.haMaxTimeSlaveNotCatchup ?? 15_000) < Number(keys.haHousekeepingInterval ?? 20_000));
+  }
+  assert.equal(new Set(tenMinutes.map((one) => `${one.profile} ${one.socketBufferBytes}`)).size, 4);
 });
 
 test('a schedule can be saved and read, and a mistake in it is reported with its line', async () => {

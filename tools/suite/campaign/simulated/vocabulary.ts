@@ -17,6 +17,8 @@ export interface SimulatedSchedule extends Schedule {
 }
 
 export const profiles = ['documented', 'tuned'];
+/** The workload fills a buffer of this size within a second, as that of production fills a real one. */
+export const smallBufferBytes = 8_192;
 
 /**
  * The values of `--faults`. `ordinary` holds no thread, changes no stored file and moves no clock. `single` has one fault at a time, and
