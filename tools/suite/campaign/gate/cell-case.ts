@@ -4,6 +4,9 @@ import type { Case } from './build-runs.ts';
 import type { Cell } from './grid.ts';
 import { observationOfRun } from './symptoms.ts';
 
+const onlyCounted =
+  'No check fails in this run, so both commands below can pass. Only the simulation counts broken promises.';
+
 export function cellCase(name: string, cell: Cell, commands: Commands): Case {
   return {
     async run(runner, attempt) {
@@ -15,7 +18,11 @@ export function cellCase(name: string, cell: Cell, commands: Commands): Case {
       const { run, error } = await runner.run(schedule);
       const gherkin = scenarioOf(schedule, name).split('\n').slice(1);
       if (run === undefined) return [...gherkin, `With seed ${schedule.seed}: ${error}`];
-      return [...gherkin, ...writeEvidence(folder, run, commands)];
+      return [
+        ...gherkin,
+        ...(run.violations.length === 0 ? [onlyCounted] : []),
+        ...writeEvidence(folder, run, commands),
+      ];
     },
   };
 }

@@ -68,3 +68,32 @@ test('a symptom in every second run of one cell is found once the first run has 
   const isShown = (random: Random) => (shown.has(random) ? random.next() < 0.5 : shown.add(random).size > 0);
   assert.ok((await alarmsFor((cell, random) => ({ diverged: Number(cell === 0 && isShown(random)) }))) >= 27);
 });
+
+/** Compares one case, whose losses are a function of the attempt. */
+function compareLosses(own: (attempt: number) => number, other: typeof own) {
+  const [build, baseline] = [own, other].map(
+    (lost): ObservedBuild => ({
+      observe: () => Promise.resolve(),
+      observed: (_, attempt) => ({ symptoms: { lost: lost(attempt) }, resembles: [] }),
+    }),
+  );
+  return compareBuilds(['case'], { build: build!, baseline: baseline! }, 0.002);
+}
+
+test('one large accident of the baseline does not clear a build that always loses messages', async () => {
+  for (const accident of [-1, 0, 1, 2, 7]) {
+    const { worse } = await compareLosses(
+      () => 20,
+      (attempt) => (attempt === accident ? 200 : 0),
+    );
+    assert.equal(worse.length, 1, `in attempt ${accident}`);
+  }
+});
+
+test('a loss in every fifth run that the baseline never has is no pass', async () => {
+  const { worse, undecided } = await compareLosses(
+    (attempt) => (attempt % 5 === 0 ? 200 : 0),
+    () => 0,
+  );
+  assert.equal(worse.length + undecided.length, 1);
+});

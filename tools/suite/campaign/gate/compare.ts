@@ -3,7 +3,7 @@
 // Attempt 0 of each case only chooses the suspects. They are tested on later attempts, whose seeds are new, so that the choice does not bias
 // the test. Its level is divided among the suspects and the looks at them (Bonferroni's correction).
 import { chanceOfRanks, type Samples } from './rank-test.ts';
-import { isFarWorse, type Observation } from './symptoms.ts';
+import { isFarWorse, isOrdinary, type Observation } from './symptoms.ts';
 
 export interface ObservedBuild {
   /** Runs each of these attempts of each case, unless it has run before. After `stop`, it begins no further one. */
@@ -37,7 +37,7 @@ export interface Comparison {
 
 /**
  * The numbers of seeds after which the suspects are tested, each with the chance above which one is dropped. Dropping cannot cause a false
- * alarm. A symptom that only the build has, in a fifth of its runs so far, stays below these chances until the last two looks.
+ * alarm. A symptom that only the build has, in a fifth of its runs so far, stays below these chances.
  */
 const looks = [
   [2, 1],
@@ -45,8 +45,8 @@ const looks = [
   [8, 0.5],
   [12, 0.25],
   [16, 0.12],
-  [24, 0.02],
-  [36, 0.002],
+  [32, 0.03],
+  [64, 0.002],
 ] as const;
 /** A symptom that the build does not show again gets this many seeds. */
 const absentSeeds = 5;
@@ -80,7 +80,7 @@ export async function compareBuilds(
       const { difference, look } = open.sort((a, b) => byYield(a.difference, b.difference)).shift()!;
       const next = await lookAt(difference, looks[look]!, builds, confirmed.signal);
       if (next === undefined) continue;
-      if (next.chance <= level / 2 / suspects.length / looks.length) {
+      if (matters(next) && next.chance <= level / 2 / suspects.length / looks.length) {
         worse.push(next);
         confirmed.abort();
       } else if (look === looks.length - 1) undecided.push(next);
@@ -106,7 +106,9 @@ async function lookAt(
   await builds.baseline.observe(cases, attempts, stop);
   if (stop.aborted) return undefined;
   const difference = differenceOf(suspect, attempts, builds);
-  return matters(difference) && difference.chance <= promising + 1e-9 ? difference : undefined;
+  // Among very few seeds, one accident of the baseline would clear a symptom that the build always has.
+  const isOpen = matters(difference) || (seeds < absentSeeds && exceedsScreening(difference, builds));
+  return isOpen && difference.chance <= promising + 1e-9 ? difference : undefined;
 }
 
 async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Difference[]> {
@@ -116,21 +118,22 @@ async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Dif
         differenceOf({ symptom, cases: [name] }, [0], builds),
       ),
     )
-    .filter(matters);
+    .filter((one) => matters(one) || !isOrdinary(one.symptom));
   await builds.baseline.observe(casesOf(first), screeningAttempts);
-  const single = first.filter(({ symptom, cases: [name], samples: [own] }) =>
-    isFarWorse(
-      symptom,
-      countsOf(builds.baseline, name!, symptom, screeningAttempts).map((count) => ({
-        build: own!.build,
-        baseline: [count],
-      })),
-    ),
-  );
+  const single = first.filter((one) => exceedsScreening(one, builds));
   const pooled = [...Map.groupBy(single, ({ symptom }) => symptom)].flatMap(([symptom, same]) =>
     same.length > 1 ? differenceOf({ symptom, cases: casesOf(same) }, [0], builds) : [],
   );
   return [...single, ...pooled];
+}
+
+/** Like `matters`, but with the baseline's screening runs too. They only choose suspects, and never enter the test. */
+function exceedsScreening({ symptom, cases, attempts, samples }: Difference, { baseline }: Builds): boolean {
+  const all = [...new Set([...screeningAttempts, ...attempts])];
+  return isFarWorse(
+    symptom,
+    cases.map((name, i) => ({ build: samples[i]!.build, baseline: countsOf(baseline, name, symptom, all) })),
+  );
 }
 
 function differenceOf(

@@ -100,5 +100,10 @@ function momentOf({ played, timeline }: SimulatedRun, eventIndex: number): Momen
   const [fromMs, { atMs: untilMs, logEnds = {} }] = [played[1]!.atMs, played[eventIndex]!];
   const before = timeline.filter((one) => one.kind === 'record').findLast(({ atMs }) => atMs < fromMs)!;
   const since = timeline.filter(({ atMs }) => atMs >= fromMs && atMs < untilMs);
-  return { records: [before, ...since.filter((one) => one.kind === 'record')], events: since, logEnds };
+  return {
+    records: [before, ...since.filter((one) => one.kind === 'record')],
+    events: since,
+    logEnds,
+    played: played.slice(1, eventIndex),
+  };
 }

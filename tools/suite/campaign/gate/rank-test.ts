@@ -13,7 +13,9 @@ export function chanceOfRanks(cases: readonly Samples[]): number {
   for (const { build, baseline } of cases) {
     const all = [...build, ...baseline];
     // Twice the mean rank of equal counts, which is an integer.
-    const ranks = all.map((own) => all.reduce((sum, other) => sum + Math.sign(own - other) + 1, 0));
+    const doubled = all.map((own) => all.reduce((sum, other) => sum + Math.sign(own - other) + 1, 0));
+    const least = Math.min(...doubled);
+    const ranks = doubled.map((rank) => rank - least);
     observed += sumOf(ranks.slice(0, build.length));
     chances = convolved(chances, chancesOfSums(ranks, build.length));
   }
@@ -26,13 +28,16 @@ export function sumOf(values: readonly number[]): number {
 
 /** The distribution of the sum of `count` ranks that are drawn without replacement. */
 function chancesOfSums(ranks: readonly number[], count: number): number[] {
-  const ways = Array.from({ length: count + 1 }, () => zeros(sumOf(ranks) + 1));
-  ways[0]![0] = 1;
-  for (const rank of ranks)
+  // Most counts are equal, so few sums occur.
+  const ways = Array.from({ length: count + 1 }, () => new Map<number, number>());
+  ways[0]!.set(0, 1);
+  for (const rank of ranks.toSorted((a, b) => a - b))
     for (let drawn = count; drawn > 0; drawn--)
-      for (let sum = rank; sum < ways[drawn]!.length; sum++) ways[drawn]![sum]! += ways[drawn - 1]![sum - rank]!;
-  const total = sumOf(ways[count]!);
-  return ways[count]!.map((some) => some / total);
+      for (const [sum, some] of ways[drawn - 1]!)
+        ways[drawn]!.set(sum + rank, (ways[drawn]!.get(sum + rank) ?? 0) + some);
+  const last = ways[count]!;
+  const total = sumOf([...last.values()]);
+  return Array.from({ length: Math.max(...last.keys()) + 1 }, (_, sum) => (last.get(sum) ?? 0) / total);
 }
 
 function convolved(first: readonly number[], second: readonly number[]): number[] {

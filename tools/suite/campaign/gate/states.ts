@@ -4,6 +4,7 @@
 import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
 import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
 import { storeParts } from '../../../lab/actions/faults/store-damage.ts';
+import type { PlayedAction } from '../simulated/simulate.ts';
 
 /** The group at the moment of a cell's event. */
 export interface Moment {
@@ -12,6 +13,8 @@ export interface Moment {
   /** Since the state's first action. */
   readonly events: readonly Timed[];
   readonly logEnds: Readonly<Record<string, number>>;
+  /** The state's own actions. */
+  readonly played: readonly PlayedAction[];
 }
 
 interface State {
@@ -44,6 +47,13 @@ const hasShrunk = ({ records }: Moment) => records.some(({ inSync }) => inSync.l
 const hasLaggingMember = ({ records, logEnds }: Moment) =>
   new Set(records.at(-1)!.inSync.map((name) => logEnds[name])).size > 1;
 const hasRestarted = ({ events }: Moment) => events.some((one) => one.kind === 'process' && one.what === 'serves');
+const hasAllLogs = ({ logEnds }: Moment) => Object.values(logEnds).every((end) => end > 0);
+
+/** The former master was ahead of its successor before the election, so it cannot rejoin without a truncation. */
+function hadLongerLog({ records, played }: Moment): boolean {
+  const { logEnds = {} } = played.find(({ action }) => action.at === elected)!;
+  return logEnds[records[0].master!]! > logEnds[records.at(-1)!.master!]!;
+}
 
 export const states: Readonly<Record<string, State>> = {
   'all in sync': { actions: [command(burst)], isReached: isComplete },
@@ -88,7 +98,7 @@ export const states: Readonly<Record<string, State>> = {
       recovery,
       wait(12),
     ],
-    isReached: (moment) => hasNewMaster(moment) && isComplete(moment),
+    isReached: (moment) => hasNewMaster(moment) && hadLongerLog(moment) && isComplete(moment),
   },
   'the epoch is new and idle': {
     actions: [command(idle), command(plannedSwitch), once(joined)],
@@ -112,6 +122,6 @@ export const states: Readonly<Record<string, State>> = {
   },
   'a slave has copied the whole log again': {
     actions: [{ kind: 'damage', who: 'a slave', damages: emptied }, once(joined)],
-    isReached: (moment) => hasRestarted(moment) && isComplete(moment),
+    isReached: (moment) => moment.played[0]!.isDone && hasRestarted(moment) && isComplete(moment) && hasAllLogs(moment),
   },
 };

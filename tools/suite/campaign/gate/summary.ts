@@ -67,7 +67,7 @@ export function gateSummary(
       untested.map(({ name, reason }) => `${name}: ${reason}`),
     ),
     list('Not run, because the time ended. The same command continues with them:', left),
-    list('Changed classes that no cell or scenario executed:', unusedClasses),
+    list('Changed classes that no cell or scenario loaded, and so none executed:', unusedClasses),
   ];
   return {
     details: [

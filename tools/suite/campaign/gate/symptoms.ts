@@ -32,11 +32,17 @@ const margins: Readonly<Record<string, number>> = { [allowedLoss]: 5, [outage]: 
 /** A harmless change of timing can make a known race somewhat more frequent. */
 const factor = 2;
 
-/** Whether a difference is large enough to matter, if it is no accident. */
+/** Whether a difference in size or in frequency is large enough to matter, if it is no accident. One large loss must not hide many small ones. */
 export function isFarWorse(symptom: string, cases: readonly Samples[]): boolean {
   const [build, baseline] = [cases.flatMap((one) => one.build), cases.flatMap((one) => one.baseline)];
-  return sumOf(build) > factor * sumOf(baseline) + (margins[symptom] ?? 0) * build.length;
+  const exceeds = (measure: (count: number) => number, margin = 0) =>
+    sumOf(build.map(measure)) * baseline.length >
+    (factor * sumOf(baseline.map(measure)) + margin * baseline.length) * build.length;
+  return exceeds((count) => count, margins[symptom]) || (!isOrdinary(symptom) && exceeds(Math.sign));
 }
+
+/** Whether a correct build has the symptom too. */
+export const isOrdinary = (symptom: string): boolean => symptom in margins;
 
 /** @param missed why a run with a verdict does not test its case */
 export function observationOfRun(
