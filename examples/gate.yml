@@ -9,8 +9,11 @@ jobs:
       - run: mvn -B -Prelease-all -DskipTests install
       - uses: actions/checkout@v7
         with: { repository: <owner>/<repository>, path: rocketmq-switchlab }
+      # With the cache, the baseline's simulated runs are not repeated.
+      - uses: actions/cache@v5
+        with: { path: ~/.cache/rocketmq-switchlab/gate, key: 'gate-${{ strategy.job-index }}-${{ github.run_id }}', restore-keys: 'gate-${{ strategy.job-index }}-' }
       - uses: ./rocketmq-switchlab
-        with: { target: '${{ github.workspace }},4.9.7', tags: '@gate', fail-on: new, simulate: 10m, name: gate, shard: '${{ matrix.shard }}' }
+        with: { target: '${{ github.workspace }},4.9.7', tags: '@gate', fail-on: new, simulate: 20m, name: gate, shard: '${{ matrix.shard }}' }
   report:
     needs: gate
     if: ${{ !cancelled() }}
