@@ -3,7 +3,7 @@
 01-shrink-after-commit:
   caution: >-
     If a slave is lost while the controllers have no leader, or have lost their data, **sends time out.** Turning off `allAckInSyncStateSet`
-    ends that.
+    lets them succeed again.
   limits: >-
     Sends also resume when a leader or the slave returns or, after lost data, when the group is rebuilt. Its retries probably make
     `old-connection-replaces-master` likelier.
@@ -11,7 +11,8 @@
   limits: It does not wait for the threads of `enableBuildConsumeQueueConcurrently`.
 03-durable-truncation:
   caution: >-
-    The first append after a recovery **erases what follows the first damaged message.** To salvage that, copy the store first.
+    After a crash recovery, the first write **erases everything after the first damaged message** in the log. If you want to salvage that data,
+    copy the store before you start the broker.
   limits: >-
     It does not repair queues whose old entries have returned. A deleted queue file can return after a power loss. Two brokers that start on
     one store at the same moment both recover it.
@@ -26,7 +27,8 @@
   otherModes: Only with `duplicationEnable`, which also dispatches from the confirm offset.
 08-replicated-progress:
   caution: >-
-    While a member of the SyncStateSet lags by over 2.5 s, slaves and tools get only the offsets of pull consumers. A failover then repeats
+    While a member of the SyncStateSet lags by over 2.5 s, the master gives slaves and admin tools only the offsets of pull consumers, and not
+    the progress of POP or timers. A failover then repeats
     more deliveries, and a new POP group **can skip its backlog.**
 09-skip-truncated-timers:
   limits: >-
@@ -49,8 +51,8 @@
   otherModes: A full disk refuses a checkpoint in every mode.
 14-record-empty-epochs:
   caution: >-
-    **Keep a group mixed only briefly,** and replicate one message before each switch or restart of its master, also in a rollback.
-    Otherwise a replica can erase an epoch.
+    **Run patched and unpatched brokers in one group only briefly.** Meanwhile, let one new message reach the slaves before each switch or restart
+    of the master. This applies to a rollback too. Otherwise a replica can erase an epoch's messages from its log.
   limits: >-
     An unpatched slave refuses the epoch after an empty one. Patch it before the next election, or a replica erases that epoch and copies it
     again, outside the SyncStateSet. If its start has expired, that replica must be emptied. Both are worse than unpatched.
@@ -66,8 +68,8 @@
   otherModes: A slave with a fixed role also copies parts of messages.
 17-replicate-sent-back:
   caution: >-
-    A retry waits for a slave that stops responding, until that slave leaves the SyncStateSet. Meanwhile, **a consumer can pause** 2,000 messages
-    after the one that it sent back. With fixed roles, retries can still be lost.
+    If a slave stops responding, a consumer's request for a retry waits until that slave leaves the SyncStateSet. Meanwhile, **the consumer can pause**
+    once it is 2,000 messages past the one to be retried. With fixed roles, retries can still be lost.
   limits: >-
     A stall duplicates retries. As on stock, a retry ignores `minInSyncReplicas`, so a lone master has its only copy. One can still be lost if
     the message was sent with `waitStoreMsgOK=false` or retried on an unpatched broker.
@@ -125,16 +127,17 @@
   limits: It does not repair brokers that have already accepted too high an epoch.
 39-restore-log-end:
   caution: >-
-    With `ASYNC_FLUSH`, a crashed broker **starts up to 10 s later** while another replica is down, also after a mere kill. **A power loss still
-    loses messages** if the replica that has them does not answer in that time, as when both hosts reboot. By a model of the protocol, it
-    also can if it hits a slave that is just joining the SyncStateSet.
+    With `ASYNC_FLUSH`, a crashed broker **starts up to 10 s later** while another replica is down, even if only its process was killed. **A power loss still
+    loses messages** if the replica that has them does not answer in that time, as when both hosts reboot. A model of the protocol
+    shows one more loss: when a slave loses power just as it joins the SyncStateSet.
   limits: >-
     Only a member of the SyncStateSet restores its log. It does not wait for a replica that is down and outside the set, and cannot reach one
     whose address has changed. Copying takes one request per message, and ends after 60 s. Without a master, each start waits up
     to 2 s per silent member, and 15 s for one with a longer log. With authentication, copying needs `innerClientAuthenticationCredentials`.
 40-rewind-progress:
   caution: >-
-    At a rollback, delete the store's `config/safeProgress`, or reinstalling within an hour can repeat deliveries.
+    When you roll the patches back, delete the store's `config/safeProgress`. Otherwise, if you install them again within an hour, messages can be
+    delivered twice.
   limits: >-
     A crash repeats the deliveries since the last replicated save: about a second, or a whole stall. Without `allAckInSyncStateSet`, a
     master that is isolated for over 5 minutes can still skip messages. A slave trusts what it copies, also from an unpatched master or one

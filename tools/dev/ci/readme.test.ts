@@ -38,7 +38,7 @@ test('both READMEs link to the same pages, and to each other', () => {
 
 test('the Chinese upgrade guide has the commands and links of the English one, in the same order', () => {
   const [guide, translation] = [read('docs/upgrade.md'), read('docs/upgrade.zh-CN.md')];
-  assert.ok(commandsIn(guide).includes('npm run rehearse -- configs/samples/production-4.9'));
+  assert.ok(commandsIn(guide).includes('npm run rehearse -- conf/ --from 4.9.7 --to 5.5.1 --name upgrade'));
   assert.deepEqual(commandsIn(translation), commandsIn(guide));
   assert.deepEqual(pagesIn(translation), pagesIn(guide.replaceAll('.zh-CN.md', '.md')));
 });
@@ -46,6 +46,10 @@ test('the Chinese upgrade guide has the commands and links of the English one, i
 test('the Chinese analysis has the links of the English one, in the same order', () => {
   const linksOf = (page: string) => pagesIn(read(page).replaceAll('.zh-CN.md', '.md'));
   assert.deepEqual(linksOf('docs/analysis.zh-CN.md'), linksOf('docs/analysis.md'));
+});
+
+test('the page about plans shows the file that its command runs', () => {
+  assert.ok(read('docs/plans.md').includes(read('examples/controller-mode-plan.yaml')));
 });
 
 test('the tutorial shows the files that its commands run', () => {

@@ -21,25 +21,26 @@ export function failoversPage(all = recordedFailovers()): string {
   const present = presentBuilds(all).flatMap(byLayout);
   const shown = present.flat().filter(hasCurrentFault);
   const sections = Array.from(
-    Map.groupBy(present.flatMap(decisive).filter(hasCurrentFault), lineName),
-    ([name, line]) => `### ${name}\n\n${lineTable(line).join('\n')}`,
+    Map.groupBy(present.flatMap(decisive).filter(hasCurrentFault), configurationName),
+    ([name, events]) => `### ${name}\n\n${lineTable(events).join('\n')}`,
   );
   return `# Measured failovers
 
 *Generated from \`matrix/failovers.ndjson\`, which also has the records of the earlier patch series that are not shown.*
 
-These are failovers of real processes in controller mode. The [analysis](../analysis.md) draws the conclusions. A line is one build in one
-layout: "pair" has ${layouts.pair}, and "three" has ${layouts.three}. A typed topic has a \`message.type\`.
+These are failovers of real processes in controller mode. The [analysis](../analysis.md) draws the conclusions. A configuration is one build
+with one layout and one kind of topic. The layout "pair" has ${layouts.pair}, and "three" has ${layouts.three}. A typed topic has a \`message.type\`.
 
 | Column | Meaning |
 |---|---|
 | With loss | failovers that lost topics or [protected messages](../results.md#lost-messages) |
-| Diverged | failovers after which in-sync replicas differed. The workload's messages are then not counted. The next failover could lose some, so the advice ranks this like a loss |
-| Unknown | other failovers that were not fully checked, including each power loss whose record does not say that no missing message was excused as unflushed |
+| Diverged | failovers after which in-sync replicas differed. The workload's messages are then not counted. The next failover could lose some |
+| Unknown | other failovers that were not fully checked. This includes a power loss if the check may have excused missing messages as unflushed |
 | Unexplained | failovers with a failed check that no known issue explains |
-| Stop | the longest time without an acknowledgement in one failover |
+| Outage | the longest time without an acknowledgement in one failover |
 | Not resumed | failovers after which writes were still stopped after about a minute |
 | Not timed | failovers in which the machine was too busy, or the group did not recover |
+| Most on one cluster | the largest number of events that one cluster went through |
 | One copy | the time for which the SyncStateSet had one member, the fault included |
 
 Times are rounded up, and a median is the upper one. A dash is a figure that was not measured. Further columns are left out where they have only
@@ -47,7 +48,7 @@ zeros and dashes.
 
 ## Totals
 
-${totalsTable(Map.groupBy(shown, lineName)).join('\n')}
+${totalsTable(Map.groupBy(shown, configurationName)).join('\n')}
 
 ${notesOn(shown).join('\n\n')}
 
@@ -64,16 +65,18 @@ timeouts. It runs the [production workload](../campaigns.md#the-workload), and g
 passed, which takes at least 20 s. A site stays cut off for up to a minute, or longer on a busy machine. The lab then clears the fault, and checks topics,
 messages and replicas. After a failed check, a new cluster takes over, and the earlier events keep their results.
 
-- Most recorded events did not compare the queues of the producers that measure the stop, so one can reveal a loss that an earlier one caused.
+- After most events, the lab did not compare the queues that it uses to time the outage. A loss in those queues can therefore count for a later event than its cause.
 - Log files are small, which makes ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')} far likelier.
 - The tables omit power losses of a superseded model, which closed the master's connections and so caused an election at once. Those of 2026 also discarded
   queue entries that Linux would have written back, and spared the epoch file.
 - The lab's network proxies accept connections during a partition, which prolongs the stall of three replicas.
 - The workload has open transactions, so a former master of a stock release ${causeLink('transaction-check-blocks-demotion', 'takes a minute to become a slave')}.
-- On "new clusters", each event had a lightly loaded cluster of its own, without typed topics or the timer setting. Those count for the advice, and are
-  listed by event, until long-lived clusters have timed every event. A line that has only such runs ranks last.
+- On "new clusters", each event had a lightly loaded cluster of its own, without typed topics or the timer setting. These runs are listed by
+  event only until long-lived clusters have timed every event.
 
-### Measuring a line
+<a id="measuring-a-line"></a>
+
+### Measuring a configuration
 
 \`\`\`sh
 npm run campaign -- --failovers pair --target 5.5.1 --for 3h --name failovers-5.5.1-pair
@@ -82,7 +85,7 @@ node tools/dev/publish/publish.ts test-results/failovers-5.5.1-pair
 
 The first command runs only the events that the published table and its own folder lack: ${wantedEvents.pair} of each kind for a pair, and ${wantedEvents.three} for \`three\`.
 An event takes one to three minutes. After \`--for\`, it starts no further cluster, and a part can be published. \`--row\` and \`--events\` select other
-events and numbers, and \`--without typed-topics\` measures a line of its own. Add \`--fixes patches\` for the patched build, or name a
+events and numbers, and \`--without typed-topics\` measures a separate configuration. Add \`--fixes patches\` for the patched build, or name a
 distribution, such as 5.3.4, with \`--target dist:<folder>\`. The exit code is 1 after an unexplained failure, and otherwise 2 if events are lacking or messages were missing.
 `;
 }
@@ -93,7 +96,7 @@ function byLayout(ofBuild: readonly Failover[]): Failover[][] {
   return Object.keys(layouts).map((layout) => sorted.filter((one) => one.layout === layout));
 }
 
-function lineName(one: Failover): string {
+function configurationName(one: Failover): string {
   const { layout, longLived } = one;
   const kind = longLived === undefined ? 'new clusters' : `${longLived.hasTypedTopics ? '' : 'no '}typed topics`;
   return `${shownName(one)}, ${layout}, ${kind}`;

@@ -76,7 +76,7 @@ Every build is counted by one rule. A result is current if the scenario's steps,
 its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. A patched build is named by the digest of
 its patches. Of the earlier series, only ${fullyTestedSeries} is shown: the records of the others, which include losses, are in \`matrix/results\` and \`matrix/*.ndjson\`.
 
-**A zero does not mean that a build is safe.** [Endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
+**A zero does not mean that a build is safe.** The [restarts at the end of a scenario](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
 that [a scenario's settings allow](../results.md#lost-messages) are not counted.
 
 To reproduce a cause, run its scenario. Some causes depend on timing, and need several attempts:
@@ -94,6 +94,8 @@ scenario can have several causes. "Noted" means that only an audit shows the cau
 ${table(losing)}
 ${unexplainedOf(published)}
 ## Other causes
+
+These are not counted as losses of messages, but some are as serious. For example, \`topics-with-attributes-vanish-from-slaves\` can remove all topics of a group.
 
 ${table(others)}
 
@@ -115,7 +117,7 @@ The patches also have [limits](patch-series.md).
 
 ## Retractions and corrections
 
-No record is deleted or edited. A later line retracts or corrects it, and the pages count it accordingly.
+No record is deleted or edited. A later record retracts or corrects it, and the pages count it accordingly.
 
 ${amendmentsTable().join('\n')}
 `;

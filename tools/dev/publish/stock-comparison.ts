@@ -65,7 +65,7 @@ export function stockComparison(stock: PublishedRelease, patched: PublishedRelea
         cellOf(extent),
       ]);
   });
-  const scope = `${decided.length} of ${pairs.length} scenarios have a conclusive result on both stock ${stock.release} and ${shownName(patched.runs[0]!)}. Endings differ between runs, and
+  const scope = `${decided.length} of ${pairs.length} scenarios have a conclusive result on both stock ${stock.release} and ${shownName(patched.runs[0]!)}. The final restarts differ between runs, and
 disconnect a master only on the patched build. Issues that the audit notes without failing a scenario are not compared.`;
   return rows.length === 0
     ? `${scope} No failure or loss exceeds the worst on stock.`

@@ -40,8 +40,8 @@ const details: Columns = {
 };
 
 const times: Columns = {
-  'Median stop (s)': (events) => medianOf(secondsOf(events, stop)),
-  'Longest stop (s)': longestStop,
+  'Median outage (s)': (events) => medianOf(secondsOf(events, stop)),
+  'Longest outage (s)': longestStop,
   'Not resumed': countOf((one) => stop(one) === 'unending'),
   'Not timed': countOf((one) => stop(one) === 'unknown'),
   'One copy, median (s)': (events) => medianOf(secondsOf(events, oneCopy)),
@@ -49,13 +49,13 @@ const times: Columns = {
   'Left with one copy': countOf((one) => oneCopy(one) === 'unending'),
 };
 
-/** One row for each line, which is a build in one layout with one workload. */
-export function totalsTable(lines: ReadonlyMap<string, Events>): string[] {
+/** One row for each configuration, which is a build in one layout with one workload. */
+export function totalsTable(configurations: ReadonlyMap<string, Events>): string[] {
   const age = (events: Events) => Math.max(...events.map(({ longLived }) => longLived?.ordinal ?? 1));
-  return tableOf('Line', [...lines], { ...details, 'Most on one cluster': age });
+  return tableOf('Configuration', [...configurations], { ...details, 'Most on one cluster': age });
 }
 
-/** One line, with a row for each event. */
+/** One configuration, with a row for each event. */
 export function lineTable(line: Events): string[] {
   const rows = eventNames.map((name) => [name, line.filter(({ failure }) => failure === name)] as const);
   return tableOf(

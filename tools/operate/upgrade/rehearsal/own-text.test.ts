@@ -92,7 +92,7 @@ test("the manual's plans get no warning, and a mistaken one gets the warning tha
     /not rehearsed.*plan\.yaml:2 \/opt\/ops\/silence-alerts\.sh[^]*"warnings": \[\]/,
   );
   const printed = await printedFor(move.replace(/.*freeze.*\n/, '').replace(/(.*start: master\n.*\n)(.*\n)/, '$2$1'));
-  assert.ok(printed.includes(/(?<=```text\n)[^`]*/.exec(manual)![0]), printed);
+  assert.ok(printed.includes(/(?<=```text\n)plan\.yaml:[^`]*/.exec(manual)![0]), printed);
   assert.match(printed, /"conclusion": "do not"/);
   assert.ok(printed.slice(printed.indexOf('  Steps '), printed.indexOf('\n{')).split('\n').length <= 25, printed);
 });
