@@ -3371,6 +3371,10 @@
   "冻结的 Master 不会投递任何消息"
 "{0} may be behind, and no longer replicates":
   "{0} 可能落后，且已不再复制"
+"This protects {name} if it restarts before its turn. Its own steps repeat the edit.":
+  "这是为了防止 {name} 提前重启时缺少这些配置。它自己的步骤会重复这项修改。"
+"Skip this if the rollback has already restarted {name}.":
+  "如果回滚已经重启过 {name}，请跳过此项。"
 "This keeps replication synchronous.":
   "这样可以保持同步复制。"
 "Wait until commitLogMaxOffset is the same on all replicas of {group}:":

@@ -12,6 +12,11 @@ export interface PlanStep {
   readonly place: () => string;
   /** The step is from a shipped plan, whose commands have tests of their own. */
   readonly isShipped?: boolean;
+  /**
+   * The step edits the files of running servers in case they restart unplanned. The plan does not count on it: later steps repeat its
+   * changes while each server is stopped, so that their rollback restores the file before the server starts.
+   */
+  readonly isPrecaution?: true;
   readonly hand?: InstructionTemplate;
   readonly note?: InstructionTemplate;
   readonly noReturn?: string;

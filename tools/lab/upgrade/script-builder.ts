@@ -150,7 +150,9 @@ export class ScriptBuilder {
     const open = own.filter((name) => state.sendsTo(name) === 'acknowledged');
     const pausing = open.filter((name) => pausesWrites(action, name, context));
 
-    const instructionContexts = new Map(members.map((member) => [member, this.#apply(action, member, context)]));
+    const instructionContexts = new Map(
+      members.map((member) => [member, this.#apply(written, action, member, context)]),
+    );
 
     const after = written.after ?? verb.after?.(context) ?? [];
     if (warnings.length === 0) warnings.push(...firstWarning([endlessWait(after)], context, written.place));
@@ -210,11 +212,12 @@ export class ScriptBuilder {
     };
   }
 
-  #apply(action: PlanAction, member: SiteMember, context: StepContext): InstructionContext {
+  #apply({ isPrecaution }: PlanStep, action: PlanAction, member: SiteMember, context: StepContext): InstructionContext {
     const { state, masters, groups, isRolling } = context;
     assertLocal(action, state.site, () => placeholderValuesOf(state.site, member, masters));
     const changes = keyChanges(action, state.of(member).settings);
-    if (changes.length > 0) state.change(member, { settings: changedSettings(state.of(member).settings, changes) });
+    if (changes.length > 0 && !isPrecaution)
+      state.change(member, { settings: changedSettings(state.of(member).settings, changes) });
     verbs[action.verb].effect?.(member, context);
     return {
       verb: action.verb,

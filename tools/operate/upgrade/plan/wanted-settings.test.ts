@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { type StepsFile, stepsFileName } from '../runbook/steps-file.ts';
 import { writeFiles } from '../testing/containers.fixture.ts';
 import { dryRun, dryRunOf } from '../testing/dry-run.fixture.ts';
 const broker = (i: number, more = '') =>
@@ -119,18 +120,33 @@ test("a user's plan may not change the layout of a store, or drop pending messag
   assert.match(emptied, /own\.yaml:\d+ .*delayed messages/);
 });
 
-test('a DLedger broker is configured while it is stopped, or before any upgrade if it shares its image', async () => {
-  const verbsOf = async (name: string, image: string[] = []) => {
-    const { printed } = await dryRun([path.join(import.meta.dirname, '../testing/cases', name)], {
-      plan: 'dledger-one-by-one',
-      to: '5.5.1',
-      image,
-    });
-    return printed.match(/(?<="action": ")\w+/g)!.join(' ');
-  };
-  assert.match(await verbsOf('compose-release-variable'), /^(stop upgrade start ){2}(stop upgrade set start ?){3}$/);
-  assert.match(
-    await verbsOf('dledger-pods', ['example/rocketmq-broker:4.9.4=example/rocketmq-broker:5.5.1']),
-    /start set( stop upgrade start){3}$/,
-  );
+async function dledgerUpgradeOf(name: string, image: string[] = []) {
+  const { printed, written } = await dryRun([path.join(import.meta.dirname, '../testing/cases', name)], {
+    plan: 'dledger-one-by-one',
+    to: '5.5.1',
+    image,
+  });
+  const { steps } = JSON.parse(String(written.get(stepsFileName))) as StepsFile;
+  return { printed, steps, verbs: steps.map(({ verb }) => verb).join(' ') };
+}
+
+test('a DLedger broker is configured while it is stopped', async () => {
+  const { verbs } = await dledgerUpgradeOf('compose-release-variable');
+  assert.match(verbs, /^(stop upgrade start ){2}(stop upgrade set start ?){3}$/);
+});
+
+test('pods that share an image get their settings before it changes, and lose them before their last restart', async () => {
+  const { printed, steps, verbs } = await dledgerUpgradeOf('dledger-pods', [
+    'example/rocketmq-broker:4.9.4=example/rocketmq-broker:5.5.1',
+  ]);
+  const rollback = steps.toReversed().flatMap(({ back }) => back!.hand.flatMap(({ parts }) => parts));
+  for (const pod of ['broker-0', 'broker-1', 'broker-2']) {
+    const restore = rollback.findIndex((part) => part.kind === 'settings' && part.within === `${pod}.conf`);
+    const restart = rollback.findLastIndex(
+      (part) => part.kind === 'command' && part.argv.join(' ').includes(`delete pod ${pod}`),
+    );
+    assert.ok(restore !== -1 && restore < restart, pod);
+  }
+  assert.match(verbs, /start set( stop upgrade set start){3}$/);
+  assert.match(printed, /would start the new release out of order\. /);
 });

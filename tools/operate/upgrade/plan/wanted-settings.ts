@@ -43,12 +43,14 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
   const first = stages.findIndex((stage) => /^each (slave|master)$/.test(stage.for));
   if (plan.start.roles !== 'dledger' || !sharesImage || first === -1 || Object.keys(early).length === 0)
     return { ...plan, stages };
-  // The pods of a DLedger group have a file each, but the first upgrade switches the image of all. Other brokers get no such stage,
-  // because the rollback undoes it after their last start, which leaves them running with the new settings.
+  // The pods of a DLedger group have a file each, but the first upgrade switches the image of all.
   const step: PlanStep = {
     do: { verb: 'configure', of: { recommended: {}, chosen: early } },
     on: 'replicas',
     place: stages[first]!.steps[0]!.place,
+    isPrecaution: true,
+    note: 'This protects {name} if it restarts before its turn. Its own steps repeat the edit.',
+    rollback: { hand: ['Skip this if the rollback has already restarted {name}.', { use: 'undo' }] },
   };
   return { ...plan, stages: stages.toSpliced(first, 0, { title: 'Configure', for: 'each group', steps: [step] }) };
 }

@@ -20,7 +20,7 @@ export function earlySwitchDecisions({ members, script, serverOf }: PlannedFiles
     const [first] = others.toSorted((a, b) => switchOf(a) - switchOf(b));
     if (member.role !== 'broker' || first === undefined || switchOf(first) >= switchOf(member)) return [];
     const sharesConf = confIdOf(serverOf(first)!) === confIdOf(serverOf(member)!);
-    return [{ first, member, keys: sharesConf ? [] : stepsOn(script, member).flatMap(keysSetBy) }];
+    return [{ first, member, keys: sharesConf ? [] : keysLackingAt(switchOf(first), stepsOn(script, member)) }];
   });
   return [...Map.groupBy(early, ({ first }) => first)].map(([first, own]) => {
     const names = listText(own.map(({ member }) => member.name));
@@ -34,4 +34,11 @@ export function earlySwitchDecisions({ members, script, serverOf }: PlannedFiles
   });
 }
 
-const keysSetBy = ({ action }: ScriptStep) => (action.verb === 'set' ? Object.keys(action.of) : []);
+/** The keys that a server's steps set, and that do not have their final value when the step `number` begins. */
+function keysLackingAt(number: number, steps: readonly ScriptStep[]): string[] {
+  const present = settingsSetBy(steps.filter((step) => step.number < number));
+  return [...settingsSetBy(steps)].flatMap(([key, value]) => (present.get(key) === value ? [] : key));
+}
+
+const settingsSetBy = (steps: readonly ScriptStep[]) =>
+  new Map(steps.flatMap(({ action }) => (action.verb === 'set' ? Object.entries(action.of) : [])));

@@ -12,6 +12,8 @@ export interface Start {
 
 interface State extends Start {
   readonly runs: boolean;
+  /** Settings that are in the file early, for an unplanned restart. A planned start must not have them yet. */
+  readonly precautions?: Start['pairs'];
 }
 
 export class PlannedServer {
@@ -24,6 +26,8 @@ export class PlannedServer {
     for (const [i, step] of steps.entries()) {
       const state = this.#states[i]!;
       if (!step.servers.includes(name)) this.#states.push(state);
+      else if (state.runs && isRepeated(step, steps.slice(i + 1), name))
+        this.#states.push({ ...state, precautions: changesOf(step, name) });
       else {
         const { verb, release } = step;
         this.#states.push({
@@ -54,7 +58,9 @@ export class PlannedServer {
     const next = states.findIndex((_, i) => i > done && isStart(i));
     if (next === -1) return [this.at(done)];
     const since = states.findLastIndex(({ runs }, i) => i <= done && runs !== states[done]!.runs) + 1;
-    if (this.at(done).runs) return states.slice(since, done + 1);
+    const { pairs, precautions } = this.at(done);
+    const early = precautions === undefined ? [] : [{ ...this.at(done), pairs: { ...pairs, ...precautions } }];
+    if (this.at(done).runs) return [...states.slice(since, done + 1), ...early];
     // A pod's stop step includes its edits, so a pod that a rollback has recreated is in the state from before that step.
     return states.slice(Math.max(0, since - 1), next + 1);
   }
@@ -81,6 +87,13 @@ export class PlannedServer {
     });
     return wrong.some((keys) => keys.length === 0) ? null : `${start.version} with ${wrong[0]!.join(', ')}`;
   }
+}
+
+/** Whether a later step sets every value of this one again. */
+function isRepeated(step: Step, later: readonly Step[], name: string): boolean {
+  const changes = step.verb === 'set' ? Object.entries(changesOf(step, name)) : [];
+  const sets = later.filter(({ verb, servers }) => verb === 'set' && servers.includes(name));
+  return changes.length > 0 && sets.some((one) => changes.every(([key, value]) => changesOf(one, name)[key] === value));
 }
 
 /**

@@ -24,3 +24,16 @@ test('a server that is stopped for the second time may not come back on its firs
   const plan = new PlannedServer('pod', { version: '4.9.7', pairs: {}, runs: true }, steps, '4.9.7');
   assert.deepEqual(new Set(plan.window(5).map(({ version }) => version)), new Set(['5.3.3', '5.5.0']));
 });
+
+test('a setting that is made early is allowed in an unplanned restart, but not in the start of a rollback', () => {
+  const steps = ['set', 'stop', 'set', 'start'].map((verb) => ({
+    verb,
+    servers: ['pod'],
+    hand: [],
+    settings: verb === 'set' ? [{ server: 'pod', key: 'slaveReadEnable', value: 'true' }] : [],
+  })) as unknown as Step[];
+  const plan = new PlannedServer('pod', { version: '4.9.7', pairs: {}, runs: true }, steps, '4.9.7');
+  const start = { version: '4.9.7', pairs: { slaveReadEnable: 'true' } };
+  assert.equal(plan.deviationOf(start, plan.window(1), [], []), null);
+  assert.equal(plan.deviationOf(start, [plan.at(1)], [], []), '4.9.7 with slaveReadEnable true instead of unset');
+});
