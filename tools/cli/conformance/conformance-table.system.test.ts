@@ -28,7 +28,7 @@ test('--cluster leads its report with the table, and writes no secret of the top
   ]);
   assert.equal(exitCode, 0, all);
   assert.match(all, /^master killed +yes +.* no\b/m);
-  assert.match(all, /had these kinds: ordinary, batch, ordered, quiet, delayed, transactional, pop/);
+  assert.match(files['report.html']!, /had these kinds: ordinary, batch, ordered, quiet, delayed, transactional, pop/);
   assert.match(files['failures.json']!, /"kind": "batch",\s+"acknowledged": [1-9]/);
   assert.match(all, /^planned switch +yes +.* no\b/m);
   assert.match(

@@ -70,7 +70,7 @@ test("in another user's checkout, results need --output, and servers are built i
   const refused = await run([...asNobody, ...switchlab, ...dryRun], env);
   assert.match(refused.stderr, /^This user has no permission for \S+test-results\S*: .*with --output\.$/);
   assert.equal(refused.exitCode, 3);
-  const build = "console.log((await import('../tools/lab/targets/reference-programs.ts')).referencePrograms().broker)";
+  const build = "console.log((await import('./tools/lab/targets/reference-programs.ts')).referencePrograms().broker)";
   const built = await run([...asNobody, process.execPath, '--input-type=module', '--eval', build], {
     ...env,
     NODE_V8_COVERAGE: '',

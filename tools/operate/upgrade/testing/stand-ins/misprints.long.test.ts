@@ -10,11 +10,11 @@ test('a rollback that omits the volume mounts is detected before the broker star
     ...withCompose,
     misprint: withoutLines(/rocketmq-4\.9\.\d/),
     async work(operator) {
-      await operator.forward(operator.steps.slice(-3));
+      await operator.forward(operator.steps.slice(operator.steps.findLastIndex(({ verb }) => verb === 'stop')));
       await operator.rollBack();
     },
   });
-  await assert.rejects(executed, /Rollback of step 27: mq2-broker would come back .* brokerName broker-a instead of/);
+  await assert.rejects(executed, /Rollback of step 25: mq2-broker would come back .* brokerName broker-a instead of/);
 });
 
 const withoutSwitch: Misprint = (part) => (part.kind === 'manual' && part.task === 'use new release' ? [] : [part]);
