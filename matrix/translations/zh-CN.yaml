@@ -3569,3 +3569,21 @@
   "请检查你的应用，并保存记录。"
 "Continue with this command, or add --back to roll back:":
   "用此命令继续，或加上 --back 回滚："
+"the state of the cluster (--live)":
+  "集群的当前状态（--live）"
+"Add --live to check that on the cluster.":
+  "请加上 --live，在集群上核实。"
+"The rollback from the recorded position is above. follow has run none of it.":
+  "以上是从已记录的进度开始的回滚。follow 没有执行其中任何一项。"
+"Read it from the top, and do the entries in order. With --live, follow checks each one.":
+  "请从头阅读，并按顺序执行各项。加上 --live 后，follow 会逐项检查。"
+"Run follow without --back to finish the upgrade.":
+  "请运行不带 --back 的 follow，完成升级。"
+"The rollback is complete.":
+  "回滚已完成。"
+"The rollback is not complete.":
+  "回滚尚未完成。"
+"Do the last entries above, which follow cannot observe.":
+  "请执行上面的最后几项，follow 无法观察到它们。"
+"Continue with this command:":
+  "用此命令继续："

@@ -1,4 +1,7 @@
 import type { Command } from 'commander';
+import { availableParallelism } from 'node:os';
+import { type CommandResult, resultText } from '../base/text/result.ts';
+import { counted } from '../base/text/units.ts';
 import { positiveInteger } from './options/arguments.ts';
 import { createProgram, printError } from './program.ts';
 import { exitWhenInterrupted } from '../lab/machine/interrupts.ts';
@@ -17,6 +20,24 @@ const targetForms = 'reference, apache:latest, apache:5.5.1 …';
 const program = createProgram('bench').description(
   'Measures throughput, start-up time and failover time, to compare releases.',
 );
+
+program.hook('postAction', (_, command) => {
+  const { target, beside } = command.opts<Pick<FailoverArguments, 'target' | 'beside'>>();
+  const canAlternate = command.options.some(({ long }) => long === '--beside');
+  const result: CommandResult = {
+    verdict: `The ${command.name()} benchmark is complete. Its figures are above.`,
+    evidence: [
+      `Measured: ${[target, beside ?? []].flat().join(' and ')}, on ${counted(availableParallelism(), 'core')}.`,
+    ],
+    notTested: ['your hardware, network and settings'],
+    next: [
+      beside === undefined
+        ? `Compare it with another release on this machine, with ${canAlternate ? '--beside' : '--target'}.`
+        : 'Repeat the run on an idle machine before you rely on a difference.',
+    ],
+  };
+  console.log(`\n${resultText(result, process.stdout)}`);
+});
 
 function measurement(name: string, description: string): Command {
   return program.command(name).description(description).option('--target <list>', targetForms, 'reference');

@@ -4,7 +4,13 @@ import { createInterface } from 'node:readline';
 import { Option } from 'commander';
 import { type Language, inLanguage, languages, t } from '../base/text/language.ts';
 import { follow, followBack, type FollowOptions } from '../operate/upgrade/follow/follow.ts';
-import { progressAfter, readProgress, writeProgress } from '../operate/upgrade/follow/progress.ts';
+import { rollbackResult } from '../operate/upgrade/follow/back/result.ts';
+import {
+  progressAfter,
+  readProgress,
+  type UpgradeProgress,
+  writeProgress,
+} from '../operate/upgrade/follow/progress.ts';
 import { readRunbook } from '../operate/upgrade/follow/read-runbook.ts';
 import { upgradeRecordMarkdown } from '../operate/upgrade/follow/record.ts';
 import { rollbackInstructions } from '../operate/upgrade/follow/rollback.ts';
@@ -67,7 +73,9 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
   if (done !== undefined && done > total) throw new SetupError(`--done ${done}: the runbook has ${total} steps.`);
   const progress = done === undefined ? kept : progressAfter(kept, done);
   if (back && live === undefined) {
-    for (const line of rollbackInstructions(runbook, progress)) print(line);
+    const result = rollbackInstructions(runbook, progress);
+    const details = [result.details.map((text) => wrapMessage(text, process.stdout.columns)).join('\n')];
+    console.log(resultText({ ...result, details }, process.stdout));
     return 0;
   }
   if (live === undefined)
@@ -88,25 +96,27 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
     say: (atMs, { text }) => print(`${timeText(atMs)} ${text}`),
     save: (now) => writeProgress(folder, now),
   };
+  const again = switchlabCommand('follow', [runbookFolder, '--live', live].map(shellQuoted).join(' '));
+  const finish = (last: UpgradeProgress, result: Pick<CommandResult, 'verdict' | 'next'>) => {
+    writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, last));
+    const notTested = [t`whether your applications send and receive their messages`];
+    const files = { [t`Record`]: path.join(runbookFolder, 'record.md') };
+    console.log(`\n${resultText({ ...result, notTested, files }, process.stdout)}`);
+  };
   if (back) {
     const rollback = await followBack(options).finally(() => keyboard?.close());
-    writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, rollback.progress));
+    finish(rollback.progress, rollbackResult(rollback, `${again} --back`));
     return rollback.isOver ? 0 : 1;
   }
   // `--done` with the last step only closes the record.
   const reached = await (done === total ? Promise.resolve(progress) : follow(options)).finally(() => keyboard?.close());
-  writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, reached));
   const isOver = reached.done === total;
-  const again = switchlabCommand('follow', [runbookFolder, '--live', live].map(shellQuoted).join(' '));
-  const result: CommandResult = {
+  finish(reached, {
     verdict: isOver ? t`All ${total} steps are done.` : t`${reached.done} of ${total} steps are done.`,
-    notTested: [t`whether your applications send and receive their messages`],
     next: isOver
       ? [t`Check your applications, and keep the record.`]
       : [t`Continue with this command, or add --back to roll back:`, again],
-    files: { [t`Record`]: path.join(runbookFolder, 'record.md') },
-  };
-  console.log(`\n${resultText(result, process.stdout)}`);
+  });
   return isOver ? 0 : 1;
 }
 await program.parseAsync();

@@ -41,13 +41,13 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
     writeFileSync(schedule, JSON.stringify(loneMaster));
     writeFileSync(expected, '');
     for (const [args, code, text] of [
-      [[], 0, /^Known issues: lone-master-acknowledges/],
+      [[], 0, /^Result: Known issues: lone-master-acknowledges/m],
       [
         ['--known-failing', expected],
         1,
-        /^Seen in simulation: no-acknowledged-loss[^]*is disconnected[^]*scenario\.feature/,
+        /is disconnected[^]*^Result: Seen in simulation: no-acknowledged-loss[^]*scenario\.feature/m,
       ],
-      [['--fixes', 'patches'], 0, /^Every check passed/],
+      [['--fixes', 'patches'], 0, /^Result: Every check passed/m],
     ] as const) {
       const { exitCode, stdout, all } = await campaign(`${folder.path}/out`, '--replay', schedule, ...args);
       assert.equal(exitCode, code, all);

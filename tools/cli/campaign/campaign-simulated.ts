@@ -34,6 +34,7 @@ import { runFolderOf } from '../../suite/conformance/finish.ts';
 import { hardwareText, switchlabCommit } from '../../suite/conformance/provenance.ts';
 import { screenOf } from '../../suite/conformance/output/screen.ts';
 import { type CampaignOptions, commandLine } from './campaign-options.ts';
+import { replayResult } from '../../suite/campaign/simulated/replay-result.ts';
 import { replayExitCodes } from '../../suite/campaign/simulated/verdict.ts';
 import { type GatedBuild, levelOf, runGate } from '../../suite/campaign/gate/gate.ts';
 import type { ScenarioCommand } from '../../suite/campaign/gate/scenario-cases.ts';
@@ -273,14 +274,9 @@ async function replayOne(
   commands: Commands,
 ): Promise<number> {
   await using runner = new Runner(setup);
-  const { run, verdict, cause, error } = await runner.run(schedule);
+  const { run, ...judged } = await runner.run(schedule);
   const folder = path.join(campaign, `replay-${run?.digest}`);
-  if (run !== undefined) writeEvidence(folder, run, commands);
-  const result =
-    error ??
-    (cause === null
-      ? 'Every check passed.'
-      : `${cause.isKnown ? 'Known issues' : 'Seen in simulation'}: ${cause.text}`);
-  console.log([result, ...(run === undefined ? [] : readStory(folder))].join('\n'));
-  return replayExitCodes[verdict];
+  const pointers = run === undefined ? [] : writeEvidence(folder, run, commands);
+  console.log(resultText(replayResult(judged, run === undefined ? [] : readStory(folder), pointers), process.stdout));
+  return replayExitCodes[judged.verdict];
 }

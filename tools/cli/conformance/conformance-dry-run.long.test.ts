@@ -23,6 +23,20 @@ test('a dry run lists the scenarios, and notes an action after Then', async () =
   assert.deepEqual([scenarios, notes.length], [[{ name: 'kill', place: 'a.feature:2' }], 1]);
 });
 
+test('a dry run ends with its result and the next step', async () => {
+  await using folder = await temporaryFolder();
+  const { stdout } = await conformanceIn(
+    folder.path,
+    { 'a.feature': featureOf({ idle: group }) },
+    'a.feature',
+    '--dry-run',
+  );
+  assert.match(
+    stdout,
+    /^a\.feature:2 {2}idle\n\nResult: 1 scenario would run\..*\nNot tested: .*\nNext: .*without --dry-run\.$/,
+  );
+});
+
 test('a dry run reports every mistake with its place', async () => {
   const feature = featureOf({
     step: `${group}Then the learner is not in the SyncStateSet`,

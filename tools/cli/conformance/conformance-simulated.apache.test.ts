@@ -69,7 +69,7 @@ describe('conformance --simulated', { skip: await skipWithoutSimulator() }, () =
     );
     assert.equal(exitCode, 0, all);
     assert.deepEqual(
-      /run them on real processes: \S+ \S+ conformance -- --target .* --seed 1 (.*)/
+      /that need real processes:\n {2}\S+ \S+ conformance -- --target .* --seed 1 (.*)/
         .exec(stdout)?.[1]
         ?.split(' ')
         .sort(),

@@ -41,9 +41,14 @@ test('follow can be practised on a local cluster as the manual says, in Chinese'
       await cluster(...command.split(' '));
     }
     assert.equal((await follow).exitCode, 0, printed);
+    return printed;
   };
   const restarts = (...names: string[]) => names.flatMap((name) => [`kill ${name}`, `start ${name}`]);
   await obey([], /，共 4 步/, restarts('broker-a-1', 'broker-a-0'));
-  assert.match(await succeed('follow', 'results/practice', '--back', '--language', 'en'), /Undo step/);
-  await obey(['--back', '--language', 'en'], /Undo step \d:/, restarts('broker-a-0', 'broker-a-1'));
+  assert.match(
+    await succeed('follow', 'results/practice', '--back', '--language', 'en'),
+    /Undo step[^]*\n\nResult: [^]*\nNext: .*--live/,
+  );
+  const undone = await obey(['--back', '--language', 'en'], /Undo step \d:/, restarts('broker-a-0', 'broker-a-1'));
+  assert.match(undone, /\nResult: The rollback is complete\.\nNot tested: .*\nNext: .*\nRecord: /);
 });

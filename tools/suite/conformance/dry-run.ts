@@ -2,6 +2,7 @@
 import { PickleStepType } from '@cucumber/messages';
 import { ScenarioError, SetupError } from '../../base/errors.ts';
 import { displayPath, userFolder } from '../../base/paths/user-folder.ts';
+import type { CommandResult } from '../../base/text/result.ts';
 import { counted } from '../../base/text/units.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import { assertKnownKeys } from '../../lab/settings/server-keys.ts';
@@ -45,13 +46,18 @@ export async function dryRun(request: ConformanceRequest): Promise<DryRun> {
   };
 }
 
-export function renderDryRun({ scenarios, notes }: DryRun): string {
-  return [
-    ...scenarios.map(({ name, place }) => (place === undefined ? name : `${place}  ${name}`)),
-    '',
-    ...notes,
-    `${counted(scenarios.length, 'scenario')} would run. No server was started.`,
-  ].join('\n');
+export function dryRunResult({ scenarios, notes }: DryRun): CommandResult {
+  return {
+    details: [scenarios.map(({ name, place }) => (place === undefined ? name : `${place}  ${name}`)).join('\n')],
+    verdict: `${counted(scenarios.length, 'scenario')} would run. No server was started.`,
+    evidence: notes,
+    notTested: ['whether the servers start, and whether the steps pass'],
+    next: [
+      scenarios.length === 0
+        ? 'Select other scenarios, or another --shard.'
+        : 'Run the same command without --dry-run.',
+    ],
+  };
 }
 
 const startsCluster = ({ topology, clusterFiles, plan }: StepTraits) =>

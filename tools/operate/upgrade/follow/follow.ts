@@ -13,6 +13,7 @@ import type { OperatorMessage } from './operator-message.ts';
 import { equalOrUnknown } from './expected-state.ts';
 import type { UpgradeProgress } from './progress.ts';
 import { hasContainers, ServerNames } from './server-names.ts';
+import type { RollbackEnd } from './back/result.ts';
 import { RollbackTracker } from './back/tracker.ts';
 
 export interface FollowOptions {
@@ -57,7 +58,7 @@ export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
 }
 
 /** Like `follow`, for the rollback. */
-export async function followBack(options: FollowOptions): Promise<Pick<RollbackTracker, 'progress' | 'isOver'>> {
+export async function followBack(options: FollowOptions): Promise<RollbackEnd> {
   const tracker = new RollbackTracker(options.runbook, options.progress, options.quietMs);
   await guide(tracker, options);
   return tracker;

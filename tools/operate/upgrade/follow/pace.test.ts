@@ -65,7 +65,7 @@ test('a slave that never gets in sync gets a remedy after two minutes, and --bac
   run(startSlave);
   assert.doesNotMatch(polls(24), /^After/m);
   assert.match(polls(1), /^This condition is still not met after 2 min 00 s: .* procedure resync-replica/);
-  const [warning, outdated, first] = rollbackInstructions(runbook, tracker.progress);
+  const [warning, outdated, first] = rollbackInstructions(runbook, tracker.progress).details;
   assert.match(warning!, /^WARNING: A rollback can lose messages/);
   assert.match(outdated!, /^WARNING: This runbook is from an older version/);
   assert.match(first!, /^Undo step 13:\n.*\n {4}sh bin\/mqshutdown broker\n {2}Continue when /);
@@ -74,22 +74,27 @@ test('a slave that never gets in sync gets a remedy after two minutes, and --bac
 test("--back prints the runbook's warnings for the steps that it covers, once each", () => {
   const steps = runbook.steps.map((step) => ({ ...step, backWarnings: [step.number > allow ? 'late' : 'early'] }));
   const warnings = (done: number) =>
-    rollbackInstructions({ ...runbook, steps }, { done }).filter((one) => /^WARNING: (?!This runbook)/.test(one));
+    rollbackInstructions({ ...runbook, steps }, { done }).details.filter((one) =>
+      /^WARNING: (?!This runbook)/.test(one),
+    );
   assert.deepEqual(warnings(stopMaster), ['WARNING: early']);
   assert.deepEqual(warnings(allow), ['WARNING: early', 'WARNING: late']);
 });
 
 test('--back without a recorded step says that its entries may be incomplete', () => {
   assert.match(
-    rollbackInstructions(runbook, { done: 12 }).join('\n'),
+    rollbackInstructions(runbook, { done: 12 }).details.join('\n'),
     /Do not start \S+ until its previous process has exited/,
   );
-  assert.match(rollbackInstructions(runbook, { done: 0 })[0]!, /^WARNING: No completed step is recorded.*--live/);
+  assert.match(
+    rollbackInstructions(runbook, { done: 0 }).details[0]!,
+    /^WARNING: No completed step is recorded.*--live/,
+  );
 });
 
 test('a progress file from an older version is read, and the upgrade continues from it', () => {
   const progress = readProgress(storedFolder('into-controller-mode'), runbook.steps.length);
-  assert.match(rollbackInstructions(runbook, progress)[2]!, /^Undo step 13, if you have run it:/);
+  assert.match(rollbackInstructions(runbook, progress).details[2]!, /^Undo step 13, if you have run it:/);
   const { cluster, poll, tracker } = simulateUpgrade(runbook, progress, after(allow).cluster);
   assert.match(poll().join('\n'), /^Step 13 of 13/m);
   cluster.start('broker-a-s');

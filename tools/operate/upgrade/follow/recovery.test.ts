@@ -141,7 +141,7 @@ test('the dry run, the open decisions, the preparation and the start of downtime
 
 test('--back prints the command that elects the old master on a line of its own', () => {
   const { run } = after(orders.script.length);
-  const lines = rollbackInstructions(orders.runbook, run.tracker.progress).flatMap((one) =>
+  const lines = rollbackInstructions(orders.runbook, run.tracker.progress).details.flatMap((one) =>
     wrapMessage(one, 60).split('\n'),
   );
   assert.match(

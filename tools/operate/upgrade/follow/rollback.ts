@@ -1,4 +1,5 @@
 import { t } from '../../../base/text/language.ts';
+import type { CommandResult } from '../../../base/text/result.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { leavesNoTrace } from './evidence.ts';
@@ -65,13 +66,18 @@ export function rollbackOf(runbook: StepsFile, progress: Progress): Rollback {
   return { entries, needsDone };
 }
 
-export function rollbackInstructions(runbook: StepsFile, progress: Progress): string[] {
+/** What `follow --back` prints without `--live`. Its details are the warnings and the entries. */
+export function rollbackInstructions(
+  runbook: StepsFile,
+  progress: Progress,
+): CommandResult & { readonly details: readonly string[] } {
   const { entries: recorded, needsDone } = rollbackOf(runbook, progress);
   const entries =
     progress.rollback?.entries ??
     recorded.map(({ step: { number }, servers, isCertain }) => ({ number, servers: [...servers], isCertain }));
   const refusal = whyNoRollback(runbook, entries);
-  if (refusal !== null) return [refusal];
+  const notTested = [t`the state of the cluster (--live)`];
+  if (refusal !== null) return { details: [], notTested, ...refusedRollback(refusal) };
   const blocks = movesOf(runbook, entries).slice(progress.rollback?.done).map(moveText);
   const unrecorded =
     progress.done === 0 && progress.rollback === undefined
@@ -79,16 +85,27 @@ export function rollbackInstructions(runbook: StepsFile, progress: Progress): st
           t`WARNING: No completed step is recorded. If you have run steps without follow, this rollback is incomplete: add --live, or use the rollback in the runbook.`,
         ]
       : [];
-  if (blocks.length === 0) return [...unrecorded, t`No step has changed anything: there is nothing to roll back.`];
+  if (blocks.length === 0)
+    return {
+      details: unrecorded,
+      verdict: t`No step has changed anything: there is nothing to roll back.`,
+      notTested,
+      next: [t`Add --live to check that on the cluster.`],
+    };
   const again = needsDone
     ? t`It cannot see the rollback of every step, so add --done with the last step that you have not undone, or 0.`
     : t`It finds its position from the cluster.`;
-  return [
-    ...unrecorded,
-    ...rollbackIntroduction(runbook, entries),
-    ...blocks,
-    t`For another attempt, run follow again. ${again}`,
-  ];
+  return {
+    details: [...unrecorded, ...rollbackIntroduction(runbook, entries), ...blocks],
+    verdict: t`The rollback from the recorded position is above. follow has run none of it.`,
+    evidence: [t`For another attempt, run follow again. ${again}`],
+    notTested,
+    next: [t`Read it from the top, and do the entries in order. With --live, follow checks each one.`],
+  };
+}
+
+export function refusedRollback(refusal: string): Pick<CommandResult, 'verdict' | 'next'> {
+  return { verdict: refusal, next: [t`Run follow without --back to finish the upgrade.`] };
 }
 
 export function whyNoRollback(runbook: StepsFile, entries: Entries): string | null {

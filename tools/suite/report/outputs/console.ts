@@ -8,7 +8,7 @@ import { wrapForTerminal } from '../../../base/text/wrap.ts';
 import { hasShortTimeouts } from '../../../lab/settings/profile.ts';
 import { readCompatibilityTable, testsCell } from '../compatibility.ts';
 import { readEvidence } from '../evidence.ts';
-import { replayCommand, selectionCommand } from '../replay.ts';
+import { realCommand, replayCommand, selectionCommand } from '../replay.ts';
 import { coversGuide } from '../statements/of-run.ts';
 import { guideTag } from '../statements/sections.ts';
 import { guideSummary, runHeadline } from '../statements/summary.ts';
@@ -117,7 +117,7 @@ function nextStep(report: RunReport): NextStep {
       switchlabCommand('report', `merge ${shellQuoted(run)} OTHER_SHARDS --name whole`),
     ];
   if (realOnly(scenarios).length > 0)
-    return ['Run the scenarios that need real processes. The report has the command.'];
+    return ['Run the scenarios that need real processes:', realCommand(report, realOnly(scenarios))];
   if (scenarios.every(({ verdict }) => verdict === 'unsupported'))
     return ['Choose another --target, or other scenarios.'];
   if (isOwnServer(report))

@@ -79,6 +79,7 @@ test('a table of examples without a row tests nothing', () => {
 test('coverage is complete when every requirement has a scenario or a reason', () => {
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin));
   assert.equal(isCoverageComplete(coverage), true);
+  assert.match(renderCoverage(coverage), /^Result: Every requirement .*\nall: .*\nNot tested: .*\nNext: Run /m);
   assert.match(renderCoverage(coverage), /3 of 4 have a scenario \(75 %\), .*1 untested with a reason, 0 are MISSING/);
 });
 
@@ -86,6 +87,7 @@ test('an unknown requirement tag is reported with its file', () => {
   const planted = gherkin.replace('@slow', '@CTL-DEP-99');
   const coverage = coverageOf(families, taggedScenarios('f.feature', planted));
   assert.equal(isCoverageComplete(coverage), false);
+  assert.match(renderCoverage(coverage), /^Result: .* do not match: see .*@CTL-DEP-99[^]*^Next: Correct /m);
   assert.match(renderCoverage(coverage), /UNKNOWN TAG @CTL-DEP-99 in f\.feature/);
 });
 

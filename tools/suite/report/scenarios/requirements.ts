@@ -6,6 +6,9 @@ import { parseYaml } from '../../../base/input/yaml-file.ts';
 import { requirementsTable } from '../tables.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { rowTags } from './scenario-ids.ts';
+import { listText } from '../../../base/text/list.ts';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
+import { resultText } from '../../../base/text/result.ts';
 import { tableLines } from '../../../base/text/table.ts';
 
 export interface Requirement {
@@ -161,7 +164,20 @@ export function renderCoverage(coverage: RequirementCoverage): string {
   ]);
   const unknown = coverage.unknownTags.map(({ tag, uri }) => `UNKNOWN TAG ${tag} in ${uri}`);
   const all = coverage.families.flatMap(({ covered }) => covered);
-  return [...lines, ...unknown, `all: ${share(all)}`].join('\n');
+  const faulty = all.filter(({ state }) => state === 'MISSING' || state === 'stale').map(({ id }) => id);
+  const toCorrect = [...faulty, ...coverage.unknownTags.map(({ tag }) => tag)];
+  const isComplete = isCoverageComplete(coverage);
+  return resultText({
+    details: [lines.join('\n').trimEnd()],
+    verdict: isComplete
+      ? 'Every requirement has a scenario, or a reason why it has none.'
+      : `The scenarios and the requirements do not match: see ${listText(toCorrect)}.`,
+    evidence: [...unknown, `all: ${share(all)}`],
+    notTested: ['whether the scenarios pass, or detect their defects'],
+    next: isComplete
+      ? ['Run the scenarios:', switchlabCommand('conformance', '--target apache:latest')]
+      : ['Correct the tags in features/, or the reasons in matrix/requirements.yaml.'],
+  });
 }
 
 function standsFor({ state, none, scenarios, provedBy }: CoveredRequirement): string {

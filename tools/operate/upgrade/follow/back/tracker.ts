@@ -76,6 +76,11 @@ export class RollbackTracker {
     return this.#hasBegun && this.#state.done >= this.#moves.length;
   }
 
+  /** Why the rollback is impossible, or null. */
+  get refusal(): string | null {
+    return whyNoRollback(this.#outline.runbook, this.#state.entries);
+  }
+
   get progress(): UpgradeProgress {
     if (this.isOver) return progressAfter(this.#progress, 0);
     return this.#hasBegun ? { ...this.#progress, rollback: { ...this.#state } } : this.#progress;
@@ -107,7 +112,7 @@ export class RollbackTracker {
       this.#state = { entries: observedEntries(this.#outline, this.#progress, now), done: 0, brokers: [] };
       this.#moves = movesOf(runbook, this.#state.entries);
     }
-    const refusal = whyNoRollback(runbook, this.#state.entries);
+    const { refusal } = this;
     const silent = this.#hasBegun ? [] : unclearServers(this.#outline, now);
     const statuses = refusal === null && silent.length === 0 ? this.#advance(now) : [];
     this.isLeftToOperator ||= refusal !== null;
