@@ -45,8 +45,8 @@
     - { text: 'MQ already started', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
   cause: 'Another broker holds the lock of this store: the broker is already running, or two brokers have the same storePathRootDir.'
   remedy: >-
-    Stop the other process, or give each broker of the host a storePathRootDir and storePathCommitLog of its own. Deleting the lock file
-    would let both write to the same store.
+    If the broker was started twice, leave the first running. Otherwise give each broker its own storePathRootDir and
+    storePathCommitLog. Deleting the lock file would let both write to the same store.
   confirm: '`fuser <store>/lock` names the other process.'
   rules: [D10/folder, D10/copied, D33/shared, D44/one-volume, D44/overlap]
 

@@ -104,7 +104,8 @@ function nextStep(report: RunReport): NextStep {
   const { scenarios, shard, run } = report;
   const [first, second] = unexplainedIn(report);
   if (first !== undefined) {
-    const which = second === undefined ? 'it' : 'the first';
+    const which =
+      (second === undefined ? 'it' : 'the first') + (report.labDefect === undefined ? '' : ' with the defect');
     const advice =
       report.labDefect === undefined
         ? 'Read the timeline and the server logs in the report.'
