@@ -2085,8 +2085,8 @@
   "本次演练运行的是 Switchlab 自带的服务端{0}，不是 Apache RocketMQ。如需用 Apache RocketMQ 演练{1}，请执行："
 "Switchlab's own server imitates {0}{1}. Rehearse the advised release, Apache RocketMQ {2}{3}:":
   "Switchlab 自带的服务端模拟的是 {0}{1}。请演练建议的版本 Apache RocketMQ {2}{3}："
-" (correct --from unless you run {0})":
-  "（如果当前版本不是 {0}，请修改 --from）"
+" (replace YOUR_RELEASE with the release that you run)":
+  "（请把 YOUR_RELEASE 换成当前运行的版本）"
 ", which you should not upgrade to":
   "，不应升级到该版本"
 "{0} runs {1}, not {2}":

@@ -33,7 +33,7 @@ test('secrets in the arguments are masked in the suggested command, which goes i
   assert.match(command, /"username":"u","password":"\*\*\*"\}' 'tls\.server\.keyPassword=\*\*\*' a=1 /);
 });
 
-test('an assumed release is in the command, and the notice asks to correct it', () => {
+test('an assumed release is not in the command, and the notice asks for the real one', () => {
   const own = ownServerNoticeOf(asAssumedRelease(parseOneTarget('reference:old')), parseOneTarget('5.5.1'), ['a/'])!;
-  assert.match(`${own.said} ${own.command}`, /correct --from unless you run 4\.9\.7.* --from apache:4\.9\.7 /);
+  assert.match(`${own.said} ${own.command}`, /replace YOUR_RELEASE.* --from YOUR_RELEASE /);
 });

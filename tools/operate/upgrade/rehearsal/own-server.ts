@@ -26,14 +26,16 @@ export function ownServerNoticeOf(
   if (own.length === 0) return null;
   const what = from === to || own.length === 2 ? '' : t` as ${own[0]!.name}`;
   const real = (target: Target, version = target.rocketmq) => (target.isReference ? `apache:${version}` : target.name);
-  const guess = isReleaseAssumed(from) ? t` (correct --from unless you run ${from.rocketmq})` : '';
+  // A pasted guess would count as the user's answer, and close the runbook's open decision.
+  const running = isReleaseAssumed(from) ? 'YOUR_RELEASE' : real(from);
+  const guess = isReleaseAssumed(from) ? t` (replace YOUR_RELEASE with the release that you run)` : '';
   const objection = advised?.isAgainstImitated ? t`, which you should not upgrade to` : '';
   return {
     said:
       advised === undefined || advised.version === to.rocketmq
         ? t`This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ${guess}, run:`
         : t`Switchlab's own server imitates ${to.rocketmq}${objection}. Rehearse the advised release, Apache RocketMQ ${advised.version}${guess}:`,
-    command: rehearsalCommand([...withoutTargets(argv), '--from', real(from), '--to', real(to, advised?.version)]),
+    command: rehearsalCommand([...withoutTargets(argv), '--from', running, '--to', real(to, advised?.version)]),
   };
 }
 

@@ -62,8 +62,7 @@ test('the running release is read from a start command, and is otherwise an open
   assert.match(read, /upgrades from 4\.9\.4 to /);
   assert.doesNotMatch(decisionsIn(read), /Which release/);
   assert.match(assumed, /upgrades from 4\.9\.7 \(assumed\)[^]*Which release do you run now\?.* --from /);
-  const commandWithCaveat = /\(correct --from unless you run 4\.9\.7\).*\s+```sh\n.*/g;
-  assert.doesNotMatch(assumed.replaceAll(commandWithCaveat, ''), /which you run now|--from apache:/);
+  assert.doesNotMatch(assumed, /which you run now|--from apache:/);
 });
 
 test('a NameServer file that only its position ties to an address is an open decision', async () => {
