@@ -11,7 +11,7 @@
   limits: It does not wait for the threads of `enableBuildConsumeQueueConcurrently`.
 03-durable-truncation:
   caution: >-
-    After a crash recovery, the first write **erases everything after the first damaged message** in the log. If you want to salvage that data,
+    After any start, the first write **erases everything after the first damaged message** in the log. If you want to salvage that data,
     copy the store before you start the broker.
   limits: >-
     It does not repair queues whose old entries have returned. A deleted queue file can return after a power loss. Two brokers that start on
