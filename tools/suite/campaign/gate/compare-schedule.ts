@@ -6,7 +6,7 @@ import { cellCase } from './cell-case.ts';
 import { type Builds, compareBuilds, type Comparison } from './compare.ts';
 import { seedOf } from './grid.ts';
 import { RunCache } from './run-cache.ts';
-import { observationOfRun } from './symptoms.ts';
+import { isFarWorse, observationOfRun } from './symptoms.ts';
 
 /** Compares a schedule of the random search, up to the action at which it ended, like a cell of the grid. */
 export async function compareSchedule(
@@ -22,8 +22,12 @@ export async function compareSchedule(
   cache.set(name, 0, observationOfRun(judged));
   const baseline = new BuildRuns({ cases, runners: [runners.baseline], cache: new RunCache() });
   await baseline.observe([name], [0]);
-  const { untested } = baseline.observed(name, 0)!;
-  if (untested !== undefined) return { worse: [], undecided: [], suspects: 0, untested };
+  const { untested, symptoms } = baseline.observed(name, 0)!;
+  // Most random schedules meet a known issue on both builds. Their runs are not cached, so a new schedule is a better use of the time.
+  const looksWorse = Object.entries(cache.get(name, 0)!.symptoms).some(([symptom, count]) =>
+    isFarWorse(symptom, [{ build: [count], baseline: [symptoms[symptom] ?? 0] }]),
+  );
+  if (untested !== undefined || !looksWorse) return { worse: [], undecided: [], suspects: 0, untested };
   return await compareBuilds(
     [name],
     { build: new BuildRuns({ cases, runners: [runners.build], cache }), baseline },
