@@ -1,5 +1,5 @@
 title: As soon as one topic has a message type, slaves lose topics and consumer groups, and a failover makes the loss permanent.
-harm: stopped
+harm: lost
 trigger: a master is replaced
 usage:
   id: typed-topics
