@@ -15,9 +15,11 @@ source:
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (waits for no slave when the local set has one member)
 avoid:
   text: >-
-    No setting is known to prevent the loss, so keep a way to resend recent messages. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave,
-    but a group of two brokers then refuses writes after a failover until its second replica is back.
-    With three replicas, writes can stop for over a minute after a failover. docs/patches.md has an experimental patch for 5.5.1.
+    No setting is known to prevent the loss, so keep a way to resend recent messages.
+    Setting minInSyncReplicas=2 on every broker reduces the loss, but costs availability:
+    a group of two brokers then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute.
+    With that setting, only the sends that were already waiting for a slave can be lost.
+    docs/patches.md has an experimental patch for 5.5.1.
   settings: { minInSyncReplicas: 2 }
 cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the

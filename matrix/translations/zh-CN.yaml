@@ -277,8 +277,8 @@
   "失去最后一个 Slave 的 Master 仍继续确认消息；如果该 Slave 成为 Master，这些消息会丢失。"
 "a master is cut off from the network":
   "Master 断网"
-"No setting is known to prevent the loss, so keep a way to resend recent messages. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave, but a group of two brokers then refuses writes after a failover until its second replica is back. With three replicas, writes can stop for over a minute after a failover. docs/patches.md has an experimental patch for 5.5.1.":
-  "目前没有已知的配置能避免这种丢失，请保留重发近期消息的手段。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；但只有两个 Broker 的副本组在主备切换后会拒绝写入，直到第二个副本恢复。即使有三个副本，主备切换后写入仍可能中断一分钟以上。5.5.1 的实验性补丁见 docs/patches.md。"
+"No setting is known to prevent the loss, so keep a way to resend recent messages. Setting minInSyncReplicas=2 on every broker reduces the loss, but costs availability: a group of two brokers then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute. With that setting, only the sends that were already waiting for a slave can be lost. docs/patches.md has an experimental patch for 5.5.1.":
+  "目前没有已知的配置能避免这种丢失，请保留重发近期消息的手段。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；代价是可用性：主备切换后，两个 Broker 的副本组会拒绝写入，直到第二个副本恢复；三个 Broker 的副本组也可能拒绝写入一分钟以上。5.5.1 的实验性补丁见 docs/patches.md。"
 "When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.":
   "Master 和 Controller Leader 同时故障时，新消息可能占用旧消息的队列位点，旧消息永远不会被投递。"
 "With SYNC_FLUSH, consumers can get messages that a crash then removes; they then skip the new messages at those offsets.":
@@ -3083,8 +3083,14 @@
   "复制账号："
 "By hand: ":
   "手动操作："
-"Maintenance window, working by hand: {0}":
-  "维护窗口（手动操作）：{0}"
+"Downtime in production, where you type each step: {0}":
+  "生产环境中逐步手动执行时的停机时间：{0}"
+"Writes can pause at step {0}.":
+  "写入可能在第 {0} 步暂停。"
+"Writes can pause at {0} steps, first at step {1}.":
+  "写入可能在 {0} 个步骤暂停，第一次在第 {1} 步。"
+"{0} They resume by themselves, usually within a minute.":
+  "{0}随后会自行恢复，通常不超过一分钟。"
 "Copy":
   "复制"
 "Copied":
@@ -3165,8 +3171,8 @@
   "把其他 Broker 的 bin 和 conf 目录中的修改（如所用的 Java、堆大小和账号）同样应用到这里。"
 "These commands of the plan are not rehearsed, so check yourself that they do what their steps assume: {0}.":
   "方案中的这些命令没有演练，请自行确认它们的效果与所在步骤的假设一致：{0}。"
-"Writes to {0} can pause for up to 30 s.":
-  "{0} 的写入可能暂停最多 30 秒。"
+"Writes to {0} can pause, usually for less than a minute.":
+  "{0} 的写入可能暂停，通常不超过一分钟。"
 "These lines name {0}, and no command of the runbook changes them: {1}. Change each together with its server, or make sure that it still works afterwards.":
   "这些行提到了 {0}，而操作手册中没有命令修改它们：{1}。请随对应的服务一起修改，或确认升级后它们仍然有效。"
 "If {0} is the master of {1}, writes pause until another replica has taken over. A master that waits for it as a slave pauses too.":

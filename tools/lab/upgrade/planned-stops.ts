@@ -21,7 +21,7 @@ export function refusedOnPurpose(
   masters: Masters,
 ): number {
   const stops = times
-    .filter(({ step }) => stopsWrites(step, masters))
+    .filter(({ step }) => stopsWrites(step, masters) || startsElection(step, masters))
     .flatMap(({ step, fromMs }) =>
       step.groups.map((group) => ({ group, fromMs, untilMs: againFrom(group, fromMs, times) + routeMs })),
     );
@@ -35,16 +35,21 @@ export function refusedOnPurpose(
   ).length;
 }
 
-export function stopsWrites(
-  { action: { verb }, members, closes = [], pauses = [], sends }: ScriptStep,
-  masters: Masters,
-): boolean {
-  if (verb === 'forbid writes' || closes.length > 0) return true;
+/** Whether a group accepts no writes until a later step. A pause that ends by itself, such as an election, does not count. */
+export function stopsWrites(step: ScriptStep, masters: Masters): boolean {
+  const { action, closes = [], sends } = step;
+  if (action.verb === 'forbid writes' || closes.length > 0) return true;
   // The first master may have handed over its role by now.
-  const isAffected = (group: string) => sends?.get(group) !== 'acknowledged' || pauses.includes(group);
-  return (
-    verb === 'stop' && members.some((member) => masters.get(member.group ?? '') === member && isAffected(member.group!))
-  );
+  return groupsLosingMaster(step, masters).some((group) => sends?.get(group) !== 'acknowledged');
+}
+
+function startsElection(step: ScriptStep, masters: Masters): boolean {
+  return groupsLosingMaster(step, masters).some((group) => step.pauses?.includes(group));
+}
+
+function groupsLosingMaster({ action, members }: ScriptStep, masters: Masters): string[] {
+  if (action.verb !== 'stop') return [];
+  return members.filter((member) => masters.get(member.group ?? '') === member).map(({ group }) => group!);
 }
 
 /** Whether a group acknowledges messages again after this step. */

@@ -48,7 +48,7 @@ test('the offered entries settle the decisions and risks, each only its own, and
   const all = await rehearsedWith(entries);
   assert.match(
     all.printed,
-    /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nMaintenance window.*\nNothing was rehearsed/,
+    /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nDowntime in production.*\nNothing was rehearsed/,
   );
   assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/risks-of-5\.5\.1 \(ticket 7\)/);
   const one = await rehearsedWith(

@@ -10,7 +10,7 @@ import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { settlementOffer } from '../guarantees/acceptance.ts';
 import { displayText } from '../runbook/pages/display-text.ts';
-import { outageSummary } from '../runbook/outages.ts';
+import { outageSummary, pauseSummary } from '../runbook/outages.ts';
 import type { Runbook } from '../runbook/runbook.ts';
 import type { Assessment } from './assessment.ts';
 import { rehearsalCommand } from './command-line.ts';
@@ -72,7 +72,9 @@ export function rehearsalResult(closing: Closing): CommandResult {
   const { runbook, script, evidence, offer, parts, folder } = closing;
   const { overview, conclusion, outages } = runbook;
   const findings = [parts === null ? dryRunScope() : t`Rehearsed on a local copy, with ${parts.servers}.`, ...evidence];
-  const window = outages.length === 0 ? [] : [t`Maintenance window, working by hand: ${outageSummary(outages)}`];
+  const downtime = [...(outages.length === 0 ? [] : [outageSummary(outages)]), ...pauseSummary(runbook)];
+  const window =
+    downtime.length === 0 ? [] : [t`Downtime in production, where you type each step: ${downtime.join(' ')}`];
   return {
     details: [offer.join('\n'), tableLines(overview, { indent: '  ' }).join('\n')],
     verdict: conclusion.text,

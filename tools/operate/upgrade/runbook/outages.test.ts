@@ -15,9 +15,19 @@ const intoControllerMode = {
 const periodsOf = ({ outages, steps }: Runbook) =>
   outages.map(({ stops, resumes }) => `${steps[stops - 1]!.title} … ${steps[resumes! - 1]!.title}`);
 
+test('stopping a master that a slave replaces is a pause, which does not last until its restart', async () => {
+  const { runbook } = await runbookFor({ ...elected, paths: ['elected-pods'] });
+  assert.deepEqual(periodsOf(runbook), []);
+  const page = renderMarkdown(runbook);
+  assert.match(
+    page,
+    /## Maintenance window\n- Writes can pause at 2 steps, first at step \d+\. They resume by themselves/,
+  );
+  assert.match(page, /Stop broker-a-0\n[^#]*Writes to broker-a can pause/);
+  assert.doesNotMatch(page, /None of the steps below stops writes|Downtime begins: .* this step/);
+});
+
 test('writes also stop with a slave if its master needs every replica', async () => {
-  const pair = await runbookFor({ ...elected, paths: ['elected-pods'] });
-  assert.deepEqual(periodsOf(pair.runbook), ['Stop broker-a-0 … Wait for broker-a-1']);
   const { runbook } = await runbookFor({ ...elected, paths: ['elected-pods-minimum-two'] });
   assert.deepEqual(periodsOf(runbook), ['Stop broker-a-1 … Start broker-a-1', 'Stop broker-a-0 … Start broker-a-0']);
   assert.match(renderMarkdown(runbook), /Stop broker-a-1\n[^#]*\*\*Downtime begins/);

@@ -3,6 +3,7 @@ import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
+import type { Runbook } from './runbook.ts';
 import { resumesWrites, stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
 
 /** A period in which a group accepts no writes. */
@@ -63,12 +64,24 @@ function periodsIn(
   return periods;
 }
 
-/** The downtime of the whole upgrade in one or two sentences. */
+/** The downtime of the whole upgrade in one or two sentences. @param outages at least one */
 export function outageSummary(outages: readonly Outage[]): string {
   const [longest] = outages.filter(({ resumes }) => resumes !== null).toSorted((a, b) => b.seconds[1] - a.seconds[1]);
-  if (outages.length === 0) return t`None of the steps below stops writes.`;
   if (outages.length === 1 || longest === undefined) return outageText(outages[0]!);
   return t`Writes to a group stop ${outages.length} times, first at step ${outages[0]!.stops}. Expect ${durationRangeText(longest.seconds)} for the longest stop.`;
+}
+
+/** Announces the pauses outside of the outages, if there are any. */
+export function pauseSummary({ steps, outages }: Pick<Runbook, 'steps' | 'outages'>): string[] {
+  const stopping = new Set(outages.map(({ stops }) => stops));
+  const pausing = steps.filter(({ number, pauses = [] }) => pauses.length > 0 && !stopping.has(number));
+  if (pausing.length === 0) return [];
+  const first = pausing[0]!.number;
+  const where =
+    pausing.length === 1
+      ? t`Writes can pause at step ${first}.`
+      : t`Writes can pause at ${pausing.length} steps, first at step ${first}.`;
+  return [t`${where} They resume by themselves, usually within a minute.`];
 }
 
 /** What the rollback of a step does to writes: the notices before and after its instructions. */

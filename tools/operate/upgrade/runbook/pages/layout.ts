@@ -7,7 +7,7 @@ import type { Runbook } from '../runbook.ts';
 import { chapter, list, paragraph, type RunbookBlock, step, titled } from './blocks.ts';
 import { displayText } from './display-text.ts';
 import { dryRunScope } from '../../rehearsal/scope.ts';
-import { outageSummary, outageText } from '../outages.ts';
+import { outageSummary, outageText, pauseSummary } from '../outages.ts';
 import { type TaskSection, taskTitles } from '../../platforms/platform.ts';
 import { type ValueKinds, shapeOf, sharedProcedure } from './shared-procedure.ts';
 import { forwardBlocks, rollbackBlocks } from './step-blocks.ts';
@@ -112,9 +112,12 @@ function maintenanceWindow(runbook: Runbook): RunbookBlock[] {
   const others = hasOneGroup
     ? t`This is the only group, so the whole cluster refuses writes meanwhile.`
     : t`Meanwhile, producers send to the other groups, provided that those groups also have the topic.`;
-  const texts = outages.length > tasksApartMax ? [outageSummary(outages)] : outages.map(outageText);
+  const stops = outages.length > tasksApartMax ? [outageSummary(outages)] : outages.map(outageText);
+  const texts = [...stops, ...pauseSummary(runbook)];
   return [
-    ...(outages.length === 0 ? [paragraph(outageSummary(outages))] : [...list(texts), paragraph(others)]),
+    ...(texts.length === 0
+      ? [paragraph(t`None of the steps below stops writes.`)]
+      : [...list(texts), paragraph(others)]),
     ...forwardBlocks(runbook),
   ];
 }

@@ -32,7 +32,11 @@ export function forwardBlocks(runbook: Runbook): RunbookBlock[] {
     const inner = [
       ...precondition(own.waitsFor ?? [], own.before),
       ...notice(stopped! && t`Downtime begins: writes to ${stopped} stop with this step.`),
-      ...notice(stopped === '' && pauses.length > 0 && t`Writes to ${pauses.join(', ')} can pause for up to 30 s.`),
+      ...notice(
+        stopped === '' &&
+          pauses.length > 0 &&
+          t`Writes to ${pauses.join(', ')} can pause, usually for less than a minute.`,
+      ),
       ...notice(unread! && t`Reads from ${unread} stop with this step.`),
       ...(noReturn === null ? [] : [paragraph(noReturn, { label: t`No rollback from here on`, tone: 'warning' })]),
       ...(harm === null ? [] : [paragraph(harm, { label: t`Data loss`, tone: 'warning' })]),
