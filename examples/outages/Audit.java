@@ -90,7 +90,8 @@ final class Audit {
       if (!OTHER_KINDS.contains(ack.topic()) && !found.contains(ack.key()))
         unreadable.add(ack.key());
     lost = new LinkedHashMap<>();
-    lost.put("topics", Group.oldTopics().stream().filter(topic -> !topics.contains(topic)).count());
+    List<String> created = Group.oldTopics(group.topics());
+    lost.put("topics", created.stream().filter(topic -> !topics.contains(topic)).count());
     lost.put(ORDINARY, (long) unreadable.size());
     return true;
   }

@@ -17,6 +17,7 @@ record Group(
     String name,
     String mode,
     List<Integer> hosts,
+    int topics,
     List<String> settings) {
   static final int TOPICS = 2000;
   static final int QUEUES = 4;
@@ -127,8 +128,8 @@ record Group(
     return machines.ip(host) + ":" + port(host);
   }
 
-  static List<String> oldTopics() {
-    return IntStream.range(0, TOPICS).mapToObj(i -> "Topic" + i).toList();
+  static List<String> oldTopics(int count) {
+    return IntStream.range(0, count).mapToObj(i -> "Topic" + i).toList();
   }
 
   private long logEnd(int host) throws Exception {
@@ -150,11 +151,11 @@ record Group(
   }
 
   /** Creating the topics by requests would rewrite this file for each of them. */
-  private static void writeTopics(int host) throws Exception {
+  private void writeTopics(int host) throws Exception {
     String entry =
         "'%s':{'topicName':'%<s','readQueueNums':%d,'writeQueueNums':%<d,'perm':6,'attributes':{'message.type':'NORMAL'}}";
     String table =
-        oldTopics().stream()
+        oldTopics(topics).stream()
             .map(topic -> entry.formatted(topic, QUEUES))
             .collect(joining(",", "{'topicConfigTable':{", "}}"));
     Path folder = Files.createDirectories(Machines.folder(host).resolve("store/config"));

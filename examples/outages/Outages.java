@@ -19,9 +19,14 @@ public final class Outages {
 
   public static void run(Machines machines, List<String> args) throws Exception {
     if (!String.join(" ", args)
-        .matches("(fixed|dledger|controller) [23] \\d+( \\w+=\\S+)*( " + EVENT + ")+"))
+        .matches(
+            "(fixed|dledger|controller) [23] \\d+( topics:[1-9]\\d{2,4})?( \\w+=\\S+)*( "
+                + EVENT
+                + ")+"))
       throw new IllegalArgumentException(
-          "Usage: fixed|dledger|controller 2|3 SEED [KEY=VALUE]... " + EVENT + "...");
+          "Usage: fixed|dledger|controller 2|3 SEED [topics:100..99999] [KEY=VALUE]... "
+              + EVENT
+              + "...");
     List<Integer> hosts = IntStream.rangeClosed(1, Integer.parseInt(args.get(1))).boxed().toList();
     var admin = Group.startNameServer(machines, args.get(0).equals("controller"));
     Group group =
@@ -31,6 +36,9 @@ public final class Outages {
             "a",
             args.get(0),
             hosts,
+            args.get(3).startsWith("topics:")
+                ? Integer.parseInt(args.get(3).split(":")[1])
+                : Group.TOPICS,
             args.stream().filter(one -> one.contains("=")).toList());
     group.start();
     say("The brokers have started.");

@@ -20,7 +20,7 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
 final class Traffic implements TransactionListener, MessageListenerConcurrently {
   static final String ORDINARY = "ordinary";
   static final List<String> OTHER_KINDS = List.of("timer", "transaction", "retry", "pop");
-  static final List<String> BACKLOG = Group.oldTopics().subList(0, 50);
+  static final List<String> BACKLOG = Group.oldTopics(50);
   static final int PRODUCERS = 3;
   private static final int BACKLOG_PER_QUEUE = 50;
   private static final int PEAK_FACTOR = 50;

@@ -6,7 +6,7 @@ import {
   events,
   type Method,
   methods,
-  settingLines,
+  optionsOf,
 } from '../../model/comparison/configurations.ts';
 import { currentEvents, type EventRecord } from '../../model/comparison/records.ts';
 
@@ -41,9 +41,7 @@ export function missingJobs(
 /** The arguments of `Outages.java`. */
 export function argumentsOf(job: Job): string[] {
   const configuration = configurations[job.name];
-  return [configuration.mode, configuration.replicas, job.seed, ...settingLines(configuration), ...job.events].map(
-    String,
-  );
+  return [configuration.mode, configuration.replicas, job.seed, ...optionsOf(configuration), ...job.events].map(String);
 }
 
 function orderOf(seed: number): EventName[] {

@@ -73,7 +73,7 @@ const shapes = (): Record<Shape, readonly [ConfigurationName, text: string]> => 
 export function measuredOutcome(release: string, shape: Shape | null, all = recordedEvents()): string {
   const [base, text] = shape === null ? [] : shapes()[shape];
   const setup = base && setupOf({ ...configurations[base], release });
-  const name = configurationNames.find((one) => setupOf(configurations[one]) === setup);
+  const name = configurationNames.find((one) => setupOf({ ...configurations[one], topics: undefined }) === setup);
   if (name === undefined) return t`Failovers of ${release} were not measured with these settings.`;
   const losses = lossText(currentEvents(name, 'simulated', all), currentEvents(name, 'namespaces', all));
   return t`${release} with SYNC_FLUSH and ${text}: ${losses.replace(/^./, (letter) => letter.toLowerCase())}`;

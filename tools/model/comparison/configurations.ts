@@ -7,6 +7,8 @@ export interface Configuration {
   readonly replicas: number;
   readonly settings: Readonly<Record<string, string>>;
   readonly patches?: readonly number[] | 'all';
+  /** Replaces the 2,000 topics of the conditions. */
+  readonly topics?: number;
 }
 
 const withSettings = (base: Configuration, settings: Configuration['settings']): Configuration => ({
@@ -31,7 +33,8 @@ const table = {
   'pair-async': withSettings(pair, asyncFlush),
   three,
   'three-min-2': withSettings(three, { minInSyncReplicas: '2' }),
-  'pair-5.3.3': { ...pair, release: '5.3.3' },
+  // Its slaves rewrite the table for each topic that they delete, which takes minutes in every failover with 2,000 topics.
+  'pair-5.3.3': { ...pair, release: '5.3.3', topics: 200 },
   'pair-5.2.0': { ...pair, release: '5.2.0' },
   'pair-patches-1-2-4': { ...pair, patches: [1, 2, 4] },
   'pair-all-patches': { ...pair, patches: 'all' },
@@ -70,7 +73,13 @@ export function patchesOf({ patches = [] }: Configuration): SourcePatch[] {
 export function setupOf(configuration: Configuration): string {
   const { release, patches, mode, replicas } = configuration;
   const build = patches === undefined ? release : `${release}+${seriesDigest(patchesOf(configuration))}`;
-  return [build, mode, replicas, ...settingLines(configuration)].join(' ');
+  return [build, mode, replicas, ...optionsOf(configuration)].join(' ');
+}
+
+/** The optional arguments of `Outages.java`. */
+export function optionsOf(configuration: Configuration): string[] {
+  const { topics } = configuration;
+  return [...(topics === undefined ? [] : [`topics:${topics}`]), ...settingLines(configuration)];
 }
 
 export const settingLines = ({ settings }: Configuration): string[] =>
