@@ -9,6 +9,8 @@ import { type Configuration, configurations, patchesOf } from '../../model/compa
 
 export const exampleFolder = path.join(projectRoot, 'examples/outages');
 const dledgerIndexBytes = 160 << 20;
+/** Each cluster of 5.2.0 leaves about 300 MB behind in its JVM. */
+const heapLimit = '-Xmx10g';
 
 /** The folder with the jars, which are fetched and patched if necessary. */
 export async function jarsOf(configuration: Configuration): Promise<string> {
@@ -22,7 +24,7 @@ export async function simulatorOf(configuration: Configuration): Promise<Simulat
   const target = { ...parseOneTarget(configuration.release), jars: await withEngineLibrary(configuration) };
   const sources = [exampleFolder, import.meta.dirname].flatMap((folder) => filesIn(folder, '*.java'));
   const build = await withProgram(await buildSimulator(target), sources);
-  return { ...build, options: [...build.options, `-Dswitchlab.raftIndexBytes=${dledgerIndexBytes}`] };
+  return { ...build, options: [...build.options, heapLimit, `-Dswitchlab.raftIndexBytes=${dledgerIndexBytes}`] };
 }
 
 /** The simulator's engine needs fastjson2, which 5.2.0 neither has nor uses. */
