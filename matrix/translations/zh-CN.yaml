@@ -193,8 +193,12 @@
   "{1} 次真实事件中的 {0} 次"
 "Losses in {0} events.":
   "{0}有丢失。"
-"Losses in {0} events, {1} with ordinary messages.":
-  "{0}有丢失，其中 {1} 次涉及普通消息。"
+"Losses in {0} events, {1} with ordinary messages{2}.":
+  "{0}有丢失，其中 {1} 次涉及普通消息{2}。"
+" (up to {0})":
+  "（单次最多 {0} 条）"
+"The two best choices are not yet confirmed on real processes.":
+  "最好的两个方案尚未在真实进程上得到确认。"
 "No recovery in {0}.":
   "{0} 次未能恢复。"
 "not measured":

@@ -12,7 +12,7 @@ import {
   settingLines,
   setupOf,
 } from './configurations.ts';
-import { stopRange, tallyOf } from './figures.ts';
+import { ordinaryLost, stopRange, tallyOf } from './figures.ts';
 import { currentEvents, type Outcome, recordedEvents } from './records.ts';
 
 export const comparisonPagePath = 'docs/reference/comparison.md';
@@ -42,6 +42,7 @@ export function choiceDoubts(choices: readonly Choice[]): string[] {
   const isComplete = choices.every(({ advised, rivals }) =>
     [advised, ...rivals].every(({ simulated }) => simulated.length >= methods.simulated.sample * events.length),
   );
+  const confirmed = choices.filter(({ advised }) => advised.real.length >= methods.namespaces.sample * events.length);
   const rowsWhere = (test: (choice: Choice) => boolean) =>
     choices.flatMap((one, i) => (test(one) ? i + 1 : [])).join(', ');
   const untried = rowsWhere(({ advised }) => advised.trial === null);
@@ -54,6 +55,7 @@ export function choiceDoubts(choices: readonly Choice[]): string[] {
       : [
           t`The advice is provisional: the sample is short of ${methods.simulated.sample} simulated events of each kind.`,
         ]),
+    ...(confirmed.length >= 2 ? [] : [t`The two best choices are not yet confirmed on real processes.`]),
     ...(open.length === 0 ? [] : [t`The evidence cannot separate ${open.join('; ')}.`]),
     ...(untried === '' ? [] : [t`Rows without an independent trial: ${untried}.`]),
   ];
@@ -94,10 +96,12 @@ function lossText(simulated: readonly Outcome[], real: readonly Outcome[]): stri
     ...(ofSimulated.events === 0 ? [] : [t`${ofSimulated.losing} of ${ofSimulated.events} simulated`]),
     ...(ofReal.events === 0 ? [] : [t`${ofReal.losing} of ${ofReal.events} real`]),
   ].join(t` and `);
+  const largest = Math.max(...[...simulated, ...real].map(ordinaryLost));
+  const size = largest === 0 ? '' : t` (up to ${largest.toLocaleString('en')})`;
   return sentences([
     both.losing === 0
       ? t`Losses in ${counts} events.`
-      : t`Losses in ${counts} events, ${both.losingOrdinary} with ordinary messages.`,
+      : t`Losses in ${counts} events, ${both.losingOrdinary} with ordinary messages${size}.`,
     ...(both.unrecovered === 0 ? [] : [t`No recovery in ${both.unrecovered}.`]),
   ]);
 }

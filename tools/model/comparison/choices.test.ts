@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { choiceDoubts, choiceRows, measuredOutcome } from './choice-text.ts';
 import { advisedChoices } from './choices.ts';
-import { methods } from './configurations.ts';
+import { type ConfigurationName, methods } from './configurations.ts';
 import { isSafer } from './figures.ts';
 import { noLoss, partitions } from './records.fixture.ts';
 import type { EventRecord } from './records.ts';
@@ -33,6 +33,26 @@ test('lost retries decide only if ordinary messages fare no worse', () => {
   assert.equal(isSafer(partitions('pair', 20), other), true);
   assert.equal(isSafer(partitions('pair', 20).with(0, partitions('pair', 1, skipping)[0]!), other), false);
   assert.equal(isSafer(other, partitions('pair', 20, skipping)), true);
+});
+
+test('rare large losses are not safer than frequent small ones, and the table gives their size', () => {
+  const rare = [
+    ...partitions('dledger', 1, { lost: { ...noLoss, ordinary: 1_500 } }),
+    ...partitions('dledger', 30).slice(1),
+  ];
+  const frequent = partitions('three-min-2', 30, skipping);
+  assert.deepEqual([isSafer(rare, frequent), isSafer(frequent, rare)], [false, false]);
+  assert.match(
+    measuredOutcome('5.5.1', 'dledger', rare),
+    /1 of 30 simulated events, 1 with ordinary messages \(up to 1,500\)/,
+  );
+});
+
+test('the advice says so until two rows have a full sample on real processes', () => {
+  const real = (name: ConfigurationName) => partitions(name, 35, { faultModel: methods.namespaces.faultModel });
+  const doubtsWith = (all: readonly EventRecord[]) => choiceDoubts(advisedChoices(all)).join(' ');
+  assert.match(doubtsWith(real('fixed')), /not yet confirmed on real processes/);
+  assert.doesNotMatch(doubtsWith([...real('fixed'), ...real('three-min-2')]), /not yet confirmed/);
 });
 
 test('records of other conditions, fault models or builds feed no advice', () => {

@@ -38,7 +38,7 @@ export function stopRange(all: readonly Outcome[], kind: (typeof stopKinds)[numb
 
 /**
  * Whether `one` did harm significantly less often than `other`, by a sign test on the events that both have had. Other kinds of messages
- * decide only for a configuration that has lost ordinary ones no more often.
+ * decide only for a configuration that has lost ordinary ones no more often. One that has lost more ordinary messages in all is never safer.
  */
 export function isSafer(one: readonly EventRecord[], other: readonly EventRecord[]): boolean {
   const keyOf = ({ faultModel, seed, event }: EventRecord) => `${faultModel} ${seed} ${event}`;
@@ -48,6 +48,7 @@ export function isSafer(one: readonly EventRecord[], other: readonly EventRecord
     wins: pairs.filter(([own, twin]) => !isBad(own) && isBad(twin)).length,
     losses: pairs.filter(([own, twin]) => isBad(own) && !isBad(twin)).length,
   });
+  if (pairs.reduce((excess, [own, twin]) => excess + ordinaryLost(own) - ordinaryLost(twin), 0) > 0) return false;
   const grave = scoreBy(isGrave);
   return isSignificant(grave) || (grave.wins >= grave.losses && isSignificant(scoreBy(isHarmful)));
 }
