@@ -1,7 +1,7 @@
 # The words of the table "What to run". Its figures come from the records beside this file. All judgements are model-labelled.
 # After a change, run: node tools/dev/publish/write-pages.ts
 
-# The first candidate is advised, unless another has lost data significantly less often.
+# The first candidate is advised, unless the records show that another is safer (docs/development/comparison.md).
 needs:
   - need: { en: 'Two copies, official release', zh: 两份数据、官方版本 }
     # Fixed roles have no election, and so none of its bugs.
@@ -38,15 +38,15 @@ choices:
     trial: null
   pair:
     name: { en: '5.5.1, controller mode', zh: 5.5.1 Controller 模式 }
-    cost: &one-copy { en: One copy while a broker is down., zh: Broker 宕机期间只有一份数据。 }
+    cost: { en: One copy while a broker is down., zh: Broker 宕机期间只有一份数据。 }
     risk: { en: Expect a loss whenever a cut-off master still has producers., zh: 被隔离的 Master 只要仍有生产者写入，就应预期丢消息。 }
     trial: null
   pair-5.2.0:
     name: { en: '5.2.0, controller mode', zh: 5.2.0 Controller 模式 }
-    cost: *one-copy
+    cost: { en: An old release. Do not downgrade to it. One copy while a broker is down., zh: 版本较旧，不要降级到该版本。Broker 宕机期间只有一份数据。 }
     risk:
-      en: It has CVE-2024-23321. A power loss or a second failover can hide messages.
-      zh: 存在 CVE-2024-23321。断电或第二次主备切换可能使消息无法读取。
+      en: It has CVE-2024-23321. A failover can lose a retry. A power loss or a second failover can hide messages.
+      zh: 存在 CVE-2024-23321。主备切换可能丢失重试消息。断电或第二次主备切换可能使消息无法读取。
     trial: null
   pair-patches-1-2-4:
     name: { en: '5.5.1 with patches 1, 2 and 4', zh: 5.5.1 加补丁 1、2、4 }
