@@ -23,14 +23,18 @@ choices:
     name: { en: '5.5.1, fixed roles', zh: 5.5.1 固定角色 }
     cost: { en: No writes while either broker is down., zh: 任一 Broker 宕机期间都无法写入。 }
     risk: { en: A crash can strip a message of its tag., zh: 进程崩溃可能使消息失去 Tag。 }
-    trial: null
+    trial:
+      en: An independent trial lost nothing in 8 events.
+      zh: 独立试验的 8 次事件中没有丢失。
   three-min-2:
     name: { en: '5.5.1, controller mode, three replicas', zh: 5.5.1 Controller 模式三副本 }
     cost: { en: 'A third broker, and slower failovers.', zh: 多一个 Broker，切换更慢。 }
     risk:
       en: A partition can lose waiting sends and make consumers skip messages. A failover can drop POP retries.
       zh: 网络分区可能丢失正在等待的消息，并使消费者跳过消息。主备切换可能丢弃 POP 重试。
-    trial: null
+    trial:
+      en: In an independent trial, a partition lost 41 messages, and a planned switch up to 61. Failovers lost retries, POP retries and new topics, and one switch hung.
+      zh: 独立试验中，一次网络分区丢失 41 条消息，一次计划内切换最多丢失 61 条。主备切换丢失了重试消息、POP 重试和新建的 Topic，另有一次切换卡住。
   dledger:
     name: { en: '5.5.1, DLedger', zh: 5.5.1 DLedger }
     cost: { en: A third broker., zh: 多一个 Broker。 }
@@ -47,7 +51,9 @@ choices:
     risk:
       en: It has CVE-2024-23321. A failover can lose a retry. A power loss or a second failover can hide messages.
       zh: 存在 CVE-2024-23321。主备切换可能丢失重试消息。断电或第二次主备切换可能使消息无法读取。
-    trial: null
+    trial:
+      en: In an independent trial, failovers lost retries and new topics, one planned switch hung, and a timer message of 4 MiB held up later ones.
+      zh: 独立试验中，主备切换丢失了重试消息和新建的 Topic，一次计划内切换卡住，一条 4 MiB 的定时消息阻塞了之后的定时消息。
   pair-patches-1-2-4:
     name: { en: '5.5.1 with patches 1, 2 and 4', zh: 5.5.1 加补丁 1、2、4 }
     cost: &own-build { en: Your own build. One copy while a broker is down., zh: 需自行构建。Broker 宕机期间只有一份数据。 }
@@ -57,4 +63,6 @@ choices:
     name: { en: 5.5.1 with all patches, zh: 5.5.1 加全部补丁 }
     cost: *own-build
     risk: { en: 'The patches are experimental, and do not end all losses.', zh: 补丁是实验性的，不能杜绝丢消息。 }
-    trial: null
+    trial:
+      en: In an independent trial, 8 failovers lost only new topics and consumer groups, and the messages of those topics.
+      zh: 独立试验的 8 次主备切换只丢失了新建的 Topic 和消费组，以及这些 Topic 的消息。

@@ -12,7 +12,7 @@ export function renderChoices(columns: number): string {
   const choices = advisedChoices();
   const rows = choiceRows(choices).map((cells, i) => [i === 0 ? '' : String(i)].concat(cells));
   const notes = [
-    'Every row needs flushDiskType=SYNC_FLUSH and timerEnableRetryUntilSuccess=true.',
+    'Every row needs flushDiskType=SYNC_FLUSH, and on 5.5.1 timerEnableRetryUntilSuccess=true.',
     ...choiceDoubts(choices),
   ];
   const lines =
