@@ -33,8 +33,8 @@ choices:
       en: A partition can lose waiting sends and make consumers skip messages. A failover can drop POP retries.
       zh: 网络分区可能丢失正在等待的消息，并使消费者跳过消息。主备切换可能丢弃 POP 重试。
     trial:
-      en: In an independent trial, a partition lost 41 messages, and a planned switch up to 61. Failovers lost retries, POP retries and new topics, and one switch hung.
-      zh: 独立试验中，一次网络分区丢失 41 条消息，一次计划内切换最多丢失 61 条。主备切换丢失了重试消息、POP 重试和新建的 Topic，另有一次切换卡住。
+      en: In an independent trial, a partition lost 41 messages, and a planned switch up to 61. Failovers also lost timers, retries, POP retries, and new topics and groups. One switch hung.
+      zh: 独立试验中，一次网络分区丢失 41 条消息，一次计划内切换最多丢失 61 条。主备切换还丢失了定时消息、重试消息、POP 重试，以及新建的 Topic 和消费组，另有一次切换卡住。
   dledger:
     name: { en: '5.5.1, DLedger', zh: 5.5.1 DLedger }
     cost: { en: A third broker., zh: 多一个 Broker。 }
@@ -52,8 +52,8 @@ choices:
       en: It has CVE-2024-23321. A failover can lose a retry. A power loss or a second failover can hide messages.
       zh: 存在 CVE-2024-23321。主备切换可能丢失重试消息。断电或第二次主备切换可能使消息无法读取。
     trial:
-      en: In an independent trial, failovers lost retries and new topics, one planned switch hung, and a timer message of 4 MiB held up later ones.
-      zh: 独立试验中，主备切换丢失了重试消息和新建的 Topic，一次计划内切换卡住，一条 4 MiB 的定时消息阻塞了之后的定时消息。
+      en: In an independent trial, failovers lost retries, and new topics and groups. One planned switch hung, and a timer message of 4 MiB held up later ones.
+      zh: 独立试验中，主备切换丢失了重试消息，以及新建的 Topic 和消费组，一次计划内切换卡住，一条 4 MiB 的定时消息阻塞了之后的定时消息。
   pair-patches-1-2-4:
     name: { en: '5.5.1 with patches 1, 2 and 4', zh: 5.5.1 加补丁 1、2、4 }
     cost: &own-build { en: Your own build. One copy while a broker is down., zh: 需自行构建。Broker 宕机期间只有一份数据。 }

@@ -3089,6 +3089,8 @@
   "手动操作："
 "Downtime in production, where you type each step: {0}":
   "生产环境中逐步手动执行时的停机时间：{0}"
+"Learners are never elected. Start another slave first, or forbid writes before this step.":
+  "Learner 永远不会当选。请先启动另一个 Slave，或在本步骤之前禁止写入。"
 "Writes can pause at step {0}.":
   "写入可能在第 {0} 步暂停。"
 "Writes can pause at {0} steps, first at step {1}.":

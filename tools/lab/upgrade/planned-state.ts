@@ -178,6 +178,11 @@ export class PlannedState {
     );
   }
 
+  /** Whether controllers would elect this running replica. */
+  isElectable(member: SiteMember): boolean {
+    return this.of(member).isInSync && !isOn(this.#setupOf(member).settings.asyncLearner);
+  }
+
   hasMaster(group: string): boolean {
     const { master } = this.group(group);
     const lacksMajority =

@@ -43,7 +43,7 @@ export function stopsWrites(step: ScriptStep, masters: Masters): boolean {
   return groupsLosingMaster(step, masters).some((group) => sends?.get(group) !== 'acknowledged');
 }
 
-function startsElection(step: ScriptStep, masters: Masters): boolean {
+export function startsElection(step: ScriptStep, masters: Masters): boolean {
   return groupsLosingMaster(step, masters).some((group) => step.pauses?.includes(group));
 }
 

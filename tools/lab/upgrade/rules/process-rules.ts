@@ -1,3 +1,4 @@
+import { isOn, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { localCallOf } from '../commands/admin-call.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
@@ -37,15 +38,20 @@ export const noSuccessor: OrderRule = {
       return null;
     const others = state.running(group).filter((one) => !members.includes(one));
     const canElect = state.canElect && state.group(group).isRecorded;
-    if (others.length === 0 || (canElect && others.some((one) => state.of(one).isInSync))) return null;
+    if (others.length === 0 || (canElect && others.some((one) => state.isElectable(one)))) return null;
     return {
       harm: t`No slave can take over from ${name}, so ${group} has no master until it is back.`,
       remedy: canElect
-        ? t`Add "wait: in the SyncStateSet" before this step.`
+        ? remedyAmong(others.map((one) => state.of(one).settings))
         : t`Start the controllers with their data first, or stop the slaves first.`,
     };
   },
 };
+
+const remedyAmong = (slaves: readonly Settings[]) =>
+  slaves.every(({ asyncLearner }) => isOn(asyncLearner))
+    ? t`Learners are never elected. Start another slave first, or forbid writes before this step.`
+    : t`Add "wait: in the SyncStateSet" before this step.`;
 
 const stoppedServer = ({ name }: SiteMember): OrderMistake => ({
   harm: t`${name} is stopped at this point, so the command fails.`,

@@ -111,7 +111,10 @@ function stop(member: SiteMember, { state, members }: StepContext): void {
   state.change(member, { process: null });
   if (member.group === null) return;
   const { master, isRecorded } = state.group(member.group);
-  const canLead = (one: SiteMember) => (mode === 'fixed' ? state.runsAsFixedMaster(one) : state.modeOf(one) === mode);
+  const canLead = (one: SiteMember) =>
+    mode === 'fixed'
+      ? state.runsAsFixedMaster(one)
+      : state.modeOf(one) === mode && (mode === 'dledger' || state.isElectable(one));
   const successor = state.running(member.group).find((one) => !members.includes(one) && canLead(one));
   const failsOver = mode !== 'elected' || (isRecorded && state.canElect);
   if (master === member && failsOver && successor !== undefined)

@@ -2,6 +2,7 @@ import { t } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { WriteGap } from '../../../lab/upgrade/load/write-gaps.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-result.ts';
+import { startsElection } from '../../../lab/upgrade/planned-stops.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { outagesOf, rollbackDowntimeOf, stepRange } from '../runbook/outages.ts';
 import type { RehearsalResult } from './rehearsal.ts';
@@ -20,6 +21,8 @@ export interface MeasuredOutage {
 const leadMs = 1_000;
 /** The runbook says that clients need this long to refresh their routes. */
 const routesMs = 30_000;
+/** The runbook says that writes resume this long after a master has stopped. */
+const electionMs = 60_000;
 
 export function measuredOutages({
   script,
@@ -36,8 +39,11 @@ export function measuredOutages({
       announcesPause(script[number - 1]!, group, isRollback);
     const first = steps.findIndex(announces);
     const unannouncedMs = (some: typeof steps) => some.reduce((sum, step) => sum + (announces(step) ? 0 : step.ms), 0);
+    const isElection = !isRollback && steps.some(({ number }) => startsElection(script[number - 1]!, masters));
     const isAnnounced =
-      first !== -1 && unannouncedMs(steps.slice(0, first)) <= leadMs && unannouncedMs(steps) <= routesMs;
+      first !== -1 &&
+      unannouncedMs(steps.slice(0, first)) <= leadMs &&
+      unannouncedMs(steps) <= (isElection ? electionMs : routesMs);
     return {
       group,
       ms,

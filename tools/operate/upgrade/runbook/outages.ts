@@ -71,10 +71,12 @@ export function outageSummary(outages: readonly Outage[]): string {
   return t`Writes to a group stop ${outages.length} times, first at step ${outages[0]!.stops}. Expect ${durationRangeText(longest.seconds)} for the longest stop.`;
 }
 
-/** Announces the pauses outside of the outages, if there are any. */
+/** Announces the pauses outside of the outages, if there are any. The faults of `hit` occur only in a rehearsal. */
 export function pauseSummary({ steps, outages }: Pick<Runbook, 'steps' | 'outages'>): string[] {
   const stopping = new Set(outages.map(({ stops }) => stops));
-  const pausing = steps.filter(({ number, pauses = [] }) => pauses.length > 0 && !stopping.has(number));
+  const pausing = steps.filter(
+    ({ number, verb, pauses = [] }) => pauses.length > 0 && verb !== 'hit' && !stopping.has(number),
+  );
   if (pausing.length === 0) return [];
   const first = pausing[0]!.number;
   const where =
