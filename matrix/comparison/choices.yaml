@@ -24,17 +24,17 @@ choices:
     cost: { en: No writes while either broker is down., zh: 任一 Broker 宕机期间都无法写入。 }
     risk: { en: A crash can strip a message of its tag., zh: 进程崩溃可能使消息失去 Tag。 }
     trial:
-      en: An independent trial lost nothing in 8 events.
-      zh: 独立试验的 8 次事件中没有丢失。
+      en: A trial lost nothing.
+      zh: 独立试验中没有丢失。
   three-min-2:
     name: { en: '5.5.1, controller mode, three replicas', zh: 5.5.1 Controller 模式三副本 }
     cost: { en: 'A third broker, and slower failovers.', zh: 多一个 Broker，切换更慢。 }
     risk:
-      en: A partition can lose waiting sends and make consumers skip messages. A failover can drop POP retries.
-      zh: 网络分区可能丢失正在等待的消息，并使消费者跳过消息。主备切换可能丢弃 POP 重试。
+      en: Partitions lose messages. Failovers lose POP retries.
+      zh: 网络分区会丢失消息，主备切换会丢失 POP 重试。
     trial:
-      en: In an independent trial, a partition lost 41 messages, and a planned switch up to 61. Failovers also lost timers, retries, POP retries, and new topics and groups. One switch hung.
-      zh: 独立试验中，一次网络分区丢失 41 条消息，一次计划内切换最多丢失 61 条。主备切换还丢失了定时消息、重试消息、POP 重试，以及新建的 Topic 和消费组，另有一次切换卡住。
+      en: A trial lost 61 in a planned switch, and also timers, retries, new topics and groups. One switch hung.
+      zh: 独立试验中，一次计划内切换丢失 61 条消息，此外还丢失了定时消息、重试消息、POP 重试，以及新建的 Topic 和消费组，另有一次切换卡住。
   dledger:
     name: { en: '5.5.1, DLedger', zh: 5.5.1 DLedger }
     cost: { en: A third broker., zh: 多一个 Broker。 }
@@ -49,10 +49,10 @@ choices:
     name: { en: '5.2.0, controller mode', zh: 5.2.0 Controller 模式 }
     cost: { en: An old release. Do not downgrade to it. One copy while a broker is down., zh: 版本较旧，不要降级到该版本。Broker 宕机期间只有一份数据。 }
     risk:
-      en: It has CVE-2024-23321. A failover can lose a retry. A power loss or a second failover can hide messages.
-      zh: 存在 CVE-2024-23321。主备切换可能丢失重试消息。断电或第二次主备切换可能使消息无法读取。
+      en: It has CVE-2024-23321. A power loss or a second failover can hide messages.
+      zh: 存在 CVE-2024-23321。断电或第二次主备切换可能使消息无法读取。
     trial:
-      en: In an independent trial, failovers lost retries, and new topics and groups. One planned switch hung, and a timer message of 4 MiB held up later ones.
+      en: A trial lost retries, new topics and groups. One switch hung, and a 4 MiB timer blocked others.
       zh: 独立试验中，主备切换丢失了重试消息，以及新建的 Topic 和消费组，一次计划内切换卡住，一条 4 MiB 的定时消息阻塞了之后的定时消息。
   pair-patches-1-2-4:
     name: { en: '5.5.1 with patches 1, 2 and 4', zh: 5.5.1 加补丁 1、2、4 }
@@ -64,5 +64,5 @@ choices:
     cost: *own-build
     risk: { en: 'The patches are experimental, and do not end all losses.', zh: 补丁是实验性的，不能杜绝丢消息。 }
     trial:
-      en: In an independent trial, 8 failovers lost only new topics and consumer groups, and the messages of those topics.
-      zh: 独立试验的 8 次主备切换只丢失了新建的 Topic 和消费组，以及这些 Topic 的消息。
+      en: A trial lost new topics and groups, with their messages.
+      zh: 独立试验丢失了新建的 Topic 和消费组，以及这些 Topic 的消息。

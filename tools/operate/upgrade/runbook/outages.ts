@@ -1,9 +1,9 @@
 import { t } from '../../../base/text/language.ts';
+import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
-import type { Runbook } from './runbook.ts';
 import { resumesWrites, stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
 
 /** A period in which a group accepts no writes. */
@@ -72,7 +72,13 @@ export function outageSummary(outages: readonly Outage[]): string {
 }
 
 /** Announces the pauses outside of the outages, if there are any. The faults of `hit` occur only in a rehearsal. */
-export function pauseSummary({ steps, outages }: Pick<Runbook, 'steps' | 'outages'>): string[] {
+export function pauseSummary({
+  steps,
+  outages,
+}: {
+  readonly steps: readonly (Pick<ScriptStep, 'number' | 'pauses'> & { readonly verb: PlanVerb })[];
+  readonly outages: readonly Outage[];
+}): string[] {
   const stopping = new Set(outages.map(({ stops }) => stops));
   const pausing = steps.filter(
     ({ number, verb, pauses = [] }) => pauses.length > 0 && verb !== 'hit' && !stopping.has(number),

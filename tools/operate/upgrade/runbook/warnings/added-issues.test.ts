@@ -48,7 +48,9 @@ test('a move into controller mode is warned of the losses of either release', as
   const [older, newer] = [await printedFor('5.3.3'), await printedFor('5.5.1')];
   assert.match(older, /^- This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
   assert.match(older, /\+timerEnableRetryUntilSuccess=true/);
-  assert.doesNotMatch(older, /adds a way/);
+  assert.deepEqual(older.match(/(?<=^- This upgrade adds a way to lose messages on 5\.3\.3, )[^.]*/gm), [
+    'when a master is replaced',
+  ]);
   assert.match(older, /^- Do not upgrade to 5\.3\.3 .*message type/m);
   assert.ok(newer.includes(warning));
   assert.match(newer, /^You can rehearse .* 5\.5\.1 still loses data.*comparison\.md\.$/m);
