@@ -185,6 +185,8 @@
   "尚未经独立试验的行：{0}。"
 "{0} with SYNC_FLUSH and {1}: {2}":
   "{0} 采用 SYNC_FLUSH 和{1}：{2}"
+"{0} (only {1} topics)":
+  "{0}（仅 {1} 个 Topic）"
 "Losses not measured.":
   "丢失情况未实测。"
 "{0} of {1} simulated":
@@ -3247,6 +3249,8 @@
   "不会连接你的主机。"
 "Known before any server starts, and in the way of \"go ahead\":":
   "在任何服务启动之前已知、且妨碍“可以执行”的事项："
+"Checked in all, after the rollback: {0}.":
+  "回滚之后共核对：{0}。"
 "Checked: {0}.":
   "已核对：{0}。"
 "the local copy of {0}":

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { events } from '../../model/comparison/configurations.ts';
 import { partitions } from '../../model/comparison/records.fixture.ts';
-import { missingJobs } from './jobs.ts';
+import { argumentsOf, missingJobs } from './jobs.ts';
 
 test('all configurations get a seed before any gets the next, with the same order of events', () => {
   const jobs = missingJobs('simulated', ['fixed', 'pair'], []);
@@ -21,4 +21,9 @@ test('a recorded event is not repeated, even if it failed, unless its conditions
   assert.deepEqual(seedsAfter('pair', 28, { recovered: false }), [29, 30]);
   assert.equal(seedsAfter('pair', 28, { conditions: 'earlier' }).length, 30);
   assert.equal(missingJobs('namespaces', ['pair'], partitions('pair', 30), ['master-cut-off']).length, 5);
+});
+
+test('the number of topics follows the seed, where Outages.java expects it', () => {
+  const args = argumentsOf({ name: 'pair-5.3.3', seed: 7, events: ['master-killed'] });
+  assert.deepEqual(args.slice(0, 4), ['controller', '2', '7', 'topics:200']);
 });

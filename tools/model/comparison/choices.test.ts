@@ -63,6 +63,12 @@ test('records of other conditions, fault models or builds feed no advice', () =>
   assert.match(measuredOutcome('5.3.3', 'three'), /not measured with these settings/);
 });
 
+test('the losses of a cluster that was scaled down name its size', () => {
+  const outcomeOf = (release: string) => measuredOutcome(release, 'pair', []);
+  assert.match(outcomeOf('5.3.3'), /two replicas \(only 200 topics\):/);
+  assert.match(outcomeOf('5.5.1'), /two replicas:/);
+});
+
 test('only real processes supply an outage, and one that did not end is the longest', () => {
   assert.match(firstRow(partitions('fixed', 2)), /Outage not measured/);
   const { faultModel } = methods.namespaces;

@@ -80,6 +80,12 @@ test('the rollback is reported with its duration and losses, or its failure', ()
   expect({ wayBack: { ...back, failure, messageCheck: null } }, 1, 'No', /^The rollback failed: b0 does not serve\.$/m);
 });
 
+test('the page has the number of checked messages that the terminal gives', () => {
+  const later = { ...messageCheck, figures: { ...messageCheck.figures, acknowledged: 943 } };
+  const { lines, summary } = rehearsalVerdictOf({ ...good, wayBack: { ms: 1, failure: null, messageCheck: later } });
+  for (const text of [lines, summary]) assert.match(text.join('\n'), /^Checked.*: 943 acknowledged messages\.$/m);
+});
+
 test('a message that is lost or overdue after the rollback fails the rehearsal', () => {
   const after = (check: Partial<MessageCheck>) => ({
     wayBack: { ms: 1, failure: null, messageCheck: { ...messageCheck, ...check } },

@@ -78,11 +78,7 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const checked = afterRollback ?? messageCheck;
   const summary = [
     answer.join(' '),
-    ...(checked === null
-      ? []
-      : [
-          t`Checked: ${translatedCount(checked.figures.acknowledged + (checked.production?.acknowledged ?? 0), 'acknowledged message')}.`,
-        ]),
+    ...(checked === null ? [] : [t`Checked: ${checkedText(checked)}.`]),
     ...failoverLines({ groups: failover?.groups.filter(({ lost }) => lost !== 0) ?? [], skipped: [] }),
     ...(wayBack === null ? [] : [wayBackText(wayBack)]),
     ...run.harms.map(({ what }) => t`Deliberate data loss: ${what}`),
@@ -98,6 +94,7 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
       ? []
       : [t`During the rollback, writes to a group stopped for up to ${secondsText(wayBack.stoppedMs)}.`]),
     ...(messageCheck === null ? [] : figuresOf(messageCheck, run.refusedOnPurpose)),
+    ...(afterRollback === null ? [] : [t`Checked in all, after the rollback: ${checkedText(afterRollback)}.`]),
     ...run.harms.map(({ what }) => t`Deliberate data loss: ${what}`),
     ...ownLogs.map(({ of, group, bytes, kept }) =>
       kept === bytes
@@ -213,6 +210,9 @@ function wayBackText({ ms, failure, messageCheck }: RollbackResult): string {
       : t`${translatedCount(lost, 'acknowledged message was', 'acknowledged messages were')} lost`;
   return t`Rollback: the original releases and settings were restored in ${secondsText(ms)}, and ${kept}.`;
 }
+
+const checkedText = ({ figures, production }: MessageCheck) =>
+  translatedCount(figures.acknowledged + (production?.acknowledged ?? 0), 'acknowledged message');
 
 function figuresOf({ figures, repeated, delayed, retries = 0, production }: MessageCheck, onPurpose: number): string[] {
   const { sent, acknowledged, refused, unknown, unknownStored, readable, delivered } = figures;
