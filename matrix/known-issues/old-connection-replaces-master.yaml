@@ -16,5 +16,6 @@ cause: >-
 references: [https://github.com/apache/rocketmq/issues/11045]
 sometimes: true
 note: >-
-  Observed once in a patched pair. Stock controllers did the same when stand-in brokers changed their connection, but not once a heartbeat
-  updated the remembered connection. That change lets a late heartbeat on an old connection cause a failover instead.
+  Observed four times in patched pairs. In three of them, a paused broker had resumed two minutes before, and had become master again.
+  Stock controllers did the same when stand-in brokers changed their connection, but not once a heartbeat updated the remembered connection.
+  That change lets a late heartbeat on an old connection cause a failover instead.

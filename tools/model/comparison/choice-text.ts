@@ -23,10 +23,8 @@ const replicationKeys = /^(inSyncReplicas|allAckInSyncStateSet|minInSyncReplicas
 /** The table "What to run", with its headings as the first row. */
 export function choiceRows(choices: readonly Choice[]): string[][] {
   const rows = choices.map(({ need, advised: { id, name, cost, risk, trial, simulated, real } }) => {
-    const ofMaster = real.filter(({ event }) => event.startsWith('master'));
     const settings = settingLines(configurations[id]).filter((line) => replicationKeys.test(line));
-    const stop =
-      ofMaster.length === 0 ? t`Outage not measured.` : t`Writes stopped for ${stopRange(ofMaster, 'writes')} s.`;
+    const stop = real.length === 0 ? t`Outage not measured.` : t`Writes stopped for ${stopRange(real, 'writes')} s.`;
     return [
       local(need),
       [local(name), ...settings].join(', '),

@@ -78,6 +78,12 @@ test('only real processes supply an outage, and one that did not end is the long
   assert.match(firstRow(real), /stopped for 20–∞ s.* 0 of 2 real events/);
 });
 
+test("a slave's fault counts for the outage, because it can stop writes for longest", () => {
+  const stopMs = { writes: 121_000, deliveries: 0, backlog: 0 };
+  const real = partitions('fixed', 1, { faultModel: methods.namespaces.faultModel, event: 'slave-power-loss', stopMs });
+  assert.match(firstRow(real), /stopped for 121 s/);
+});
+
 test('the finding of an independent trial is in the table', () => {
   const first = advisedChoices([])[0]!;
   const tried = [{ ...first, advised: { ...first.advised, trial: { en: 'A full disk lost timers.', zh: '' } } }];
