@@ -82,6 +82,7 @@ function traceOf(id: string): string {
 function tally(outcomes: readonly ProofOutcome[], wanted: 'reproduced' | 'passed'): string {
   if (outcomes.length === 0) return 'has no recorded run';
   const { undecided = [], [wanted]: hits = [] } = Object.groupBy(outcomes, (outcome) => outcome);
+  if (undecided.length === outcomes.length) return `left ${counted(undecided.length, 'run')} undecided`;
   const rest = undecided.length === 0 ? '' : `, and left ${undecided.length} undecided`;
   return `${wanted === 'passed' ? 'passed' : 'showed the bug in'} ${hits.length} of ${counted(outcomes.length - undecided.length, 'run')}${rest}`;
 }
