@@ -66,7 +66,9 @@ export type EntryName = keyof typeof metadataEntries;
 
 export interface OperatorAction {
   readonly entry: EntryName;
-  readonly make: (operator: Operator, address: string, namesrvs: readonly string[]) => Promise<void>;
+  readonly make: (operator: Operator, address: string) => Promise<void>;
+  /** Runs for each NameServer once the master has made the change. */
+  readonly inNamesrv?: (operator: Operator, address: string) => Promise<void>;
   /** Computes the entry's new value from its previous value. If absent, the new value is read from the master. */
   readonly expected?: (before: string) => string;
   /** Release 4 does not support the request, or one of its fields. */
@@ -119,11 +121,9 @@ export const operatorScript: readonly OperatorAction[] = [
   { entry: 'deleted', make: offset(6, deletedGroup), needsRelease5: true },
   {
     entry: 'deletedTopic',
+    make: (operator, address) => operator.deleteTopic(address, deletedTopic),
     // Like `mqadmin`, delete the topic in the NameServers too: they keep topics that a broker stops registering.
-    async make(operator, address, namesrvs) {
-      await operator.deleteTopic(address, deletedTopic);
-      for (const namesrv of namesrvs) await operator.deleteTopicInNamesrv(namesrv, deletedTopic, null);
-    },
+    inNamesrv: (operator, address) => operator.deleteTopicInNamesrv(address, deletedTopic, null),
     expected: () => 'none',
   },
   // Changing a topic makes the broker register again, which also publishes the deletions above.

@@ -1,6 +1,7 @@
 import type { Violation } from '../../judge/history/ledger.ts';
 import type { Observer } from '../../cluster/observer.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import {
   type OperatorAction,
   metadataEntries,
@@ -151,12 +152,16 @@ export class OperatorChanges {
     const { observer, group, waitsForSlavesMs, hasRelease4 } = this.#group;
     const { operator } = observer;
     const namesrvs = observer.running('namesrv').map((namesrv) => namesrv.address);
-    for (const { entry, make, expected, needsRelease5 = false } of acts) {
+    for (const { entry, make, inNamesrv, expected, needsRelease5 = false } of acts) {
       if (needsRelease5 && hasRelease4) continue;
       const { name: master, address } = await observer.master(group);
       const before = this.#electable;
       const sentMs = Date.now();
-      await make(operator, address, namesrvs);
+      await make(operator, address).catch((thrown: unknown) => {
+        // A request without a response may have been applied, so the entry's value is unknown.
+        if (!(thrown instanceof RefusedError)) this.#changes = this.#changes.filter((one) => one.entry !== entry);
+        throw thrown;
+      });
       const answeredMs = Date.now();
       const isWithSlaves = waitsForSlavesMs !== null && answeredMs - sentMs < waitsForSlavesMs;
       const members = isWithSlaves ? this.#electable.filter((name) => before.includes(name)) : [];
@@ -166,6 +171,7 @@ export class OperatorChanges {
       const value =
         expected !== undefined && isFollowing ? expected(last?.value ?? '') : await this.#read(entry, address);
       this.#changes.push({ entry, value, master, answeredMs, knownTo: [master, ...members] });
+      for (const namesrv of namesrvs) await inNamesrv?.(operator, namesrv);
     }
   }
 }
