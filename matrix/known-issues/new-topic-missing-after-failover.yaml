@@ -10,7 +10,7 @@ source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#handleSlaveSynchronize (at intervals of 10 s or more, the same from 5.0.0 to 5.5.1)
   - org.apache.rocketmq.broker.BrokerController#handleSlaveSynchronize (the same for DLedger since 4.5.0; since 5.0.0 in DLedgerRoleChangeHandler)
 avoid:
-  text: Wait 15 seconds after you create a topic before you send to it. After a failover, create a missing topic again; its messages are preserved.
+  text: Wait 15 seconds after you create a topic before you send to it, or longer if a slave restarts meanwhile. After a failover, create a missing topic again; its messages are preserved.
 ownServer: >-
   Recreates the topics and queues in its log, including recently deleted ones (reference-impl/broker/topics/restore-topics.ts). It also
   waits up to about a second for the in-sync slaves or DLedger members to have an operator's changes

@@ -581,8 +581,8 @@
   "Master 和 Controller Leader 同时故障时，该 Master 不会被替换，副本组只能等它恢复。"
 "After a failover, messages of a topic that was created seconds before cannot be read until the topic is created again.":
   "主备切换后，几秒前刚创建的 Topic 中的消息无法读取，直到重新创建该 Topic。"
-"Wait 15 seconds after you create a topic before you send to it. After a failover, create a missing topic again; its messages are preserved.":
-  "创建 Topic 后等待 15 秒再发送。主备切换后请重新创建缺失的 Topic；其中的消息仍在。"
+"Wait 15 seconds after you create a topic before you send to it, or longer if a slave restarts meanwhile. After a failover, create a missing topic again; its messages are preserved.":
+  "创建 Topic 后等待 15 秒再发送；如果其间有 Slave 重启，则要等更久。主备切换后请重新创建缺失的 Topic；其中的消息仍在。"
 "A new broker cannot join a group if the id that the controllers offer is already in use.":
   "如果 Controller 提供的 ID 已被占用，新 Broker 就无法加入副本组。"
 "A broker that serves gRPC consumers keeps delivery records forever, and eventually runs out of memory.":

@@ -13,7 +13,7 @@ import { flushedByMs } from './invariants/offset-flush.ts';
  */
 export const copiedMs = 75_000;
 
-/** A metadata change that a master acknowledged. */
+/** A metadata change that an operator asked a master for. */
 export interface MetadataChange<Entry extends string = string> {
   readonly entry: Entry;
   /** The entry's value after the change. */
@@ -22,6 +22,8 @@ export interface MetadataChange<Entry extends string = string> {
   readonly answeredMs: number;
   /** The brokers that had the change when it was acknowledged. */
   readonly knownTo: readonly string[];
+  /** The request got no response, so a broker may have the change, but need not. */
+  readonly isUnanswered?: true;
 }
 
 /** What one broker has for an entry. */
@@ -50,7 +52,7 @@ export function judgeTables(reading: Omit<TablesReading, 'atMs'>): Judgement {
   const required = values.flatMap((seen) => {
     const made = changes.filter(({ entry }) => entry === seen.entry);
     const allowed = allowedValues(made, seen.broker, events, group, readMs, offsetFlushMs);
-    return allowed === null ? [] : { seen, made, allowed };
+    return allowed === null ? [] : { seen, made: made.filter(({ isUnanswered }) => !isUnanswered), allowed };
   });
   const violations = required
     .filter(({ seen, allowed }) => !allowed.includes(seen.value))
@@ -86,7 +88,8 @@ export function allowedValues(
   offsetFlushMs = Infinity,
 ): readonly string[] | null {
   const calm = faultFreePeriods(history, brokersIn(history, group));
-  const last = changes.findLastIndex(({ entry, master, knownTo, answeredMs }) => {
+  const last = changes.findLastIndex(({ entry, master, knownTo, answeredMs, isUnanswered }) => {
+    if (isUnanswered) return false;
     const since = history.filter(({ atMs }) => atMs >= answeredMs);
     const flushedMs = flushedByMs(calm, answeredMs, offsetFlushMs);
     const forget =

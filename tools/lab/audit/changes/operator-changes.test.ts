@@ -13,30 +13,53 @@ import { OperatorChanges } from './operator-changes.ts';
 const closed = () => Promise.reject(new Error('The connection is closed.'));
 const refusal = () => Promise.reject(Object.create(RefusedError.prototype) as RefusedError);
 
-/** Ways in which the deletion of a topic fails, and the value that the broker must have afterwards. */
-const failures: Record<string, readonly [(real: Operator) => Partial<Operator>, required: string | undefined]> = {
-  'a NameServer does not respond': [() => ({ deleteTopicInNamesrv: closed }), 'none'],
-  'the broker refuses it': [() => ({ deleteTopic: refusal }), 'there'],
-  'the response is lost': [(real) => ({ deleteTopic: (...args) => real.deleteTopic(...args).then(closed) }), undefined],
+/** Makes the operator's changes on a broker until one of the calls in `failing` ends them. */
+async function changesUntil(failing: (real: Operator) => Partial<Operator>) {
+  const resources = new AsyncDisposableStack();
+  const { address } = resources.use(await startTestBroker('new'));
+  const real = resources.use(
+    createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial }),
+  );
+  const master = { name: 'broker-a-0', group: 'broker-a', address };
+  const servers = { master: () => Promise.resolve(master), running: () => [master] };
+  const observer = { operator: { ...real, ...failing(real) }, history: [], ...servers } as unknown as Observer;
+  const settings = { waitsForSlavesMs: null, hasRelease4: false, postponesMessageTypes: false, offsetFlushMs: 1000 };
+  const changes = new OperatorChanges({ observer, group: master.group, ...settings });
+  await changes.begin();
+  return Object.assign(resources, {
+    failureReason: changes.failureReason,
+    deleteTopic: (topic: string) => real.deleteTopic(address, topic),
+    lostEntries: async () => judgeTables(await changes.read()).violations.map(({ fields }) => fields?.entry),
+  });
+}
+
+const failedDeletions: Record<string, (real: Operator) => Partial<Operator>> = {
+  'a NameServer does not respond': () => ({ deleteTopicInNamesrv: closed }),
+  'the request is lost': () => ({ deleteTopic: closed }),
+  'the response is lost': (real) => ({ deleteTopic: (...args) => real.deleteTopic(...args).then(closed) }),
 };
 
-for (const [title, [failing, required]] of Object.entries(failures))
-  test(`the deletion of ${deletedTopic} is no lost change if ${title}, and other changes are still checked`, async () => {
-    await using broker = await startTestBroker('new');
-    await using real = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });
-    const master = { name: 'broker-a-0', group: 'broker-a', address: broker.address };
-    const operator = { ...real, ...failing(real) };
-    const servers = { master: () => Promise.resolve(master), running: () => [master] };
-    const observer = { operator, history: [], ...servers } as unknown as Observer;
-    const settings = { waitsForSlavesMs: null, hasRelease4: false, postponesMessageTypes: false, offsetFlushMs: 1000 };
-    const changes = new OperatorChanges({ observer, group: master.group, ...settings });
-
-    await changes.begin();
-    assert.notEqual(changes.failureReason, null);
-    const reading = await changes.read();
-    assert.deepEqual(judgeTables(reading).violations, []);
-    assert.equal(reading.changes.findLast(({ entry }) => entry === 'deletedTopic')?.value, required);
-
-    await real.deleteTopic(broker.address, changedTopic);
-    assert.ok(judgeTables(await changes.read()).violations.some(({ fields }) => fields?.entry === 'topic'));
+for (const [title, failing] of Object.entries(failedDeletions))
+  test(`the deletion of a topic is no lost change if ${title}`, async () => {
+    await using broker = await changesUntil(failing);
+    assert.match(broker.failureReason!, /closed/);
+    assert.deepEqual(await broker.lostEntries(), []);
   });
+
+test('a topic whose deletion was refused must stay', async () => {
+  await using broker = await changesUntil(() => ({ deleteTopic: refusal }));
+  await broker.deleteTopic(deletedTopic);
+  assert.deepEqual(await broker.lostEntries(), ['deletedTopic']);
+});
+
+test('a topic must stay although its last change got no response', async () => {
+  await using broker = await changesUntil((real) => ({
+    async createTopic(address, config) {
+      await real.createTopic(address, config);
+      if (config.topicName === changedTopic && config.writeQueueNums === 5) await closed();
+    },
+  }));
+  assert.deepEqual([broker.failureReason !== null, await broker.lostEntries()], [true, []]);
+  await broker.deleteTopic(changedTopic);
+  assert.ok((await broker.lostEntries()).includes('topic'));
+});

@@ -133,8 +133,12 @@ export class OperatorChanges {
     return observer.running('broker').filter((broker) => broker.group === group);
   }
 
+  get #answered(): MetadataChange<EntryName>[] {
+    return this.#changes.filter(({ isUnanswered }) => !isUnanswered);
+  }
+
   get #latest(): MetadataChange<EntryName>[] {
-    return [...new Map(this.#changes.map((change) => [change.entry, change])).values()];
+    return [...new Map(this.#answered.map((change) => [change.entry, change])).values()];
   }
 
   #read(entry: EntryName, address: string): Promise<string> {
@@ -156,20 +160,19 @@ export class OperatorChanges {
       if (needsRelease5 && hasRelease4) continue;
       const { name: master, address } = await observer.master(group);
       const before = this.#electable;
+      const last = this.#answered.findLast((change) => change.entry === entry);
+      // A different master may lack the previous change, so its new value cannot be predicted.
+      const predicted = last === undefined || last.knownTo.includes(master) ? expected?.(last?.value ?? '') : undefined;
       const sentMs = Date.now();
       await make(operator, address).catch((thrown: unknown) => {
-        // A request without a response may have been applied, so the entry's value is unknown.
-        if (!(thrown instanceof RefusedError)) this.#changes = this.#changes.filter((one) => one.entry !== entry);
+        if (predicted !== undefined && !(thrown instanceof RefusedError))
+          this.#changes.push({ entry, value: predicted, master, answeredMs: sentMs, knownTo: [], isUnanswered: true });
         throw thrown;
       });
       const answeredMs = Date.now();
       const isWithSlaves = waitsForSlavesMs !== null && answeredMs - sentMs < waitsForSlavesMs;
       const members = isWithSlaves ? this.#electable.filter((name) => before.includes(name)) : [];
-      const last = this.#changes.findLast((change) => change.entry === entry);
-      // A different master may lack the previous change, so its new value cannot be predicted.
-      const isFollowing = last === undefined || last.knownTo.includes(master);
-      const value =
-        expected !== undefined && isFollowing ? expected(last?.value ?? '') : await this.#read(entry, address);
+      const value = predicted ?? (await this.#read(entry, address));
       this.#changes.push({ entry, value, master, answeredMs, knownTo: [master, ...members] });
       for (const namesrv of namesrvs) await inNamesrv?.(operator, namesrv);
     }
