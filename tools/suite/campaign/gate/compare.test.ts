@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { testVariants } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
 import { compareBuilds, type ObservedBuild } from './compare.ts';
 import { chanceOfRanks } from './rank-test.ts';
@@ -48,11 +49,13 @@ test("the rank test gives the exact values of Mann and Whitney's test, Fisher's 
     assert.ok(Math.abs(chanceOfRanks(cases) - chance) < 1e-12);
 });
 
-test('an equal build, a slightly slower one and a better one raise no alarm', async () => {
-  assert.equal(await alarmsFor(() => ({})), 0);
-  assert.equal(await alarmsFor((_, random) => ({ [outage]: 5 + random.int(4) })), 0);
-  assert.equal(await alarmsFor(() => ({ lost: 0 })), 0);
-});
+const harmless: Record<string, Behavior> = {
+  'a slightly slower': (_, random) => ({ [outage]: 5 + random.int(4) }),
+  'an equal': () => ({}),
+  'a better': () => ({ lost: 0 }),
+};
+for (const [build, behavior] of testVariants(Object.entries(harmless)))
+  test(`${build} build raises no alarm`, async () => assert.equal(await alarmsFor(behavior), 0));
 
 test('a loss or an outage that grows in one cell is found, although it resembles a known issue', async () => {
   assert.equal(await alarmsFor((cell) => ({ ...(cell === 5 && { lost: 50 }) })), 30);

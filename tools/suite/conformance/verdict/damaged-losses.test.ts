@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
+import { testVariants } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { compared, baselineOfRun } from '../../published/compare.ts';
 import { exitCodeOf } from './exit-code.ts';
@@ -69,9 +70,9 @@ const altered = (reading: Reading): Reading =>
       }
     : reading;
 
-for (const name of [
-  'checkpoint-ahead-of-queues',
+for (const name of testVariants([
   'lone-master-acknowledges',
+  'checkpoint-ahead-of-queues',
   'recopied-log-not-queued',
   'replaced-master-skips-its-slaves',
   'restart-skips-first-unconfirmed-message',
@@ -83,7 +84,7 @@ for (const name of [
   'variant-empty-epoch-loss',
   'timer-messages-dropped-after-three-tries',
   'empty-queue-file-hides-message',
-])
+]))
   test(`one more missing message is a new failure, and so is an empty master: ${name}`, () => {
     const { history, before, judged, gate, without } = recorded(name);
     assert.deepEqual([before.verdict, gate(before)], ['deviates', 0]);
