@@ -77,8 +77,8 @@ export function measuredOutcome(release: string, shape: Shape | null, all = reco
   if (name === undefined) return t`Failovers of ${release} were not measured with these settings.`;
   const losses = lossText(currentEvents(name, 'simulated', all), currentEvents(name, 'namespaces', all));
   const { topics } = configurations[name];
-  const conditions = topics === undefined ? text : t`${text} (only ${topics} topics)`;
-  return t`${release} with SYNC_FLUSH and ${conditions}: ${losses.replace(/^./, (letter) => letter.toLowerCase())}`;
+  const cluster = topics === undefined ? text : t`${text} (only ${topics} topics)`;
+  return t`${release} with SYNC_FLUSH and ${cluster}: ${losses.replace(/^./, (letter) => letter.toLowerCase())}`;
 }
 
 /** Advice for a former DLedger group, which has three replicas and waited for two of them. */
