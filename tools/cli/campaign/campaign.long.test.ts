@@ -4,8 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
-import { bundleWithChanges } from '../../lab/targets/bundle.ts';
-import { programsVariable, referenceCache } from '../../lab/targets/reference-programs.ts';
+import { programsVariable } from '../../lab/targets/reference-programs.ts';
 import { action, fault, recovery, upgrade } from '../../suite/campaign/action.fixture.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { enumerateCases } from '../../suite/campaign/enumerations.ts';
@@ -13,7 +12,8 @@ import { CampaignJournal } from '../../suite/campaign/journal.ts';
 import { runAndRecord } from '../../suite/campaign/run-schedules.fixture.ts';
 import type { Schedule } from '../../suite/campaign/schedule.ts';
 import { runFolderOf } from '../../suite/conformance/finish.ts';
-import { applyDefect, plantedDefects } from '../../suite/planted/planted-defect.ts';
+import { plantedDefects } from '../../suite/planted/planted-defect.ts';
+import { changedPrograms } from '../../suite/planted/source-changes.ts';
 import { readScenarioResults } from '../../suite/report/messages.ts';
 
 async function campaignUntil(
@@ -105,9 +105,7 @@ const twoFailovers: Schedule = {
 
 test('a resumed campaign reproduces a planted defect, and writes a scenario and a report for it', async (t) => {
   const [defect] = plantedDefects(['second-failover-never-comes']);
-  process.env[programsVariable] = await bundleWithChanges(referenceCache, (file, text) =>
-    applyDefect(defect!, file, text),
-  );
+  process.env[programsVariable] = await changedPrograms(defect!);
   const { folder, findings } = (await runAndRecord(t, twoFailovers)).journal;
   assert.equal(findings.length, 1);
   const isReproduced = () => {

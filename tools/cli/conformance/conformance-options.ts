@@ -196,7 +196,7 @@ export const program = createProgram('conformance')
   )
   .option(
     '--planted [names]',
-    "mutation test: run features on Switchlab's own server, or on an Apache --target, with planted defects, each of which must be detected",
+    'mutation test: run features on Switchlab\'s own server, or on an Apache --target, with planted defects, each of which must be detected. "guide", a setting or a statement selects violations of the deployment guide',
   )
   .option(
     '--track-record [ids]',

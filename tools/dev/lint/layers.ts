@@ -75,7 +75,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/published': [...wholeLab, ...suite('report')],
   'tools/suite/conformance': [...wholeLab, ...suite('report matrix published')],
   'tools/suite/failures': [...wholeLab, ...suite('report conformance')],
-  'tools/suite/planted': [...wholeLab, ...suite('report conformance')],
+  'tools/suite/planted': [...wholeLab, ...suite('report matrix conformance')],
   'tools/suite/track-record': [...wholeLab, ...suite('report conformance published')],
   'tools/suite/bisect': [...wholeLab, ...suite('report matrix conformance')],
   'tools/suite/campaign': [...wholeLab, ...model('deployment'), ...suite('report matrix conformance published')],
@@ -125,7 +125,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/dev/publish': [
     ...wholeLab,
     ...model('deployment procedures comparison'),
-    ...suite('report published conformance campaign'),
+    ...suite('report published conformance campaign planted'),
     ...operate('doctor'),
     'tools/cli',
   ],

@@ -18,6 +18,7 @@ export const recordFiles = [
   'matrix/searches.ndjson',
   'matrix/simulations.ndjson',
   'matrix/results/*.ndjson',
+  'matrix/violations/results.ndjson',
 ];
 
 const fields = z.record(z.string(), z.unknown());

@@ -4,7 +4,7 @@ import { isPackage, projectRoot } from '../../base/paths/project-root.ts';
 import { counted } from '../../base/text/units.ts';
 
 /** Files that publishing a run changes. They do not affect how scenarios run. */
-const records = ['matrix/results', 'matrix/*.ndjson', '*.md'];
+const records = ['matrix/results', 'matrix/*.ndjson', 'matrix/violations/*.ndjson', '*.md'];
 
 /** The commit of a checkout, with `-dirty` if a tracked file outside `records` was changed. Null for a package, or without git. */
 export function switchlabCommit(root = projectRoot): string | null {

@@ -7,17 +7,16 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { apacheDefectNames } from '../../lab/targets/lab-defects.ts';
 import { featurePaths } from '../conformance/selection/feature-paths.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
-import { applyDefect, plantedDefects } from './planted-defect.ts';
+import { plantedDefects } from './planted-defect.ts';
+import { changedFiles } from './source-changes.ts';
 
 test('each planted defect applies to the current sources and names existing scenarios', async () => {
   const names = globSync('matrix/planted/*.yaml', { cwd: projectRoot }).map((file) => path.parse(file).name);
   const defects = plantedDefects(names);
   assert.ok(defects.length > 0);
   for (const defect of defects) {
-    for (const { file } of defect.changes) {
-      const source = readFileSync(path.join(projectRoot, file), 'utf8');
-      assert.notEqual(applyDefect(defect, file, source), source, defect.name);
-    }
+    for (const [file, changed] of changedFiles(defect))
+      assert.notEqual(changed, readFileSync(path.join(projectRoot, file), 'utf8'), defect.name);
   }
   const references = [...new Set(defects.flatMap(({ noticedBy }) => noticedBy))];
   assert.deepEqual(

@@ -10,19 +10,12 @@ import { didYouMean } from '../../base/text/nearest.ts';
 import { text } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { apacheDefectsFolder } from '../../lab/targets/lab-defects.ts';
-
-const change = z.strictObject({
-  /** Relative to the project's root. */
-  file: text,
-  /** The text to replace. It must occur exactly once in the file. */
-  from: text,
-  to: z.string(),
-});
+import { sourceChange } from './source-changes.ts';
 
 const defectFile = z.strictObject({
   /** The effect of the bug on users. */
   harm: text,
-  changes: z.array(change).min(1),
+  changes: z.array(sourceChange).min(1),
   /** Scenario ids, feature files or folders, one of which must fail. */
   noticedBy: z.array(text).min(1),
   /** Text that the failure's reason must contain, so that it points to the cause. */
@@ -33,7 +26,7 @@ const defectFile = z.strictObject({
   proves: z.array(text).default([]),
 });
 
-const apacheDefectFile = defectFile.extend({ changes: z.array(change).max(0).default([]) });
+const apacheDefectFile = defectFile.extend({ changes: z.array(sourceChange).max(0).default([]) });
 
 export type PlantedDefect = { readonly name: string } & Readonly<z.output<typeof defectFile>>;
 
@@ -64,18 +57,4 @@ export function plantedDefects(
   return names.length === 0
     ? all.filter(({ missed }) => missed === undefined)
     : all.filter(({ name }) => names.includes(name));
-}
-
-/** Applies a defect to the source of one file. Throws unless each text to replace occurs exactly once. */
-export function applyDefect({ name, changes }: PlantedDefect, file: string, source: string): string {
-  let result = source;
-  for (const { from, to } of changes.filter((one) => one.file === file)) {
-    const parts = result.split(from);
-    if (parts.length !== 2)
-      throw new SetupError(
-        `matrix/planted/${name}.yaml: ${file} must contain this text exactly once, but contains it ${parts.length - 1} times: ${from.trim()}`,
-      );
-    result = parts.join(to);
-  }
-  return result;
 }

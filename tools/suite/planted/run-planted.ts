@@ -1,14 +1,12 @@
 import { availableParallelism } from 'node:os';
-import { isPackage } from '../../base/paths/project-root.ts';
-import { SetupError } from '../../base/errors.ts';
-import { bundleWithChanges } from '../../lab/targets/bundle.ts';
 import { rocketmqChecksVariable } from '../../lab/targets/capabilities.ts';
-import { programsVariable, referenceCache } from '../../lab/targets/reference-programs.ts';
+import { programsVariable } from '../../lab/targets/reference-programs.ts';
 import { absoluteTargets, parseTargets } from '../../lab/targets/targets.ts';
 import { runInChild } from '../conformance/child-run.ts';
 import { plantedRunPrefix } from '../report/origin.ts';
 import { reasonOf } from '../report/verdict.ts';
-import { applyDefect, type PlantedDefect, type PlantedServer } from './planted-defect.ts';
+import type { PlantedDefect, PlantedServer } from './planted-defect.ts';
+import { changedPrograms } from './source-changes.ts';
 
 export interface PlantedResult {
   readonly name: string;
@@ -19,7 +17,7 @@ export interface PlantedResult {
   readonly seconds: number;
 }
 
-interface RunOptions {
+export interface PlantedOptions {
   /** A target list. */
   readonly target: string;
   readonly skipsEndings: boolean;
@@ -50,7 +48,7 @@ export function plantingIn(target: string): { readonly server: PlantedServer; re
  * Runs features on a server that has the defect, with the checks that an Apache release gets. Throws `SetupError` when they could not be
  * run.
  */
-export async function runPlanted(defect: PlantedDefect, options: RunOptions): Promise<PlantedResult> {
+export async function runPlanted(defect: PlantedDefect, options: PlantedOptions): Promise<PlantedResult> {
   const startedMs = Date.now();
   const server = await serverWith(defect, options);
   const selection = [...options.features, ...(options.tags === null ? [] : ['--tags', options.tags])];
@@ -79,19 +77,18 @@ interface ChangedServer {
   readonly parallel: number;
 }
 
-async function serverWith(defect: PlantedDefect, { target }: RunOptions): Promise<ChangedServer> {
+async function serverWith(defect: PlantedDefect, { target }: PlantedOptions): Promise<ChangedServer> {
   if (plantingIn(target).server === 'apache')
     return { args: ['--target', absoluteTargets(target), '--lab-defect', defect.name], env: {}, parallel: 1 };
-  if (isPackage) throw new SetupError('Planted defects need the sources of the server: run this in a checkout.');
-  const folder = await bundleWithChanges(referenceCache, (file, text) => applyDefect(defect, file, text));
-  return { args: [], env: { [programsVariable]: folder, [rocketmqChecksVariable]: '1' }, parallel: scenariosAtATime };
+  const env = { [programsVariable]: await changedPrograms(defect), [rocketmqChecksVariable]: '1' };
+  return { args: [], env, parallel: scenariosAtATime };
 }
 
 async function runFeatures(
   { name }: PlantedDefect,
   { args, env }: ChangedServer,
   asked: readonly string[],
-  { seed, skipsEndings, stop }: RunOptions,
+  { seed, skipsEndings, stop }: PlantedOptions,
 ) {
   const all = [...asked, ...args, '--seed', String(seed), ...(skipsEndings ? ['--no-endings'] : [])];
   const { exitCode, report } = await runInChild(plantedRunPrefix + name, all, stop, env);

@@ -1,9 +1,9 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { applyDefect, plantedDefects } from '../planted-defect.ts';
-import { bundleWithChanges } from '../../../lab/targets/bundle.ts';
+import { plantedDefects } from '../planted-defect.ts';
+import { changedPrograms } from '../source-changes.ts';
 import { commandLines, failuresIn, runCommand, searchLine } from './commands.fixture.ts';
-import { programsVariable, referenceCache } from '../../../lab/targets/reference-programs.ts';
+import { programsVariable } from '../../../lab/targets/reference-programs.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 
 /** Tests each command on Switchlab's own server with a planted defect. @param failures the checks or waits of which one must report it */
@@ -12,7 +12,7 @@ export function testEveryCommand(name: string, ...failures: string[]): void {
     void test(`${command} fails with the defect ${name}`, async () => {
       await using output = await temporaryFolder();
       const [defect] = plantedDefects([name]);
-      const programs = await bundleWithChanges(referenceCache, (file, text) => applyDefect(defect!, file, text));
+      const programs = await changedPrograms(defect!);
       const { exitCode, all } = await runCommand(args, output.path, { [programsVariable]: programs });
       assert.equal(exitCode, 1, all);
       assert.ok(

@@ -1,0 +1,70 @@
+// `conformance --planted`: the mutation tests, with planted defects and with violations of the deployment guide.
+import pMap from 'p-map';
+import { SetupError } from '../../base/errors.ts';
+import { didYouMean } from '../../base/text/nearest.ts';
+import { type PlantedDefect, plantedDefects } from '../../suite/planted/planted-defect.ts';
+import { plantingIn, type PlantedOptions, renderPlanted, runPlanted } from '../../suite/planted/run-planted.ts';
+import { changedFiles } from '../../suite/planted/source-changes.ts';
+import { runViolations } from '../../suite/planted/violations/run-violations.ts';
+import { violationLine, violationScore } from '../../suite/planted/violations/summary.ts';
+import { allViolations, isSelectedBy, type Violation } from '../../suite/planted/violations/violation.ts';
+import type { ViolationResult } from '../../suite/report/statements/violation-results.ts';
+
+/**
+ * Returns the exit code.
+ * @param names empty for all. Violations are then left out if features or tags are given, since each has its own scenarios
+ */
+export async function runMutationTests(names: readonly string[], options: PlantedOptions): Promise<number> {
+  const { server, atATime } = plantingIn(options.target);
+  const known = server === 'reference' ? allViolations() : [];
+  const namesViolation = (name: string) => known.some((violation) => isSelectedBy(name, violation));
+  const defectNames = names.filter((name) => !namesViolation(name));
+  const misspelled = defectNames.find((name) => name.includes('/') && server === 'reference');
+  if (misspelled !== undefined) throw unknownViolation(misspelled, known);
+  const hasSelection = options.features.length > 0 || options.tags !== null;
+  if (hasSelection && names.some(namesViolation))
+    throw new SetupError('A violation runs with the scenarios of its statement: remove the features and --tags.');
+
+  const isAll = names.length === 0;
+  const defects = isAll || defectNames.length > 0 ? plantedDefects(defectNames, server) : [];
+  const isWanted = (violation: Violation) =>
+    isAll ? !hasSelection : names.some((name) => isSelectedBy(name, violation));
+  const violations = known.filter(isWanted);
+  // One that no longer applies ends the command now, not after the others have run.
+  for (const violation of violations) changedFiles(violation);
+  const detectsDefects = await detectsAllDefects(defects, atATime, options);
+  const detectsViolations = await detectsAllViolations(violations, options);
+  return detectsDefects && detectsViolations ? 0 : 1;
+}
+
+function unknownViolation(name: string, known: readonly Violation[]): SetupError {
+  const names = known.map((violation) => violation.name);
+  return new SetupError(`There is no violation "${name}".${didYouMean(name, names)} See docs/reference/violations.md.`);
+}
+
+async function detectsAllDefects(
+  defects: readonly PlantedDefect[],
+  atATime: number,
+  options: PlantedOptions,
+): Promise<boolean> {
+  if (defects.length === 0) return true;
+  const runOne = async (defect: PlantedDefect) => {
+    const result = await runPlanted(defect, options);
+    console.log(`${result.outcome}  ${result.name} (${result.seconds} s)`);
+    return result;
+  };
+  const results = await pMap(defects, runOne, { concurrency: atATime });
+  console.log(`\n${renderPlanted(results)}`);
+  return results.every(({ outcome }) => outcome === 'noticed');
+}
+
+async function detectsAllViolations(violations: readonly Violation[], options: PlantedOptions): Promise<boolean> {
+  if (violations.length === 0) return true;
+  const results: ViolationResult[] = [];
+  for await (const batch of runViolations(violations, options)) {
+    for (const result of batch) console.log(violationLine(result));
+    results.push(...batch);
+  }
+  console.log(`\n${violationScore(results)}`);
+  return results.every(({ outcome }) => outcome === 'detected' || outcome === 'unobservable');
+}

@@ -1,0 +1,84 @@
+// A violation makes Switchlab's own server contradict one statement of the deployment guide. It is data in
+// `matrix/violations`, and is applied to the server that a run starts, never to the sources.
+import path from 'node:path';
+import { z } from 'zod';
+import { brokerFileKeys } from '../../../../reference-impl/config/broker.ts';
+import { controllerFileKeys } from '../../../../reference-impl/config/controller.ts';
+import { namesrvFileKeys } from '../../../../reference-impl/config/namesrv.ts';
+import { SetupError } from '../../../base/errors.ts';
+import { text } from '../../../base/input/settings-file.ts';
+import { readYaml } from '../../../base/input/yaml-file.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { type SourceChange, sourceChange } from '../source-changes.ts';
+import { guideSetting, violationsOfSetting } from './generate.ts';
+import type { WrongSetting } from './wrong-setting.ts';
+
+export interface Violation {
+  /** `<setting>/<kind>` if it is generated, otherwise `<statement>/<name>`. */
+  readonly name: string;
+  readonly statement: string;
+  readonly harm: string;
+  /** In the order in which they apply. */
+  readonly changes: readonly SourceChange[];
+  readonly wrongSetting?: WrongSetting;
+  /** Why no correct test could observe it. Such a violation is listed, and not run. */
+  readonly unobservable?: string;
+}
+
+const writtenViolation = z.strictObject({
+  harm: text,
+  edit: text.optional(),
+  when: text.default('true'),
+  changes: z.array(sourceChange).default([]),
+  unobservable: text.optional(),
+});
+
+const serverKeys = { ...namesrvFileKeys, ...controllerFileKeys, ...brokerFileKeys };
+
+function read<Schema extends z.ZodType>(file: string, schema: Schema): z.output<Schema> {
+  return readYaml(path.join(projectRoot, 'matrix/violations', file), schema);
+}
+
+/** Throws `SetupError` if one names an edit or a setting that does not exist. */
+export function allViolations(): Violation[] {
+  const probes = read('probes.yaml', z.array(sourceChange));
+  return [...generatedViolations(probes), ...writtenViolations('statements.yaml', probes)];
+}
+
+function generatedViolations(probes: readonly SourceChange[]): Violation[] {
+  const settings = Object.entries(read('settings.yaml', z.record(text, guideSetting)));
+  const unknown = settings.flatMap(([key, { neighbour }]) => [key, neighbour]).find((key) => !(key in serverKeys));
+  if (unknown !== undefined)
+    throw new SetupError(`matrix/violations/settings.yaml: the server has no setting ${unknown}.`);
+  return settings
+    .flatMap(([key, setting]) => violationsOfSetting(key, setting))
+    .map((violation) => Object.assign(violation, { changes: probes }));
+}
+
+function writtenViolations(file: string, probes: readonly SourceChange[]): Violation[] {
+  const edits = read('edits.yaml', z.record(text, z.array(sourceChange)));
+  const changesOfEdit = (edit: string | undefined, when: string) => {
+    if (edit === undefined) return [];
+    const changes = edits[edit];
+    if (changes === undefined) throw new SetupError(`matrix/violations/${file}: edits.yaml has no entry ${edit}.`);
+    return changes.map(({ file, from, to }) => ({ file, from, to: to.split('$when').join(when) }));
+  };
+  const byStatement = read(file, z.record(text, z.record(text, writtenViolation)));
+  return Object.entries(byStatement).flatMap(([statement, violations]) =>
+    Object.entries(violations).map(([name, { harm, edit, when, changes, unobservable }]) => ({
+      name: `${statement}/${name}`,
+      statement,
+      harm,
+      changes: [...probes, ...changesOfEdit(edit, when), ...changes],
+      unobservable,
+    })),
+  );
+}
+
+/** Selects every violation, in `--planted`. */
+export const everyViolation = 'guide';
+
+/** Whether a name of `--planted` selects the violation: its own name, its setting, its statement, or `guide`. */
+export function isSelectedBy(name: string, violation: Violation): boolean {
+  return [everyViolation, violation.name, violation.statement, violation.wrongSetting?.key].includes(name);
+}
