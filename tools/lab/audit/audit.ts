@@ -8,6 +8,7 @@ import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
 import { awaitCaughtUp, logFolder } from '../assertions/replication/replica-logs.ts';
 import { ConditionFailure, ignoreUnlessLabBug, type Inconclusive, NotYet } from '../../base/errors.ts';
+import { allEnded } from '../../base/waiting/all-ended.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertNoViolations, causedBy } from '../run/violations.ts';
 import { type AssignedEnding, type Ending, endings } from '../settings/endings.ts';
@@ -109,12 +110,14 @@ export class Audit {
     if (unmade !== null) this.#leavesOut(`an operator could not change topics and groups: ${unmade}`);
     const { operator, group } = this.#trial;
     const { address } = await this.#trial.listedMaster();
-    const now = await Promise.all([
+    const readsRaftLogs = this.#readsRaftLogs();
+    const hasTopic = await this.#hasTopic(address);
+    const now = await allEnded([
       this.#forgotten(),
       wrongRoutes(this.#trial),
       checkLongPollWakeup(operator, group, address).then(this.#judged),
-      ...(this.#readsRaftLogs() ? [divergentControllers(this.#trial)] : []),
-      ...((await this.#hasTopic(address))
+      ...(readsRaftLogs ? [divergentControllers(this.#trial)] : []),
+      ...(hasTopic
         ? [
             checkLookupByKey(this.#trial),
             checkLookupById(this.#trial),
@@ -171,7 +174,7 @@ export class Audit {
   }
 
   async #remainingLosses(isHealthy: boolean): Promise<Violation[]> {
-    return (await Promise.all(this.#trial.uncheckedSources.map((source) => source.checkRemaining(isHealthy)))).flat();
+    return (await allEnded(this.#trial.uncheckedSources.map((source) => source.checkRemaining(isHealthy)))).flat();
   }
 
   /** For a scenario that ends without a master or without traffic: brings the servers back if messages cannot be checked otherwise. */
@@ -221,7 +224,7 @@ export class Audit {
       if (assigned.length === 0) return;
       await this.#changes.restore();
       this.#assertNone(await this.#forgotten());
-      const found = await Promise.all([
+      const found = await allEnded([
         checkSlowReader(this.#trial),
         lostReplies(this.#trial),
         uncopiedChanges(this.#trial, this.#changes, this.#known),
