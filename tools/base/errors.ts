@@ -67,6 +67,10 @@ export class ProcessExit extends LabError {
  */
 export class NotYet extends FailedAssertion {
   override name = 'NotYet';
+
+  override get details(): FailureDetails {
+    return { ...super.details, isLate: true };
+  }
 }
 
 /** The steps of a feature do not fit together: one needs what no earlier step has done. Exit code 3. */

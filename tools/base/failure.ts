@@ -113,6 +113,8 @@ export interface SingleFailure {
   readonly violations?: readonly ViolatedInvariant[];
   /** In older results, a safety assertion failed. A violation has the class of its check instead. */
   readonly safety?: true;
+  /** An assertion or lapse that a late server or message can cause, so that overload excuses it. */
+  readonly isLate?: true;
   /** What was measured, if the machine was busy: `the machine was busy: …`. */
   readonly busy?: string;
   /** What the final audit was doing: `all servers restart`. */

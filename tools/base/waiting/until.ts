@@ -143,7 +143,9 @@ export async function throughout<T>(
         const wait: FailedWait = { condition: what, deadlineMs, waitedMs: window.waitedMs, ...lastPoll };
         const details = { kind: 'lapse', id, expected, ...described(seen, describe), wait, busy: window.busy } as const;
         const text = `${what}: no longer${window.whileText}. Seen: ${wait.last}`;
-        throw needsHeartbeats ? window.failure(text, details) : new ConditionFailure(text, details);
+        throw needsHeartbeats
+          ? window.failure(text, { ...details, isLate: true })
+          : new ConditionFailure(text, details);
       }
     } catch (thrown) {
       if (isFinal(thrown)) throw thrown;

@@ -146,6 +146,11 @@ export function isSafetyFailure(failure: FailureDetails): boolean {
   return isMarked || violationsIn(failure).some(isSafetyViolation);
 }
 
+/** Whether a server showed a wrong value, or did something too early. Load can only make it late. */
+export function isWrongValue({ kind, isLate, failover }: FailureDetails): boolean {
+  return (kind === 'assertion' || kind === 'lapse') && isLate !== true && failover === undefined;
+}
+
 /** Whether a violation counts even after another failure, of which anything else may be a consequence. */
 export function isGrave(violation: ViolatedInvariant): boolean {
   return isSafetyViolation(violation) || isLoss(violation);

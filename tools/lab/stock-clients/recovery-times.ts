@@ -20,7 +20,8 @@ export function recoveryTimes({ attempts, deliveries, lostAtMs, isRecovered }: F
   if (recovered.length === 0) throw new Inconclusive('Every message was sent before the fault.');
   const keys = new Set(recovered.map(({ key }) => key));
   const delivered = deliveries.filter(({ key, readMs }) => keys.has(key) && readMs >= lostAtMs);
-  if (delivered.length === 0) throw new ConditionFailure('No message that was accepted after the fault was delivered.');
+  if (delivered.length === 0)
+    throw new ConditionFailure('No message that was accepted after the fault was delivered.', { isLate: true });
   const first = (times: readonly number[]) => Math.min(...times) - lostAtMs;
   return {
     sendMs: first(recovered.map(({ answeredMs }) => answeredMs)),

@@ -1,6 +1,6 @@
 // Combines the failures of a scenario's steps and hooks into one verdict: `fail` outranks `inconclusive`, which
 // outranks `unsupported`.
-import { isLoss, isSafetyFailure, violationsIn } from '../../lab/judge/checks.ts';
+import { isLoss, isSafetyFailure, isWrongValue, violationsIn } from '../../lab/judge/checks.ts';
 import { detailsOf, detailsOfStep } from './failure-details.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 import { serverExitOf } from './verdict-of-error.ts';
@@ -46,12 +46,12 @@ export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict
   return isOfAudit ? 'pass' : verdict;
 }
 
-/** Whether a run ended with a safety violation, a loss or an unexpected server exit. Such a failure counts even if a rerun passes. */
+/** Whether a run ended with a safety violation, a loss, a wrong value or an unexpected server exit. Such a failure counts even if a rerun passes. */
 export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): boolean {
   if (run.verdict !== 'fail') return false;
   const details = detailsOf(run);
   const hasLoss = violationsIn(details).some((one) => isLoss(one) && one.dependsOnTiming !== true);
-  return hasLoss || isSafetyFailure(details) || serverExitOf(details) === 'by itself';
+  return hasLoss || isSafetyFailure(details) || isWrongValue(details) || serverExitOf(details) === 'by itself';
 }
 
 /** A precondition changes nothing that a scenario does, so results with and without it can be compared. */

@@ -78,6 +78,7 @@ const singleFailure = z.strictObject({
     )
     .optional(),
   safety: z.literal(true).optional().describe('A safety assertion failed: no timing can cause this.'),
+  isLate: z.literal(true).optional().describe('An assertion or lapse that a late server or message can cause.'),
   busy: z.string().optional().describe('What was measured, if the machine was busy.'),
   phase: z.string().optional().describe('What the final audit was doing.'),
   failover: z

@@ -1,5 +1,5 @@
 import type { FailureDetails } from '../../base/failure.ts';
-import { isSafetyFailure } from '../../lab/judge/checks.ts';
+import { isSafetyFailure, isWrongValue } from '../../lab/judge/checks.ts';
 import { overloaded, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
 
 /**
@@ -30,7 +30,7 @@ export function verdictOfError(error: ThrownError | undefined): Verdict {
   return verdictsByClass[type] ?? (type === 'Error' && ofConnection.test(message) ? 'fail' : 'inconclusive');
 }
 
-/** The verdict of one failed step. Overload excuses a liveness failure, and never a safety violation or the exit of a server. */
+/** The verdict of one failed step. Overload excuses only lateness: never a safety violation, a wrong value or the exit of a server. */
 export function verdictOfFailure(
   error: ThrownError | undefined,
   details: FailureDetails | undefined,
@@ -40,7 +40,8 @@ export function verdictOfFailure(
   const exit = details && serverExitOf(details);
   if (exit !== undefined) return exit === 'by itself' ? 'fail' : 'inconclusive';
   const verdict = verdictOfError(error);
-  return verdict === 'fail' && isOverloaded ? 'inconclusive' : verdict;
+  const isExcused = isOverloaded && (details === undefined || !isWrongValue(details));
+  return verdict === 'fail' && isExcused ? 'inconclusive' : verdict;
 }
 
 /** How the kernel's out-of-memory killer ends a process, and how a start script reports that. */

@@ -50,7 +50,8 @@ export class SentBackMessages implements MessageSource {
   }
 
   async assertRedeliveredBy(server: PlannedServer): Promise<void> {
-    if (this.#accepted.length === 0) throw new ConditionFailure('No broker accepted a message that was sent back.');
+    if (this.#accepted.length === 0)
+      throw new ConditionFailure('No broker accepted a message that was sent back.', { isLate: true });
     assertNoViolations(await this.#lossesAt(server), this.#trial.options.evidenceFolder);
   }
 

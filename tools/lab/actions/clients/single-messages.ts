@@ -95,6 +95,7 @@ export async function startForgetfulPopConsumer(
 
 /** The step of a send that must succeed. It names no broker, so that no failover excuses the loss of the scenario's only message. */
 function protectedStep<Step>({ step, outcome }: SentRequest & { readonly step: Step }): Step {
-  if (outcome.kind !== 'SEND_OK') throw new ConditionFailure(`A message ended with ${outcome.kind}: ${outcome.remark}`);
+  if (outcome.kind !== 'SEND_OK')
+    throw new ConditionFailure(`A message ended with ${outcome.kind}: ${outcome.remark}`, { isLate: true });
   return { ...step, address: null };
 }

@@ -25,7 +25,9 @@ export async function sendInPieces(trial: Trial): Promise<void> {
   await producer.stop();
   const failed = traffic.ledger.attempts.find((row) => row.producer === name && row.outcome !== 'SEND_OK');
   if (failed !== undefined)
-    throw new ConditionFailure(`${failed.key}, sent in small pieces, ended with ${failed.outcome}: ${failed.remark}`);
+    throw new ConditionFailure(`${failed.key}, sent in small pieces, ended with ${failed.outcome}: ${failed.remark}`, {
+      isLate: true,
+    });
 }
 
 /** Returns the address of a proxy for the announced address of each NameServer and broker. */

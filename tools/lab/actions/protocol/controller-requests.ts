@@ -159,7 +159,9 @@ function shrinking(brokerName: string, sender: ShrinkRequestSender, info: Replic
   const { masterBrokerId, masterEpoch, syncStateSetEpoch, inSyncReplicas } = info;
   const slave = inSyncReplicas.find(({ brokerId }) => brokerId !== masterBrokerId);
   if (masterBrokerId === null || slave === undefined)
-    throw new ConditionFailure(`The SyncStateSet must have a master and a slave: ${JSON.stringify(info)}`);
+    throw new ConditionFailure(`The SyncStateSet must have a master and a slave: ${JSON.stringify(info)}`, {
+      isLate: true,
+    });
   const { code, request } = controllerAlterSyncStateSet;
   const older = (what: ShrinkRequestSender) => (sender === what ? 1 : 0);
   const header = {

@@ -148,7 +148,9 @@ export class WireLearner implements AsyncDisposable {
   assertEndConfirmed(): void {
     const last = this.#confirmed.at(-1);
     if (last !== this.#end)
-      throw new ConditionFailure(`The last frame has confirm offset ${last}, but the log ends at ${this.#end}.`);
+      throw new ConditionFailure(`The last frame has confirm offset ${last}, but the log ends at ${this.#end}.`, {
+        isLate: true,
+      });
   }
 
   async assertOffsetReportListed(): Promise<void> {
@@ -239,7 +241,7 @@ export class WireLearner implements AsyncDisposable {
 
   async #until(what: string, condition: () => boolean): Promise<void> {
     const look = () => {
-      if (this.#failure !== null) throw new ConditionFailure(`${what}: ${this.#failure.message}`);
+      if (this.#failure !== null) throw new ConditionFailure(`${what}: ${this.#failure.message}`, { isLate: true });
       return { frames: this.#frames.length, end: this.#end, open: this.#socket!.readyState };
     };
     await until(what, look, condition, this.#trial.within('switch'));

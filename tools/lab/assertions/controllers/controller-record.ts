@@ -109,11 +109,13 @@ export class ControllerRecord {
         {
           expected: `the new master is alive, in sync, and has an epoch above ${masterEpoch}`,
           seen: describeControllerRecord(this.#trial)(now),
+          isLate: true,
         },
       );
     if (!memberIds(this.remembered).includes(now.masterBrokerId!))
       throw new ConditionFailure(
         `Replica ${now.masterBrokerId} was elected, but was not in the SyncStateSet: ${memberIds(this.remembered).join(', ')}.`,
+        { isLate: true },
       );
     const afterMs = Date.now() - startedMs;
     const what = `replica ${now.masterBrokerId} was elected for epoch ${now.masterEpoch} after ${afterMs} ms`;

@@ -52,7 +52,7 @@ export async function assertSendOutcomeStays(trial: Trial, outcome: OutcomeKind)
   const strange = () => since(trial, sinceMs).find((row) => row.outcome !== outcome) ?? null;
   const span = { ...trial.within('quiet'), needsHeartbeats: true };
   await throughout(`sends end with ${outcome}`, strange, (row) => row === null, span, describeSend);
-  if (since(trial, sinceMs).length === 0) throw new ConditionFailure('No send was answered at all.');
+  if (since(trial, sinceMs).length === 0) throw new ConditionFailure('No send was answered at all.', { isLate: true });
 }
 
 export async function assertNoSendAcknowledged(trial: Trial): Promise<void> {
@@ -74,6 +74,7 @@ export async function assertSendsRefused(trial: Trial, code: number, text: strin
   if (other)
     throw new ConditionFailure(
       `Sends should be refused with ${code} ${text}, but one was refused with ${other.code} ${other.remark}.`,
+      { isLate: true },
     );
   const first = since(trial).find((row) => row.outcome === 'refused')!;
   const afterMs = first.answeredMs - trial.faults.lastMs;
@@ -84,7 +85,7 @@ export async function assertNotStored(trial: Trial, outcome: OutcomeKind): Promi
   const { operator, traffic, group } = trial;
   const [view] = await trial.routes();
   const address = view?.master;
-  if (!address) throw new ConditionFailure('The NameServer lists no master to read from.');
+  if (!address) throw new ConditionFailure('The NameServer lists no master to read from.', { isLate: true });
   const from = { topic: traffic.topic, brokerName: group, address, consumer: 'answers' };
   const keys = new Set(traffic.ledger.attempts.filter((row) => row.outcome === outcome).map(({ key }) => key));
   const stored = (await drainBroker(operator, from)).filter(({ key }) => keys.has(key));
@@ -228,7 +229,7 @@ export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedSe
 
 export async function assertDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const wanted = since(trial).filter((row) => row.outcome === outcome);
-  if (wanted.length === 0) throw new ConditionFailure(`No send ended with ${outcome}.`);
+  if (wanted.length === 0) throw new ConditionFailure(`No send ended with ${outcome}.`, { isLate: true });
   const missing = () => {
     const seen = new Set(trial.traffic.ledger.deliveries.map(({ key }) => key));
     return wanted.filter(({ key }) => !seen.has(key)).map(({ key }) => key);

@@ -66,7 +66,12 @@ export async function assertFailoverWithin(trial: Trial, limitMs: number): Promi
   const seen = `the first was acknowledged ${secondsText(tookMs)} after the master ${faults[name].what}${timeouts}`;
   trial.observe('recovery objective', tookMs, `another replica accepts writes: ${seen}`);
   if (tookMs > limitMs)
-    throw new ConditionFailure(`Expected that ${expected}, but ${seen}.`, { id: 'recovery-objective', expected, seen });
+    throw new ConditionFailure(`Expected that ${expected}, but ${seen}.`, {
+      id: 'recovery-objective',
+      expected,
+      seen,
+      isLate: true,
+    });
 }
 
 function sendsSinceNow(trial: Trial, site: string): () => SendAttempt[] {

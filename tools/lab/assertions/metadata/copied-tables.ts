@@ -61,7 +61,7 @@ export class CopiedTables {
       if (missing.length > 0)
         throw new ConditionFailure(
           `${missing.length} of ${2 * count} topics and consumer groups are missing: ${missing.join(', ')}.`,
-          { id: 'tables-complete' },
+          { id: 'tables-complete', isLate: true },
         );
     } catch (thrown) {
       throw await explainRefusedCopy(this.#trial, thrown);

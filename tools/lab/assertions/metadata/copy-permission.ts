@@ -36,6 +36,7 @@ export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise
         expected: thrown.details.expected,
         seen: refused,
         busy: thrown.details.busy,
+        isLate: true,
       });
 }
 

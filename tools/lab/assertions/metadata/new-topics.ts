@@ -31,7 +31,7 @@ export class NewTopics {
       this.#acknowledged.length,
       `${this.#acknowledged.length} topics with an acknowledged message`,
     );
-    if (this.#acknowledged.length === 0) throw new ConditionFailure('No message was acknowledged.');
+    if (this.#acknowledged.length === 0) throw new ConditionFailure('No message was acknowledged.', { isLate: true });
   }
 
   async assertOn(servers: readonly PlannedServer[]): Promise<void> {

@@ -28,7 +28,9 @@ export async function sendToSingleQueue(
     .with(DirectSender)
     .send(server, { topic: singleQueueTopic, queueId: 0 }, { bodyBytes: 100, ...order });
   if (outcome.kind !== 'SEND_OK')
-    throw new ConditionFailure(`A send to ${server.name} ended with ${outcome.kind}: ${outcome.remark}`);
+    throw new ConditionFailure(`A send to ${server.name} ended with ${outcome.kind}: ${outcome.remark}`, {
+      isLate: true,
+    });
   return outcome.queueOffset!;
 }
 

@@ -128,7 +128,13 @@ export async function assertSameLogEndReported(trial: Trial, servers: Servers): 
   const ends = async () => (await historiesOf(trial, servers)).map(({ maxOffset }) => maxOffset);
   const equal = (offsets: readonly number[]) => new Set(offsets).size === 1;
   const deadlineMs = reports * brokerIntervalMs(trial, 'brokerHeartbeatInterval');
-  await throughout('every replica keeps the same log end', ends, equal, { deadlineMs }, describeEnds(servers));
+  await throughout(
+    'every replica keeps the same log end',
+    ends,
+    equal,
+    { deadlineMs, needsHeartbeats: true },
+    describeEnds(servers),
+  );
 }
 
 export async function assertOnlyWholeMessages(trial: Trial, servers: Servers): Promise<void> {
@@ -192,8 +198,13 @@ export async function assertSameMessagesServed(trial: Trial, servers: Servers): 
     // Replace the error, whose raw value would list every message of every replica.
     if (!(thrown instanceof ConditionFailure)) throw thrown;
     const { seen, wait } = thrown.details;
-    if (wait?.lastIsJson === false) throw new ConditionFailure(`A replica could not be read: ${wait.last}`);
-    throw new ConditionFailure('The replicas return different messages.', { id: 'replica-messages-equal', seen });
+    if (wait?.lastIsJson === false)
+      throw new ConditionFailure(`A replica could not be read: ${wait.last}`, { isLate: true });
+    throw new ConditionFailure('The replicas return different messages.', {
+      id: 'replica-messages-equal',
+      seen,
+      isLate: true,
+    });
   });
   const count = logs[0]!.length;
   trial.observe('equal', count, `${logs.length} replicas return the same ${count} messages`);

@@ -22,5 +22,8 @@ export async function assertDeliversFrom(trial: Trial, queueOffset: number, coun
     found += messages.length;
   }
   if (found !== count)
-    throw new ConditionFailure(`The consumer got ${found} of ${count} messages.`, { id: 'consumer-continues' });
+    throw new ConditionFailure(`The consumer got ${found} of ${count} messages.`, {
+      id: 'consumer-continues',
+      isLate: true,
+    });
 }

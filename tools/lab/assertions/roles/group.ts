@@ -94,7 +94,7 @@ function registrationMs(trial: Trial): number {
 }
 
 export async function assertStayListed(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
-  const span = { deadlineMs: registrationMs(trial), pollMs: 500 };
+  const span = { deadlineMs: registrationMs(trial), pollMs: 500, needsHeartbeats: true };
   await new TrialCondition(trial, 'listed', servers).throughout('no broker is missing from the routes', span);
 }
 

@@ -36,6 +36,7 @@ export async function assertStaysListedAsMaster(trial: Trial, server: PlannedSer
   if (gap !== undefined)
     throw new ConditionFailure(`${gap.namesrv} listed ${gap.master ?? 'nobody'} as master for a while.`, {
       id: 'master-still-listed',
+      isLate: true,
     });
 }
 
@@ -127,7 +128,8 @@ export async function assertElected(trial: Trial, winner: PlannedServer): Promis
   const master = records!.get(trial.group)!.masterAddress;
   const text = `${trial.replicas.find((replica) => addressOf(replica) === master)?.name} was elected`;
   trial.observe('elected', master!, text);
-  if (master !== addressOf(winner)) throw new ConditionFailure(`${winner.name} should have been elected, but ${text}.`);
+  if (master !== addressOf(winner))
+    throw new ConditionFailure(`${winner.name} should have been elected, but ${text}.`, { isLate: true });
   await awaitListedAsMaster(trial, winner);
 }
 
@@ -159,7 +161,7 @@ export function assertOneMasterPerEpoch(trial: Trial): void {
   const sources = (rows: typeof observations) => new Set(rows.map(({ source }) => source)).size;
   const text = [...epochs].map(([epoch, rows]) => `${epoch} by ${sources(rows)} sources`);
   trial.observe('epochs seen', epochs.size, `epochs with a master: ${text.join(', ')}`);
-  if (epochs.size === 0) throw new ConditionFailure('No server ever reported a master.');
+  if (epochs.size === 0) throw new ConditionFailure('No server ever reported a master.', { isLate: true });
 }
 
 function observationsOf({ cluster, group, epochsSinceMs }: Trial): readonly MasterObservation[] {

@@ -28,5 +28,6 @@ export async function assertStepsDown(trial: Trial, replaced: PlannedServer, gra
   if (kind !== 'refused')
     throw new ConditionFailure(`A replaced master should refuse sends, but ${text}.`, {
       id: 'replaced-master-steps-down',
+      isLate: true,
     });
 }

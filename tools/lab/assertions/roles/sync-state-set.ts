@@ -119,6 +119,7 @@ export async function assertSetUnchanged(trial: Trial): Promise<void> {
   if (syncStateSetEpoch !== before)
     throw new ConditionFailure(
       `The SyncStateSet should not change, but its epoch went from ${before} to ${syncStateSetEpoch}.`,
+      { isLate: true },
     );
 }
 
