@@ -21,7 +21,7 @@ Feature: Clients and NameServers work the same in controller mode
       When producers and consumers work
       Then every NameServer returns the same routes
 
-    @id:embedded-controller-routes
+    @id:embedded-controller-routes @guide
     Scenario: a NameServer returns the same routes with and without an embedded controller
       Given a group of 2 classic master/slave brokers with a new NameServer with an embedded controller and one without
       When producers and consumers work

@@ -1,6 +1,6 @@
 Feature: Controller mode disabled and enabled
 
-  @CTL-CMP-15
+  @CTL-CMP-15 @enableControllerMode
   Rule: With controller mode disabled a broker ignores controllers
 
     @id:classic-ignores-controller @CTL-BRK-01 @guide
@@ -11,7 +11,15 @@ Feature: Controller mode disabled and enabled
       And the first replica is the master
       And the second replica is a slave
 
-  @CTL-CMP-16
+    @id:classic-replicates-without-failover @guide
+    Scenario: a classic slave copies its master's messages, and does not replace it
+      Given a group of 2 classic master/slave brokers with a new NameServer with an embedded controller
+      And producers and consumers work
+      Then the slave has the master's log
+      When the master is killed
+      Then no other replica becomes master
+
+  @CTL-CMP-16 @enableControllerMode
   Rule: With controller mode enabled a broker needs a running controller
 
     @id:controller-starts-last @guide
@@ -22,6 +30,14 @@ Feature: Controller mode disabled and enabled
       When the controller starts
       Then the group is online
       And producers and consumers work
+
+    @id:controller-mode-after-restart @CTL-BRK-01 @guide
+    Scenario: brokers with enableControllerMode=true get their roles from the controller, also after a restart
+      When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
+      Then every replica is in the SyncStateSet
+      When a slave restarts
+      Then every replica is in the SyncStateSet
+      And every replica counts as alive
 
   @lost-as-documented
   Rule: The default settings may lose messages that no slave has yet

@@ -7,12 +7,12 @@ Feature: Controller configuration
       When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
       Then every controller has <key>=<value>
 
-      @CTL-CFG-06 @guide
+      @CTL-CFG-06 @guide @enableElectUncleanMaster
       Examples:
         | key                      | value | id                       |
         | enableElectUncleanMaster | false | enableElectUncleanMaster |
 
-      @CTL-CFG-09 @guide
+      @CTL-CFG-09 @guide @notifyBrokerRoleChanged
       Examples:
         | key                     | value | id                      |
         | notifyBrokerRoleChanged | true  | notifyBrokerRoleChanged |
@@ -22,7 +22,17 @@ Feature: Controller configuration
         | key            | value   | id             |
         | controllerType | DLedger | controllerType |
 
-  @CTL-CFG-02
+  @CTL-CFG-02 @CTL-CFG-03 @CTL-CFG-04 @CTL-DEP-01 @controllerDLegerGroup @controllerDLegerPeers @controllerDLegerSelfId
+  Rule: Controllers with the same group and peers, and with different ids, form one group
+
+    @id:controllers-form-group-after-restart @guide
+    Scenario: three embedded controllers form one group, also after one of them restarts
+      When a group of 2 controller-mode brokers starts with three new NameServers with embedded controllers
+      Then the controllers form one group with one leader
+      When the third controller restarts
+      Then the controllers form one group with one leader
+
+  @CTL-CFG-02 @controllerDLegerGroup
   Rule: A controller with a different controllerDLegerGroup never joins
 
     @id:controller-other-group @guide
@@ -34,7 +44,7 @@ Feature: Controller configuration
       And producers and consumers work
       And no acknowledged message is lost
 
-  @CTL-CFG-03
+  @CTL-CFG-03 @controllerDLegerPeers
   Rule: Each controller reports the peers in its own configuration, which reveals a misconfigured one
 
     @id:controller-lacks-peer @guide
@@ -45,7 +55,7 @@ Feature: Controller configuration
       And producers and consumers work
       And no acknowledged message is lost
 
-  @CTL-CFG-04
+  @CTL-CFG-04 @controllerDLegerSelfId
   Rule: A controller starts only if its controllerDLegerSelfId names a peer that is not already running
 
     @id:controller-unknown-self-id @guide
@@ -62,7 +72,7 @@ Feature: Controller configuration
       When a group of 2 controller-mode brokers starts with a new NameServer and three standalone controllers
       Then the third controller refuses to start with its settings
 
-  @CTL-CFG-09 @CTL-DSN-21
+  @CTL-CFG-09 @CTL-DSN-21 @notifyBrokerRoleChanged
   Rule: Brokers find the new master themselves when controllers do not notify them
 
     @id:notifications-off @CTL-BRK-08 @guide
@@ -83,7 +93,18 @@ Feature: Controller configuration
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-  @CTL-CFG-09 @CTL-BRK-08
+    @id:notifications-off-after-events @guide
+    Scenario: no broker is notified with notifyBrokerRoleChanged=false, after a restart, a failover and a reconnection
+      Given controllers with notifyBrokerRoleChanged=false
+      And the requests between brokers and controllers are recorded
+      And 3 replicas under an embedded controller
+      And the group has been through a restart, a failover and a reconnection
+      When the master is killed
+      Then the controllers elect a running replica from the former SyncStateSet
+      And the new master is not notified of the election
+      And every slave is not notified of the election
+
+  @CTL-CFG-09 @CTL-BRK-08 @notifyBrokerRoleChanged @syncBrokerMetadataPeriod
   Rule: Without notifications, brokers learn of an election only every syncBrokerMetadataPeriod
 
     @id:notifications-off-slow-polling @guide
@@ -99,7 +120,7 @@ Feature: Controller configuration
       Then the controllers elect a running replica from the former SyncStateSet
       And no other replica becomes master
 
-  @CTL-CFG-09
+  @CTL-CFG-09 @notifyBrokerRoleChanged
   Rule: Controllers notify brokers of a new master
 
     @id:notifications-sent @guide
@@ -111,6 +132,15 @@ Feature: Controller configuration
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+    @id:notifications-after-events @guide
+    Scenario: the new master and the remaining slave are notified by default, after a restart, a failover and a reconnection
+      Given the requests between brokers and controllers are recorded
+      And 3 replicas under an embedded controller
+      And the group has been through a restart, a failover and a reconnection
+      When the master is killed
+      Then the new master is notified of the election
+      And every slave is notified of the election
 
   @CTL-CFG-10
   Rule: A silent master is replaced at the first scan after controllerHeartBeatTimeoutMills

@@ -4,7 +4,7 @@ Feature: Controller deployment
   Background:
     Given brokers that wait for every in-sync replica
 
-  @CTL-DEP-01 @CTL-REG-03
+  @CTL-DEP-01 @CTL-REG-03 @enableControllerInNamesrv
   Rule: A controller can run inside a NameServer
 
     @id:embedded-controller @gate
@@ -14,7 +14,13 @@ Feature: Controller deployment
       Then the controllers form one group with one leader
       And no acknowledged message is lost
 
-  @CTL-DEP-02
+    @id:embedded-controller-replaces-master @guide
+    Scenario: an embedded controller replaces a killed master
+      Given 2 replicas under an embedded controller
+      When the master is killed
+      Then the controllers elect a running replica from the former SyncStateSet
+
+  @CTL-DEP-02 @enableControllerInNamesrv
   Rule: NameServers with and without an embedded controller work together
 
     @id:embedded-controllers-and-plain-namesrv @CTL-DEP-01 @guide
@@ -24,6 +30,12 @@ Feature: Controller deployment
       Then the controllers form one group with one leader
       And every NameServer returns the same routes
       And no acknowledged message is lost
+
+    @id:namesrv-with-switch-off @guide
+    Scenario: a NameServer whose file lists controllers runs none with enableControllerInNamesrv=false
+      Given the first NameServer with enableControllerInNamesrv=false
+      When a group of 2 classic master/slave brokers starts with a new NameServer with an embedded controller
+      Then the NameServer runs no controller
 
   @CTL-DEP-03 @CTL-OPS-01 @CTL-OPS-02 @CTL-OPS-06 @CTL-CFG-18 @CTL-DSN-23
   Rule: Three controllers form one group with one leader, and each of them answers an operator
@@ -82,6 +94,13 @@ Feature: Controller deployment
       Then the controllers form one group with one leader
       And no acknowledged message is lost
 
+    @id:leader-alone @guide
+    Scenario: a leader elects no master after it has lost both followers
+      Given a group under three controllers, with traffic
+      And every following controller is killed
+      When the master is killed
+      Then no other replica becomes master
+
   @CTL-DEP-05 @CTL-RIP-02 @CTL-OPS-04
   Rule: One controller and two replicas are enough for a failover
 
@@ -92,6 +111,13 @@ Feature: Controller deployment
       Then the controllers elect a running replica from the former SyncStateSet
       And another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+    @id:single-controller-second-failover @guide
+    Scenario: a single controller replaces a second master
+      Given a group under one controller
+      And the group has been through a failover
+      When the master is killed
+      Then the controllers elect a running replica from the former SyncStateSet
 
   @CTL-DEP-06 @CTL-RIP-01
   Rule: Without its only controller a group keeps working, but does not fail over

@@ -46,7 +46,7 @@ Feature: Recovery of controller metadata
       Then the controllers have the same master, epochs and SyncStateSet as before
       And no acknowledged message is lost
 
-  @CTL-CFG-05
+  @CTL-CFG-05 @controllerStorePath
   Rule: A controller that lost its data gets it from the other controllers
 
     @id:controller-loses-data
@@ -62,7 +62,7 @@ Feature: Recovery of controller metadata
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-  @CTL-CFG-05
+  @CTL-CFG-05 @controllerStorePath
   Rule: Controllers forget a group if all of them lose their data
 
     @id:only-controller-loses-data @guide
@@ -73,3 +73,18 @@ Feature: Recovery of controller metadata
       Then producers and consumers work
       And the controller knows no broker of the group
       And no acknowledged message is lost
+
+    @id:controller-store-path @guide @CTL-DEP-10
+    Scenario Outline: <controller> recovers the group from its files under controllerStorePath
+      Given <group>
+      Then the controller has files under controllerStorePath
+      # The brokers cannot tell the restarted controller anything.
+      When the controller is killed
+      And every broker is killed
+      And the controller comes back
+      Then the controller reports every replica as in sync
+
+      Examples:
+        | controller              | group                                   | id         |
+        | a standalone controller | a group under one controller            | standalone |
+        | an embedded controller  | 2 replicas under an embedded controller | embedded   |

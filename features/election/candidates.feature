@@ -1,6 +1,6 @@
 Feature: Which replica becomes master
 
-  @CTL-CFG-06 @CTL-CFG-07
+  @CTL-CFG-06 @CTL-CFG-07 @enableElectUncleanMaster
   Rule: By default only in-sync replicas are elected
 
     @id:lagging-slave-not-elected @gate @guide
@@ -15,6 +15,21 @@ Feature: Which replica becomes master
       And an operator cannot elect the slave
       And the old master comes back as master
       And no acknowledged message is lost
+
+    @id:lagging-slave-not-elected-after-events @guide
+    Scenario: a slave that missed messages is not elected in a group of three, after a restart, a failover and a reconnection
+      Given brokers that wait for every in-sync replica
+      And 3 replicas under an embedded controller
+      And the group has been through a restart, a failover and a reconnection
+      And producers and consumers work
+      And every replica has the topic of the producers
+      And 2 slaves are killed
+      And only the master is in the SyncStateSet
+      And the master writes 1 KiB
+      When the master is killed
+      And the slave comes back
+      Then no other replica becomes master
+      And an operator cannot elect the slave
 
   Rule: A group without a master gets one when an in-sync replica returns
 
@@ -35,7 +50,7 @@ Feature: Which replica becomes master
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-  @CTL-CFG-08
+  @CTL-CFG-08 @enableElectUncleanMaster
   Rule: Unclean election promotes a replica that missed messages, which are then lost
 
     @id:unclean-election @guide @gate
@@ -62,6 +77,22 @@ Feature: Which replica becomes master
       Then another replica becomes master and accepts writes
       And only messages that the new master lacked are lost, and they are counted
       And the old master comes back and truncates its log to match the new master
+
+    @id:unclean-election-after-events @guide
+    Scenario: a slave that missed messages is elected in a group of three, after a restart, a failover and a reconnection
+      Given brokers that wait for every in-sync replica
+      And controllers with enableElectUncleanMaster=true
+      And 3 replicas under an embedded controller
+      And the group has been through a restart, a failover and a reconnection
+      And producers and consumers work
+      And every replica has the topic of the producers
+      And 2 slaves are killed
+      And only the master is in the SyncStateSet
+      And the master writes 1 KiB
+      When the master is killed
+      And the slave comes back
+      Then another replica becomes master and accepts writes
+      And only messages that the new master lacked are lost, and they are counted
 
   @CTL-DSN-15
   Rule: The in-sync replica with the longest log is elected; with equal logs brokerElectionPriority decides

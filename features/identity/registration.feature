@@ -86,3 +86,15 @@ Feature: Broker id registration
       Then the first replica is the master
       And the broker ids start at 1 and have no gap
       And the NameServers list the master as 0 and each slave by its broker id
+
+    @id:former-slave-elected @guide
+    Scenario: a broker whose file has brokerId=7 and brokerRole=SLAVE is listed under its assigned id, and replaces the master
+      Given the second replica with brokerId=7
+      And the second replica with brokerRole=SLAVE
+      And the second replica starts later
+      And a group under one controller, with traffic
+      When the new broker starts
+      Then the NameServers list the master as 0 and each slave by its broker id
+      When every replica is in the SyncStateSet
+      And the master is killed
+      Then the second replica is elected

@@ -1,7 +1,7 @@
 Feature: Acknowledgement of sends
   Which replicas a send waits for, and which answer a producer gets when one of them is missing.
 
-  @CTL-BRK-19
+  @CTL-BRK-19 @minInSyncReplicas
   Rule: A send is refused while fewer than minInSyncReplicas are in sync
 
     @id:min-in-sync-refuses @gate
@@ -39,6 +39,34 @@ Feature: Acknowledgement of sends
       And sends are acknowledged
       And no acknowledged message is lost
 
+    @id:min-in-sync-all-three @guide
+    Scenario: minInSyncReplicas=3 accepts sends with three replicas, and refuses them with two
+      Given brokers with the settings
+        | minInSyncReplicas | 3 |
+      And 3 replicas under an embedded controller
+      Then each send of a single message or a batch is acknowledged
+      When a slave is killed
+      Then each send of a single message or a batch is refused
+
+    @id:min-in-sync-after-events @guide
+    Scenario: minInSyncReplicas=2 accepts sends with two replicas, and refuses them with one, after a restart, a failover and a reconnection
+      Given brokers with the settings
+        | minInSyncReplicas | 2 |
+      And 3 replicas under an embedded controller
+      And the group has been through a restart, a failover and a reconnection
+      When a slave is killed
+      Then the slave leaves the SyncStateSet
+      And each send of a single message or a batch is acknowledged
+      When a slave is killed
+      Then each send of a single message or a batch is refused
+
+    @id:min-in-sync-default @guide
+    Scenario: by default a master accepts sends without any slave
+      Given 2 replicas under an embedded controller
+      When a slave is killed
+      Then only the master is in the SyncStateSet
+      And each send of a single message or a batch is acknowledged
+
   @CTL-PAR-08
   Rule: Sends succeed as long as minInSyncReplicas are left
 
@@ -57,7 +85,7 @@ Feature: Acknowledgement of sends
         | 1    | sends are acknowledged                                          | 1  |
         | 2    | sends are refused with code 1 and "in-sync replicas not enough" | 2  |
 
-  @CTL-BRK-14
+  @CTL-BRK-14 @allAckInSyncStateSet
   Rule: With allAckInSyncStateSet a send waits for every in-sync replica
 
     @id:all-ack-waits-for-slave @gate @guide
@@ -76,6 +104,33 @@ Feature: Acknowledgement of sends
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+    @id:all-ack-after-events @guide
+    Scenario: single messages and batches wait for a paused slave after a restart, a failover and a reconnection
+      Given brokers with the settings
+        | allAckInSyncStateSet     | true  |
+        | slaveTimeout             | 1000  |
+        | haMaxTimeSlaveNotCatchup | 60000 |
+        | haHousekeepingInterval   | 60000 |
+      And 3 replicas under an embedded controller
+      And the group has been through a restart, a failover and a reconnection
+      Then each send of a single message or a batch is acknowledged
+      When a slave is paused
+      Then each send of a single message or a batch ends with FLUSH_SLAVE_TIMEOUT
+
+  @CTL-BRK-13 @CTL-BRK-18 @allAckInSyncStateSet @inSyncReplicas
+  Rule: By default a send waits for no slave
+
+    @id:default-waits-for-no-slave @guide
+    Scenario: by default sends are acknowledged while both slaves are paused and in the SyncStateSet
+      Given brokers with the settings
+        | slaveTimeout             | 1000   |
+        | haMaxTimeSlaveNotCatchup | 600000 |
+        | haHousekeepingInterval   | 600000 |
+      And 3 replicas under an embedded controller
+      And each send of a single message or a batch is acknowledged
+      When 2 slaves are paused
+      Then each send of a single message or a batch is acknowledged
 
   @CTL-DSN-12
   Rule: With allAckInSyncStateSet consumers get only what every in-sync replica has
@@ -109,7 +164,7 @@ Feature: Acknowledgement of sends
         | 800   | 800  |
         | 3000  | 3000 |
 
-  @CTL-BRK-18
+  @CTL-BRK-18 @inSyncReplicas
   Rule: inSyncReplicas is ignored when allAckInSyncStateSet is true
 
     @id:all-ack-ignores-in-sync-replicas @guide
@@ -122,7 +177,18 @@ Feature: Acknowledgement of sends
       Then sends are acknowledged
       And no acknowledged message is lost
 
-  @CTL-PAR-05
+    @id:all-ack-ignores-in-sync-replicas-among-three @guide
+    Scenario: inSyncReplicas=3 has no effect on three replicas with allAckInSyncStateSet, after a restart, a failover and a reconnection
+      Given brokers with the settings
+        | allAckInSyncStateSet | true |
+        | inSyncReplicas       | 3    |
+        | slaveTimeout         | 1000 |
+      And 3 replicas under an embedded controller
+      And the group has been through a restart, a failover and a reconnection
+      When a slave is killed
+      Then each send of a single message or a batch is acknowledged
+
+  @CTL-PAR-05 @inSyncReplicas
   Rule: inSyncReplicas applies while allAckInSyncStateSet is false
 
     @id:in-sync-replicas-time-out @CTL-PAR-06
@@ -156,6 +222,28 @@ Feature: Acknowledgement of sends
       When a slave is paused
       Then sends do not wait for it
       And no acknowledged message is lost
+
+    @id:in-sync-replicas-all-three @guide
+    Scenario: inSyncReplicas=3 acknowledges sends with three replicas, and not with two
+      Given brokers with the settings
+        | inSyncReplicas | 3    |
+        | slaveTimeout   | 1000 |
+      And 3 replicas under an embedded controller
+      Then each send of a single message or a batch is acknowledged
+      When a slave is killed
+      Then each send of a single message or a batch ends with FLUSH_SLAVE_TIMEOUT
+
+    @id:in-sync-replicas-after-events @guide
+    Scenario: inSyncReplicas=2 acknowledges sends with two replicas, and not with one, after a restart, a failover and a reconnection
+      Given brokers with the settings
+        | inSyncReplicas | 2    |
+        | slaveTimeout   | 1000 |
+      And 3 replicas under an embedded controller
+      And the group has been through a restart, a failover and a reconnection
+      When a slave is killed
+      Then each send of a single message or a batch is acknowledged
+      When a slave is killed
+      Then each send of a single message or a batch ends with FLUSH_SLAVE_TIMEOUT
 
   @CTL-RIP-03
   Rule: An acknowledgement needs no majority of replicas

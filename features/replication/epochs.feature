@@ -90,7 +90,7 @@ Feature: Master epochs and logs after a failover
       And every replica has only whole messages in its log
       And no acknowledged message is lost
 
-  @CTL-BRK-12
+  @CTL-BRK-12 @storePathEpochFile
   Rule: The epoch list survives a restart
 
     @id:epoch-file @guide
@@ -119,6 +119,20 @@ Feature: Master epochs and logs after a failover
       And the old master comes back as a slave
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
+
+    @id:epoch-file-after-events @guide
+    Scenario: brokers write their epochs to storePathEpochFile after a restart, a failover and a reconnection
+      Given brokers with the settings
+        | storePathEpochFile | history/epochs |
+      And 3 replicas under an embedded controller
+      When the group has been through a restart, a failover and a reconnection
+      And the group has been through a failover
+      Then every replica has its epochs in its epoch file
+
+    @id:epoch-file-default @guide
+    Scenario: by default the epoch file is in the store folder
+      Given 2 replicas under an embedded controller
+      Then the master has its epochs in its epoch file
 
   @CTL-PAR-10
   Rule: With allAckInSyncStateSet and without unclean election no acknowledged message is lost

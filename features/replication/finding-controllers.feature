@@ -1,6 +1,6 @@
 Feature: How brokers find the controllers
 
-  @CTL-BRK-02
+  @CTL-BRK-02 @controllerAddr
   Rule: A broker in controller mode needs a controllerAddr
 
     @id:empty-controller-address @guide
@@ -10,6 +10,13 @@ Feature: How brokers find the controllers
       When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
       Then the group stays offline
       And producers find no route
+
+    @id:controller-address-after-events @guide
+    Scenario: brokers keep using their controllerAddr after a restart, a failover and a reconnection
+      Given 3 replicas under an embedded controller
+      When the group has been through a restart, a failover and a reconnection
+      And the SyncStateSet stays the same
+      Then every replica counts as alive
 
   @CTL-REG-07
   Rule: A broker without a role stores no message
@@ -48,7 +55,16 @@ Feature: How brokers find the controllers
       Then every replica counts as alive
       And no acknowledged message is lost
 
-  @CTL-BRK-03 @CTL-BRK-10
+  @CTL-BRK-03 @controllerAddr
+  Rule: A broker uses each of the addresses that semicolons separate in controllerAddr
+
+    @id:every-controller-address @guide
+    Scenario: brokers send heartbeats to each of three controllers
+      Given the requests between brokers and controllers are recorded
+      When a group of 2 controller-mode brokers starts with a new NameServer and three standalone controllers
+      Then every replica sends heartbeats to every controller
+
+  @CTL-BRK-03 @CTL-BRK-10 @controllerAddr
   Rule: Brokers know every controller in controllerAddr and follow a new leader
 
     @id:leader-killed @quick

@@ -1,6 +1,6 @@
 Feature: Replication to an empty slave
 
-  @CTL-BRK-15
+  @CTL-BRK-15 @syncFromLastFile
   Rule: With syncFromLastFile an empty slave starts at the last file of the master's log, otherwise at the first
 
     @id:sync-from-last-file @guide
@@ -26,3 +26,33 @@ Feature: Replication to an empty slave
       Examples:
         | setting | file  | id    |
         | false   | first | false |
+
+    @id:sync-from-last-file-after-events @guide
+    Scenario: a third replica starts at the last file after a failover, a lost connection and a restart
+      Given brokers with the settings
+        | syncFromLastFile        | true    |
+        | mappedFileSizeCommitLog | 1048576 |
+      And the third replica starts later
+      And 3 replicas under an embedded controller
+      And the group has been through a failover
+      And producers and consumers work
+      And producers that send large messages as fast as they can
+      And the master writes 2048 KiB
+      And the large messages stop
+      And producers stop
+      When the new broker starts, and loses its first connection to the master
+      Then the new broker has a log that begins at the last file of the master's log
+      When the new broker restarts without its messages
+      Then the new broker has a log that begins at the last file of the master's log
+
+    @id:sync-from-last-file-default @guide
+    Scenario: by default an empty slave starts at the first file
+      Given brokers with the settings
+        | mappedFileSizeCommitLog | 1048576 |
+      And the second replica starts later
+      And 2 replicas under an embedded controller, with traffic
+      And producers that send large messages as fast as they can
+      And the master writes 1024 KiB
+      And the large messages stop
+      When the new broker starts
+      Then the new broker has a log that begins at the first file of the master's log

@@ -7,7 +7,7 @@ Feature: Learners (asyncLearner)
       | haMaxTimeSlaveNotCatchup | 8000  |
       | haHousekeepingInterval   | 20000 |
 
-  @CTL-BRK-16
+  @CTL-BRK-16 @asyncLearner
   Rule: A learner never enters the SyncStateSet and is never elected
 
     @id:learner-outside-set
@@ -58,7 +58,22 @@ Feature: Learners (asyncLearner)
       And the old master comes back as master
       And no acknowledged message is lost
 
-  @CTL-BRK-17 @CTL-PAR-13
+    @id:learner-after-events @guide @CTL-BRK-17
+    Scenario: a learner copies the log and stays outside the SyncStateSet after a restart, a failover and a reconnection
+      Given the third replica with asyncLearner=true
+      And 3 replicas under an embedded controller
+      When the group has been through a restart, a failover and a reconnection
+      And producers and consumers work
+      Then the learner stays outside the SyncStateSet
+      When the learner is paused
+      Then sends do not wait for it
+
+    @id:learner-default @guide
+    Scenario: by default a replica is no learner
+      When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
+      Then every replica is in the SyncStateSet
+
+  @CTL-BRK-17 @CTL-PAR-13 @asyncLearner
   Rule: A learner replicates every message, and no send waits for it
 
     @id:learner-has-same-log @guide

@@ -10,7 +10,7 @@ Feature: Members of the SyncStateSet
       Then every replica is in the SyncStateSet
       And no acknowledged message is lost
 
-  @CTL-BRK-11 @CTL-BRK-09 @CTL-DSN-18 @CTL-DSN-19
+  @CTL-BRK-11 @CTL-BRK-09 @CTL-DSN-18 @CTL-DSN-19 @haMaxTimeSlaveNotCatchup @checkSyncStateSetPeriod
   Rule: A slave that does not catch up within haMaxTimeSlaveNotCatchup is removed at the next check
 
     @id:paused-slave-leaves-set @guide

@@ -3,7 +3,7 @@ Feature: NameServers with and without controllers
   Background:
     Given brokers that wait for every in-sync replica
 
-  @CTL-CFG-01
+  @CTL-CFG-01 @enableControllerInNamesrv
   Rule: A NameServer runs a controller only with enableControllerInNamesrv=true
 
     @id:namesrv-default @guide
@@ -15,6 +15,12 @@ Feature: NameServers with and without controllers
     Scenario: a NameServer with an embedded controller has enableControllerInNamesrv=true
       When a group of 2 classic master/slave brokers starts with a new NameServer with an embedded controller
       Then every NameServer has enableControllerInNamesrv=true
+
+    @id:namesrv-without-switch @guide
+    Scenario: a NameServer whose file lists controllers runs none without enableControllerInNamesrv
+      Given a group of 2 classic master/slave brokers with a new NameServer with an embedded controller
+      When the NameServer restarts without enableControllerInNamesrv in its file
+      Then the NameServer runs no controller
 
   @CTL-DEP-07
   Rule: NameServers return routes without a majority of their embedded controllers
@@ -39,6 +45,14 @@ Feature: NameServers with and without controllers
       When the killed controllers restart
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+    @id:embedded-leader-alone @guide
+    Scenario: an embedded leader elects no master after it has lost both followers
+      Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
+      And producers and consumers work
+      And every following controller is killed
+      When the master is killed
+      Then no other replica becomes master
 
   @CTL-DEP-08
   Rule: A NameServer stores no routes: brokers register again
@@ -70,3 +84,9 @@ Feature: NameServers with and without controllers
       Then the group is online
       And producers and consumers work
       And no acknowledged message is lost
+
+    @id:controller-as-namesrv-after-failover @guide
+    Scenario: a client that uses a controller as its NameServer finds no route after a failover
+      Given a group under one controller
+      When the group has been through a failover
+      Then a client that uses the controller as its NameServer finds no route

@@ -10,6 +10,8 @@ import { recoveryVariants } from '../../tools/lab/actions/faults/recovery.ts';
 import { crossings, situations } from '../../tools/lab/actions/faults/hold-points.ts';
 import { damageText, storeDamages, storeParts } from '../../tools/lab/actions/faults/store-damage.ts';
 import { failpoints } from '../../tools/lab/faults/failpoint.ts';
+import { groupHistories } from '../../tools/lab/actions/group-history.ts';
+import { periodicQuestions } from '../../tools/lab/assertions/controllers/recorded-requests.ts';
 import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults } from '../../tools/lab/faults/faults.ts';
@@ -80,6 +82,9 @@ defineWords('crossing', Object.fromEntries(Object.entries(crossings).map(([name,
 defineWords('moment', asWritten(registrationMoments));
 defineWords('event', asWritten(awaitableEvents));
 defineWords('shape', asWritten(Object.keys(partitionShapes)));
+
+defineWords('history', asWritten(Object.keys(groupHistories)));
+defineWords('question', periodicQuestions);
 
 defineWords('group', groups);
 defineWords('traffic', { ', with traffic': true, '': false });

@@ -22,7 +22,7 @@ type BrokerInterval =
  * The earliest removal, as a fraction of the limit. An in-sync replica's last report can be somewhat older than its
  * fault.
  */
-const earliestPart = 0.8;
+export const earliestPart = 0.8;
 
 let brokerDefaults: ReturnType<typeof brokerConfig> | undefined;
 

@@ -19,6 +19,8 @@ import {
   assertRefusesToStart,
   assertControllerStaysOut,
 } from './controllers/controllers.ts';
+import { assertHasFilesInStorePath, assertRunsNoController } from './controllers/controller-store.ts';
+import { assertNotNotified, awaitHeartbeatsToAll, awaitNotified } from './controllers/recorded-requests.ts';
 import { assertActiveBrokerMetric } from './controllers/controller-metrics.ts';
 import { assertAppendsToSingleQueue } from './replication/copied-queue.ts';
 import { CopiedTables } from './metadata/copied-tables.ts';
@@ -36,7 +38,7 @@ import {
   assertStayListed,
 } from './roles/group.ts';
 import { awaitLightOffset } from './metadata/light-queue-offset.ts';
-import { assertLogBeginsAt } from './replication/log-files.ts';
+import { assertLogBeginsAt, awaitCopiedLog } from './replication/log-files.ts';
 import { ManyTopics } from './metadata/many-topics.ts';
 import { assertElected, awaitListedAsMaster, awaitListedAsSlave, assertStaysListedAsMaster } from './roles/masters.ts';
 import { NewTopics } from './metadata/new-topics.ts';
@@ -75,6 +77,9 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
   'is the master': each(awaitListedAsMaster),
   'is a slave': each(awaitListedAsSlave),
   'is elected': inControllerMode(each(assertElected)),
+  'is notified of the election': inControllerMode(each(awaitNotified)),
+  'sends heartbeats to every controller': inControllerMode(each(awaitHeartbeatsToAll)),
+  'is not notified of the election': inControllerMode(assertNotNotified),
   'stands in for the master': each(awaitActingMaster),
   'stays listed as master': each(assertStaysListedAsMaster),
   'stays registered': assertStayListed,
@@ -116,6 +121,7 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
   'refuses a message that is larger than a commit log file': each(assertOversizedMessageRefused),
   'has the same epochs and the same log': logs.assertLogsConverge,
   'has caught up': (trial) => logs.assertLogsConverge(trial),
+  "has the master's log": each(awaitCopiedLog),
   'has only whole messages in its log': logs.assertOnlyWholeMessages,
   'has its epochs in its epoch file': each(assertEpochFile),
   'keeps the earlier entries of the epoch list': logs.assertEpochsKept,
@@ -143,6 +149,7 @@ const ofControllers: Readonly<Record<string, Holds>> = {
   'votes once in a term': each(assertOneVotePerTerm),
   'refuses to start with its settings': each(assertRefusesToStart),
   'counts every running replica in its metrics': each(assertActiveBrokerMetric),
+  'has files under controllerStorePath': each(assertHasFilesInStorePath),
   'knows no broker of the group': assertGroupUnknown,
   'reports every replica as in sync': (trial) => trial.with(ControllerRecord).everyControllerListsEveryReplica(),
   'has the same master, epochs and SyncStateSet as before': (trial) => trial.with(ControllerRecord).assertKept(),
@@ -152,6 +159,7 @@ const ofControllers: Readonly<Record<string, Holds>> = {
 
 const ofNamesrvs: Readonly<Record<string, Holds>> = {
   'returns the same routes': awaitSameRoutes,
+  'runs no controller': each(assertRunsNoController),
   'lists no writable queue': awaitNoWritableQueue,
   'continues to list no writable queue': assertStaysUnwritable,
 };

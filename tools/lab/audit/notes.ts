@@ -12,6 +12,8 @@ export const auditNotes = {
   skippedEnding: 'skipped ending',
   /** The value lists the faults that were injected, each with the role of its server: `master killed,slave paused`. */
   faults: 'faults',
+  /** The value is a digest of what the verbs of an upgrade's plan do. */
+  verbs: 'verbs',
   /** A failure kept the full audit from beginning or finishing. The value says what it left out. */
   cutShort: 'cut short',
   /** The value says what was not checked, and why. */

@@ -35,6 +35,8 @@ export interface ClusterOptions {
   readonly beginsOn?: Target | null;
   /** Servers start with their failpoints enabled. A JVM then loads Byteman, which slows its start. */
   readonly failpoints?: boolean;
+  /** The requests between brokers and controllers pass through a relay that records them. */
+  readonly recordsRequests?: boolean;
 }
 
 /** The content of `cluster.json` in the evidence, with secrets not yet masked. */

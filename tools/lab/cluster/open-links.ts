@@ -7,6 +7,7 @@ import type { TimelineRecorder } from '../run/timeline.ts';
 import type { Role } from '../settings/role.ts';
 import type { PlannedClientLink, PlannedLink } from './plan-links.ts';
 import { probeRequests } from './prepared-process.ts';
+import type { RequestLog } from './request-log.ts';
 import type { Host } from '../host/host.ts';
 
 /** What a broker uses each port of a server for. A broker's ports are the main, HA, fast and DLedger ports. */
@@ -22,6 +23,7 @@ export async function openLinks(
   { createProxy }: Host,
   resources: AsyncDisposableStack,
   note: TimelineRecorder,
+  requests: RequestLog,
 ): Promise<Link[]> {
   const relays = resources.use(new AsyncDisposableStack());
   const opened: Proxy[] = [];
@@ -29,12 +31,13 @@ export async function openLinks(
     await Promise.all(opened.map((proxy) => proxy.remove()));
   });
   const links = await Promise.allSettled(
-    planned.map(async ({ from, to, proxies, unbreakable }) => {
+    planned.map(async (link) => {
+      const { from, to, proxies, unbreakable } = link;
       const linked: LinkedProxy[] = [];
       for (const [i, { proxy: listen, listens, relay }] of proxies.entries()) {
         assert(createProxy !== null, 'a proxy was planned without a server');
         if (relay !== null) relays.use(await openRelayOnThread({ ...relay, listen: relay.listens, upstream: listens }));
-        const upstream = relay?.listens ?? listens;
+        const upstream = await requests.tap(link, relay?.listens ?? listens, relays);
         const proxy = await createProxy({ from: 'process' in from ? from.process : from.name, listen, upstream });
         opened.push(proxy);
         // Only the main port can be probed with a request: the HA port does not answer, and not every broker has a fast

@@ -43,6 +43,15 @@ export interface ExpectedOutcome {
 
 type Acknowledged = DirectMessage & SendAttempt;
 
+const singleAndBatch: Readonly<Record<string, MessageBatch>> = {
+  'a single message': { count: 1, kind: 'ordinary' },
+  'a batch': { count: 3, kind: 'batch' },
+};
+
+function endText({ kind, code, remark }: SendOutcome): string {
+  return `ended with ${kind}${code ? `, code ${code}` : ''}${remark ? `: ${remark}` : '.'}`;
+}
+
 /** Messages that a scenario sends to a broker of its choice, whatever the routes say. Their queue gets no other traffic. */
 export class DirectMessages implements MessageSource {
   hasUnchecked = false;
@@ -66,18 +75,44 @@ export class DirectMessages implements MessageSource {
   ): Promise<void> {
     const all = await this.#prepare(server, batch);
     for (const messages of batch.kind === 'batch' ? [all] : all.map((one) => [one])) {
-      const { outcome, rows, end } = await this.#trial
-        .with(DirectSender)
-        .send(server, { topic: singleQueueTopic, queueId: 0 }, orderOf(messages));
-      // A broker that misses or rejects the decision checks the transaction later.
-      if (batch.kind === 'transactional') await end?.().catch(ignoreUnlessLabBug);
-      const { kind, code, remark } = outcome;
-      if (kind === 'SEND_OK') this.#record(messages, rows);
-      if (kind !== expected.kind || code !== (expected.code ?? code))
-        throw new ConditionFailure(
-          `A send to ${server.name} ended with ${kind}${code ? `, code ${code}` : ''}${remark ? `: ${remark}` : '.'}`,
-        );
+      const outcome = await this.#sendOnce(server, messages);
+      if (outcome.kind !== expected.kind || outcome.code !== (expected.code ?? outcome.code))
+        throw new ConditionFailure(`A send to ${server.name} ${endText(outcome)}`, {
+          isLate: outcome.kind === 'SEND_OK' ? undefined : true,
+        });
     }
+  }
+
+  /**
+   * Sends single messages, and then batches, until one of each has this outcome. An acknowledgement fails at once if the
+   * send should have timed out, because no delay explains it.
+   */
+  async awaitOutcome(server: PlannedServer, wanted: ExpectedOutcome['kind']): Promise<void> {
+    for (const [what, batch] of Object.entries(singleAndBatch)) {
+      const send = async () => {
+        const outcome = await this.#sendOnce(server, await this.#prepare(server, batch));
+        if (outcome.kind === 'SEND_OK' && wanted === 'FLUSH_SLAVE_TIMEOUT')
+          throw new ConditionFailure(`${server.name} acknowledged ${what} without waiting for its slaves.`);
+        return outcome;
+      };
+      await until(
+        `${what} ends with ${wanted}`,
+        send,
+        ({ kind }) => kind === wanted,
+        { ...this.#trial.within('switch'), pollMs: 200, id: 'direct-outcome' },
+        (outcome) => `it ${endText(outcome)}`,
+      );
+    }
+  }
+
+  async #sendOnce(server: PlannedServer, messages: readonly DirectMessage[]): Promise<SendOutcome> {
+    const { outcome, rows, end } = await this.#trial
+      .with(DirectSender)
+      .send(server, { topic: singleQueueTopic, queueId: 0 }, orderOf(messages));
+    // A broker that misses or rejects the decision checks the transaction later.
+    if (messages[0]!.kind === 'transactional') await end?.().catch(ignoreUnlessLabBug);
+    if (outcome.kind === 'SEND_OK') this.#record(messages, rows);
+    return outcome;
   }
 
   /** Has an idle broker store messages without waiting for its slaves. Such messages may be lost. */

@@ -51,6 +51,7 @@ export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
   ' without its commit log': { change: loseLog },
   ' without its identity files': { change: loseIdentity },
   ' with a peer missing in its file': { change: lackPeer },
+  ' without enableControllerInNamesrv in its file': { change: lackControllerSwitch },
   ' with diskMaxUsedSpaceRatio=90 added to its file': { change: addLine },
   ' with an empty file at the end of its commit log': { change: addEmptyLogFile },
   ' with an unwritten file in a consume queue': { change: addUnwrittenQueueFile },
@@ -96,7 +97,9 @@ async function mendAll(
 async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
   await awaitJoined(trial);
   if ((await trial.master()) === server)
-    throw new ConditionFailure(`${server.name} should be a slave of the new master, but is master again.`);
+    throw new ConditionFailure(`${server.name} should be a slave of the new master, but is master again.`, {
+      isLate: true,
+    });
   const afterMs = Date.now() - sinceMs;
   trial.observe('returned', afterMs, `${server.name} is a slave of the new master after ${afterMs} ms`);
 }
@@ -138,6 +141,12 @@ async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {
   const fewer = peers.filter((peer) => !peer.endsWith(`-${addressOf(other!)}`));
   assert(fewer.length === peers.length - 1, 'a controller lists all the others as peers');
   prepared.reconfigure({ config: { ...prepared.config, controllerDLegerPeers: fewer.join(';') } });
+}
+
+function lackControllerSwitch({ cluster }: Trial, { name }: PlannedServer): void {
+  const prepared = cluster.prepared(name);
+  const { enableControllerInNamesrv: _leftOut, ...config } = prepared.config;
+  prepared.reconfigure({ config });
 }
 
 /** Appends a duplicate key to a broker's configuration file, as an operator might. */

@@ -58,6 +58,18 @@ export async function assertMasterCoversLogEnd(trial: Trial, server: PlannedServ
   if (minOffset > maxOffset) throw new ConditionFailure(text);
 }
 
+/** Waits until a replica's log is as long as the master's is now. Unlike a comparison of epochs, this works in every mode. */
+export async function awaitCopiedLog(trial: Trial, server: PlannedServer): Promise<void> {
+  const { maxOffset: wanted } = await answered(trial, await trial.master());
+  await until(
+    `${server.name} has the ${wanted} bytes of the master's log`,
+    () => logEnds(trial, server),
+    ({ maxOffset }) => maxOffset >= wanted,
+    trial.within('online'),
+    ({ maxOffset }) => `it had ${maxOffset}`,
+  );
+}
+
 export async function logEnds({ operator }: Trial, server: PlannedServer): Promise<LogEnds> {
   const info = await operator.brokerRuntimeInfo(addressOf(server));
   return { minOffset: Number(info.commitLogMinOffset), maxOffset: Number(info.commitLogMaxOffset) };

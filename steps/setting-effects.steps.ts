@@ -1,0 +1,68 @@
+import { Given, Then, When } from '@cucumber/cucumber';
+import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
+import { startWithLostConnection } from '../tools/lab/actions/faults/lost-first-connection.ts';
+import { goThrough, groupHistories } from '../tools/lab/actions/group-history.ts';
+import { assertAsksEvery } from '../tools/lab/assertions/controllers/recorded-requests.ts';
+import { assertLeaveOnePeriodApart, assertLeavesAfter } from '../tools/lab/assertions/roles/removal-times.ts';
+import { serversOf } from '../tools/lab/trial/who.ts';
+import { after, afterFault, beforeCluster } from './support/after.ts';
+import { faultOn, traits } from './support/traits.ts';
+import type { SwitchlabWorld } from './support/world.ts';
+
+Given('brokers whose files lack {word}', beforeCluster, function (this: SwitchlabWorld, key: string) {
+  this.leaveOut('broker', key);
+});
+
+Given('the requests between brokers and controllers are recorded', beforeCluster, function (this: SwitchlabWorld) {
+  this.recordRequests();
+});
+
+Given(
+  'the group has been through {history}',
+  traits((history: string) => (groupHistories[history]!.length === 0 ? {} : faultOn('master', history))),
+  async function (this: SwitchlabWorld, history: string) {
+    await goThrough(this.trial.requireControllerMode(), groupHistories[history]!);
+  },
+);
+
+When(
+  '{who} starts, and loses its first connection to the master',
+  traits(() => faultOn('network', 'first connection lost')),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const broker of await serversOf(this.trial, who))
+      await startWithLostConnection(this.trial.requireControllerMode(), broker);
+  },
+);
+
+Then(
+  '{who} ask(s) the controllers for {question} every {int} ms',
+  after('the requests between brokers and controllers are recorded'),
+  async function (this: SwitchlabWorld, who: string, code: number, periodMs: number) {
+    await assertAsksEvery(this.trial.requireControllerMode(), await serversOf(this.trial, who), code, periodMs);
+  },
+);
+
+Then(
+  '{who} leave(s) the SyncStateSet {int} ms later',
+  afterFault,
+  async function (this: SwitchlabWorld, who: string, limitMs: number) {
+    for (const slave of await serversOf(this.trial, who))
+      await assertLeavesAfter(this.trial.requireControllerMode(), slave, limitMs);
+  },
+);
+
+Then(
+  'two slaves that are paused one after the other leave the SyncStateSet {int} ms apart',
+  traits(() => faultOn('slave', 'paused in turn'), after('producers and consumers work')),
+  async function (this: SwitchlabWorld, periodMs: number) {
+    const slaves = await serversOf(this.trial, '2 slaves');
+    await assertLeaveOnePeriodApart(this.trial.requireControllerMode(), slaves, periodMs);
+  },
+);
+
+Then(
+  'each send of a single message or a batch {sendEnd}',
+  async function (this: SwitchlabWorld, outcome: ExpectedOutcome['kind']) {
+    await this.trial.with(DirectMessages).awaitOutcome(await this.trial.master(), outcome);
+  },
+);

@@ -1,0 +1,51 @@
+// Measures when a master removes its paused slaves from the SyncStateSet.
+import { Inconclusive } from '../../../base/errors.ts';
+import { assertDuration } from '../../../base/waiting/duration.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { brokerIntervalMs, earliestPart } from '../intervals.ts';
+import { TrialCondition } from '../trial-condition.ts';
+import { syncStateSetNames } from './sync-state-set.ts';
+
+/** For the proposal to reach the controllers, and the lab's next poll to see it. */
+const reportMs = 600;
+
+/** Asserts that a slave leaves at the first check after it has been behind for `limitMs`. */
+export async function assertLeavesAfter(trial: Trial, slave: PlannedServer, limitMs: number): Promise<void> {
+  const { atMs } = trial.faults.of(slave);
+  const mostMs = limitMs + brokerIntervalMs(trial, 'checkSyncStateSetPeriod') + reportMs;
+  const ms = (await leftAtMs(trial, slave, atMs + mostMs)) - atMs;
+  const text = `${slave.name} left the SyncStateSet after ${ms} ms`;
+  trial.observe('removed', ms, text);
+  assertDuration({ text, ms, sinceMs: atMs - limitMs }, Math.round(limitMs * earliestPart), mostMs);
+}
+
+/**
+ * Pauses one slave, and the other as soon as the first has left. Each leaves at a check, so the time between them is
+ * one period if haMaxTimeSlaveNotCatchup is less than that.
+ */
+export async function assertLeaveOnePeriodApart(
+  trial: Trial,
+  slaves: readonly PlannedServer[],
+  periodMs: number,
+): Promise<void> {
+  const limitMs = brokerIntervalMs(trial, 'haMaxTimeSlaveNotCatchup');
+  const times: number[] = [];
+  for (const slave of slaves) {
+    if (!(await syncStateSetNames(trial)).includes(slave.name))
+      throw new Inconclusive(`${slave.name} left the SyncStateSet before it was paused.`);
+    await trial.cluster.hit(slave, 'paused');
+    times.push(await leftAtMs(trial, slave, Date.now() + limitMs + periodMs + reportMs));
+  }
+  const ms = times[1]! - times[0]!;
+  const text = `${slaves.map(({ name }) => name).join(' and ')} left the SyncStateSet ${ms} ms apart`;
+  trial.observe('period', ms, text);
+  assertDuration({ text, ms, sinceMs: times[0]! - periodMs }, periodMs - reportMs, periodMs + reportMs);
+}
+
+async function leftAtMs(trial: Trial, slave: PlannedServer, dueMs: number): Promise<number> {
+  const deadlineMs = Math.max(0, dueMs - Date.now()) + trial.options.profile.slack.notice;
+  const isOutside = new TrialCondition(trial, 'outside the SyncStateSet', [slave]);
+  await isOutside.until(`${slave.name} is out of the SyncStateSet`, { deadlineMs, pollMs: 100 });
+  return Date.now();
+}
