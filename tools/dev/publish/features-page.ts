@@ -43,7 +43,7 @@ ${sections.join('\n\n')}
 /** The scenarios that have a check of the statement, or are its counterexample. */
 export function checkingScenarios({ id, checks, counterexample }: Statement): DefinedScenario[] {
   const hasCheck = ({ steps }: DefinedScenario) =>
-    steps.some(({ type, text }) => String(type) === 'Outcome' && performs(text, checks.flat()));
+    steps.some(({ type, text }) => performs({ text, isOutcome: String(type) === 'Outcome' }, checks.flat()));
   return builtInScenarios().filter(
     (one) => one.tags.includes(`@${id}`) && (hasCheck(one) || one.id === counterexample?.scenario),
   );

@@ -23,6 +23,7 @@ import { runsPage, runsPageFile } from './runs-page.ts';
 import { cautionsTable, seriesPage, seriesPageFile } from './series-page.ts';
 import { statementColumns } from './statement-columns.ts';
 import { statementsPage, statementsPageFile } from './statements-page.ts';
+import { violationsPage, violationsPageFile } from './violations-page.ts';
 
 /** The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by file. */
 export function generatedPages(hashes: CurrentHashes): Map<string, string> {
@@ -41,6 +42,7 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [seriesPageFile, seriesPage()],
     [statementsPageFile, statementsPage(columns)],
     [runsPageFile, runsPage(columns)],
+    [violationsPageFile, violationsPage()],
     [featuresPageFile, featuresPage()],
     ...writtenPages(['docs/analysis.md', 'docs/patches.md'], 'en', hashes),
     ...writtenPages(['docs/analysis.zh-CN.md'], 'zh', hashes),

@@ -4,7 +4,7 @@ import { markdownTable } from '../../base/text/table.ts';
 import { issueLink } from './known-issues-page.ts';
 import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { markdownText } from '../../suite/report/text/markdown.ts';
-import { hasFailed, rankOf, type Standing } from '../../suite/published/standing.ts';
+import { hasFailed, isOlder, rankOf, type Standing } from '../../suite/published/standing.ts';
 import { type Column, recordedCommand } from './statement-columns.ts';
 
 export const runsPageFile = path.join(projectRoot, 'docs/reference/runs.md');
@@ -30,6 +30,8 @@ ${table(['Scenario', 'Result', 'Reason'], openRows)}
 ${table(['Result', 'Scenarios', 'One of them'], auditRows)}
 
 ## Runs
+
+"Older" counts the results that an earlier version of the checks gave. Today's checks might decide them differently.
 
 ${runTables(columns).join('\n\n')}
 `;
@@ -67,7 +69,17 @@ function runTables(columns: readonly Column[]): string[] {
   const all = columns.flatMap(({ name, build }) =>
     build.runs.map((run) => ({ run, options: [name, run.started.slice(0, 10), run.target, run.profile, run.seed] })),
   );
-  const heading = ['Build', 'Date', 'Target', 'Profile', 'Seed', 'Scenarios', 'Minutes', 'Commits of Switchlab'];
+  const heading = [
+    'Build',
+    'Date',
+    'Target',
+    'Profile',
+    'Seed',
+    'Scenarios',
+    'Older',
+    'Minutes',
+    'Commits of Switchlab',
+  ];
   return Array.from(
     Map.groupBy(all, ({ run }) => run.hardware),
     ([hardware, own]) => {
@@ -75,7 +87,13 @@ function runTables(columns: readonly Column[]): string[] {
         const results = same.flatMap(({ run }) => run.results);
         const minutes = same.reduce((sum, { run }) => sum + (run.minutes ?? 0), 0);
         const commits = new Set(results.flatMap(({ commit }) => commit ?? []));
-        return [...same[0]!.options, results.length, minutes, [...commits].join(', ')].map(String);
+        return [
+          ...same[0]!.options,
+          results.length,
+          results.filter(isOlder).length,
+          minutes,
+          [...commits].join(', '),
+        ].map(String);
       });
       return `On ${hardware}:\n\n${markdownTable(heading, rows).join('\n')}`;
     },

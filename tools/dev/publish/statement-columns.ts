@@ -67,7 +67,7 @@ function outcomeOf(result: RecordedResult, run: RecordedRun): Outcome {
     statements: tags.map((tag) => tag.slice(1)),
     steps: steps
       .filter((step) => !isPrecondition(step))
-      .flatMap(({ type, text }, i) => (String(type) === 'Outcome' ? [{ text, state: stateAt(i + 1) }] : [])),
+      .map(({ type, text }, i) => ({ text, isOutcome: String(type) === 'Outcome', state: stateAt(i + 1) })),
     issues: issuesWithIds([...issues, ...noted]),
     findings,
     reason: reason ?? issuesWithIds(issues)[0]?.title ?? '',

@@ -15,6 +15,8 @@ import {
   statementSections,
 } from '../../suite/report/statements/sections.ts';
 import { countsText } from '../../suite/report/statements/summary.ts';
+import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
+import { isOlder } from '../../suite/published/standing.ts';
 import { markdownText } from '../../suite/report/text/markdown.ts';
 import { scenarioLinks } from './features-page.ts';
 import type { Column } from './statement-columns.ts';
@@ -31,7 +33,8 @@ export function statementsPage(columns: Columns): string {
   const guide = statementSections().filter(isOfGuide);
   const others = statementSections().filter((one) => !isOfGuide(one));
   const totals = columns.map(
-    ({ name, verdicts }) => `- ${name}: ${countsText(statementsIn(guide).map(({ id }) => verdicts.get(id)!))}`,
+    (column) =>
+      `- ${column.name}: ${countsText(statementsIn(guide).map(({ id }) => column.verdicts.get(id)!))}${olderText(column)}`,
   );
   return `# The deployment guide, statement by statement
 
@@ -45,6 +48,9 @@ ${totals.join('\n')}
 Most scenarios shorten the timeouts, and make masters
 wait for their slaves. To get these [verdicts](../results.md#statements)
 yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.
+
+A statement holds only if its checks passed, and one of the scenarios that passed detects a [planted violation](violations.md) of it.
+Without such a scenario, it is not proven.
 
 ## The compatibility table
 
@@ -66,6 +72,7 @@ ${guide.map((one) => sectionText(one, columns)).join('\n\n')}
 ## Other sources
 
 These statements come from the documents in Apache's repository, other pages of its website, and its bug reports. An id links to its source.
+No violations are planted for them, so none is proven.
 
 ${others.map((one) => sectionText(one, columns)).join('\n\n')}
 
@@ -83,9 +90,18 @@ ${untested(columns)}
 `;
 }
 
+/** How many of a build's results for the guide an earlier version of the checks gave. */
+function olderText({ build }: Column): string {
+  const ofGuide = [...build.standings].filter(([id]) => scenariosWithId(id)[0]?.tags.includes(guideTag));
+  const older = ofGuide.filter(([, { results }]) => results.every(isOlder)).length;
+  return older === 0
+    ? ''
+    : `. Of its ${ofGuide.length} results, ${older} are [older](runs.md#runs) than today's checks`;
+}
+
 function verdictText({ verdicts }: Column, id: string): string {
   const { verdict } = verdicts.get(id)!;
-  if (verdict === 'holds') return verdict;
+  if (verdict === 'holds' || verdict === 'not proven') return verdict;
   return verdict === 'not tested' ? `[${verdict}](#what-was-not-tested)` : `[**${verdict}**](#${id.toLowerCase()})`;
 }
 
@@ -96,7 +112,7 @@ function jointVerdict(columns: Columns, id: string): string {
   const holdsOnSome = byVerdict.delete('holds');
   const exceptions = Array.from(byVerdict, ([verdict, same]) => `${verdict} on ${namesOf(same).join(', ')}`);
   const isContradicted = failingOn(id, columns).length > 0;
-  if (holdsOnSome && !isContradicted) return `holds, but ${exceptions[0]}`;
+  if (holdsOnSome && !isContradicted) return `holds, but ${exceptions.join('; ')}`;
   return [...exceptions, ...(holdsOnSome ? ['otherwise holds'] : [])].join('; ');
 }
 
@@ -117,9 +133,23 @@ function sectionText(section: Section, columns: Columns): string {
   const rows = statements.map((one) => [
     `${markdownText(one.text)} (${isOfGuide(section) ? one.id : withSource(one)})`,
     jointVerdict(columns, one.id),
+    ...(isOfGuide(section) ? [detectedText(columns, one.id)] : []),
     scenarioLinks(one, statementsPageFile),
   ]);
-  return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(['Statement', 'Verdict', 'Scenarios'], rows)}`;
+  const heading = ['Statement', 'Verdict', ...(isOfGuide(section) ? ['Violations detected'] : []), 'Scenarios'];
+  return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(heading, rows)}`;
+}
+
+/** The violations that each build's passed scenarios detect. Builds are named only if they differ. */
+function detectedText(columns: Columns, id: string): string {
+  const byCount = Map.groupBy(columns, ({ verdicts }) => {
+    const { detected, planted } = verdicts.get(id)!.violations;
+    return `${detected} of ${planted}`;
+  });
+  const named = Array.from(byCount, ([count, same]) =>
+    byCount.size === 1 ? count : `${count} on ${namesOf(same).join(', ')}`,
+  );
+  return named.join('; ');
 }
 
 function withSource({ id, page }: Statement): string {

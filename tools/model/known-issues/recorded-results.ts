@@ -82,6 +82,10 @@ const resultLine = z.strictObject({
   failure: z.string().optional(),
   /** Why the scenario failed, or has no result. */
   reason: z.string().optional(),
+  /** The version of the judge. Older results lack it. */
+  judge: z.int().optional(),
+  /** For an upgrade: a digest of what the plan's verbs did, with their default conditions and rollbacks. */
+  verbs: z.string().optional(),
   /** The commit of Switchlab. */
   commit: z.string().optional(),
 });

@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { prepareRules } from '../../lab/cluster/prepare-rules.ts';
 import { prepareTargets } from '../../lab/cluster/prepare-targets.ts';
+import { judgeVersion } from '../../lab/judge/version.ts';
 import { untilAborted } from '../../lab/machine/interrupts.ts';
 import { reapOrphans } from '../../lab/machine/process-registry.ts';
 import { startLinkServer } from '../../lab/network/link-server.ts';
@@ -265,6 +266,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
         result: {
           ...scenario,
           savesChecks: true as const,
+          judge: judgeVersion,
           ...(request.skipsEndings ? {} : { plannedEnding: endingChoiceOf(endings[locationKey(scenario)]) }),
           ...(scenario.tags.includes(gateTag) ? { plannedFaults: faults.get(locationKey(scenario)) } : {}),
           hash: hashes.get(locationKey(scenario)),

@@ -15,7 +15,8 @@ const reasonLengthMax = 300;
 
 /** @param key the scenario's id, or a substitute key if it has none */
 export function compactResult(result: ScenarioResult, key = result.id ?? ''): RecordedResult {
-  const { hash, releases, verdict, steps, knownIssues = [], observations, commit } = result;
+  const { hash, releases, verdict, steps, knownIssues = [], observations, judge, commit } = result;
+  const verbs = observations.find(({ what }) => what === auditNotes.verbs)?.value;
   const notes = observations.filter(({ what }) => what === auditNotes.knownIssue);
   const noted = [...new Set(notes.map(({ value }) => String(value)))];
   const issuesOf = (isAudit: boolean) =>
@@ -41,6 +42,8 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
     ...(isFlaky(result) ? { flaky: true } : {}),
     ...(verdict === 'fail' ? { findings: findingsOf(result) } : {}),
     ...(isExplained ? {} : { reason: shortened(reasonOf(result), reasonLengthMax) }),
+    ...(judge === undefined ? {} : { judge }),
+    ...(verbs === undefined ? {} : { verbs: String(verbs) }),
     ...(commit === undefined ? {} : { commit }),
   };
 }

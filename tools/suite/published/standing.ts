@@ -1,4 +1,5 @@
 // Combines the runs of the whole suite into one published result for each scenario and build.
+import { judgeVersion } from '../../lab/judge/version.ts';
 import { byBuild } from '../../model/known-issues/builds.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import {
@@ -82,6 +83,11 @@ export function publishedBuild(hashes: ScenarioHashes, runs: readonly RecordedRu
     standings: standingsOf(runs.map((run) => Object.assign({}, run, { results: run.results.filter(isCurrent) }))),
     earlier: runs.flatMap(({ results }) => results.filter((one) => !isCurrent(one))),
   };
+}
+
+/** Whether an earlier version of the checks gave this result. */
+export function isOlder({ judge = 0 }: RecordedResult): boolean {
+  return judge < judgeVersion;
 }
 
 export function standingsOf(runs: readonly RecordedRun[]): Map<string, Standing> {

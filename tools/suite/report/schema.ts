@@ -174,6 +174,7 @@ export const scenario = z
       .array(z.string())
       .optional()
       .describe("The judge's checks that had evidence, whether they passed or not. Absent in old reports."),
+    judge: z.int().optional().describe('The version of the checks that gave the verdict. Absent in older results.'),
     savesChecks: z
       .literal(true)
       .optional()
@@ -296,6 +297,21 @@ export const report = z
       .array(z.string())
       .optional()
       .describe('Known issues that the servers were taken to have. Absent if none derives from an Apache release.'),
+    statements: z
+      .array(
+        z.strictObject({
+          id: z.string(),
+          verdict: z.enum(['holds', 'does not hold', 'not proven', 'not tested']),
+          violations: z.strictObject({
+            planted: z.int().describe('The observable violations of the statement.'),
+            detected: z.int().describe('Those that a scenario which passed in this run is known to detect.'),
+          }),
+        }),
+      )
+      .optional()
+      .describe(
+        'The verdict of each statement that a scenario is about. Absent if there is none, and in older reports.',
+      ),
     failOn: z.array(z.enum(gateConditions)).optional().describe('The value of --fail-on.'),
     baseline: z.string().optional().describe('The path of --baseline.'),
     ending: z.enum(endingChoices).optional().describe('The value of --ending.'),

@@ -9,6 +9,7 @@ import { withNotedLoss } from '../known-issues.ts';
 import { renderJUnit } from './junit.ts';
 import { reportName } from '../text/report-name.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
+import { withStatements } from '../statements/of-run.ts';
 import { renderSarif } from './sarif.ts';
 import { reportSchema, type RunReport } from '../types.ts';
 
@@ -18,7 +19,7 @@ export function writeReports(report: RunReport, others: readonly RunReport[], ru
     writeFileSync(path.join(runFolder, 'report.new'), text);
     renameSync(path.join(runFolder, 'report.new'), path.join(runFolder, file));
   };
-  write('report.json', `${JSON.stringify(report, null, 1)}\n`);
+  write('report.json', `${JSON.stringify(withStatements(report), null, 1)}\n`);
   write('report.html', renderHtml(report, others, runFolder));
   write('junit.xml', renderJUnit(report));
   write('report.sarif', renderSarif(report, readRequirements()));

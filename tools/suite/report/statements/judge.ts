@@ -3,13 +3,16 @@
 // - A failure that a known issue explains counts against the statements that the issue contradicts.
 // - Any other failure counts against the statements that name the violated check of the judge, or the failed step.
 // - A statement holds only if each of its checks passed. A scenario that ended before a check says nothing about it.
+// - It is not proven unless one of the scenarios that ran is known to detect a violation of it.
 import { namesScenario } from '../../../lab/judge/credit/credit.ts';
 import { isGrave, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { refersTo } from '../../../model/known-issues/signature.ts';
 import { type Check, performs, type Section, type Statement, statementSections, stepsAssertingIt } from './sections.ts';
+import { type Proof, proofOf } from './proof.ts';
+import type { StepText } from './step-ids.ts';
 import { checkOfFinding, isLossFinding } from '../findings.ts';
 
-export const statementVerdicts = ['holds', 'does not hold', 'not tested'] as const;
+export const statementVerdicts = ['holds', 'does not hold', 'not proven', 'not tested'] as const;
 export type StatementVerdict = (typeof statementVerdicts)[number];
 
 /** What one run of a scenario showed. */
@@ -18,8 +21,8 @@ export interface Outcome {
   readonly scenario: string;
   /** The ids of the statements among its tags. */
   readonly statements: readonly string[];
-  /** Its `Then` steps. `failed` excludes failures that are inconclusive or explained, which are `undecided`. */
-  readonly steps: readonly { readonly text: string; readonly state: 'passed' | 'failed' | 'undecided' }[];
+  /** `failed` excludes failures that are inconclusive or explained, which are `undecided`. */
+  readonly steps: readonly (StepText & { readonly state: 'passed' | 'failed' | 'undecided' })[];
   /** The known issues that showed, in a step or in the final audit. */
   readonly issues: readonly KnownIssue[];
   /** The failures that no known issue explains, from `findingsOf`. */
@@ -43,8 +46,9 @@ export interface JudgedStatement {
   readonly verdict: StatementVerdict;
   /** One for each cause, the most telling first. Empty unless the statement does not hold. */
   readonly contradictions: readonly Contradiction[];
-  /** Why it does not hold, or was not tested. Empty if it holds. */
+  /** Why it does not hold, is not proven or was not tested. Empty if it holds. */
   readonly reason: string;
+  readonly violations: Proof;
 }
 
 /** @param suspected the known issues that the build is taken to have */
@@ -61,13 +65,30 @@ export function judgeSections(
 
 function judge(statement: Statement, outcomes: readonly Outcome[], suspected: readonly KnownIssue[]): JudgedStatement {
   const contradictions = contradictionsOf(statement, outcomes);
+  const decided = outcomes.filter(({ steps }) => steps.every(({ state }) => state === 'passed') && steps.length > 0);
+  const violations = proofOf(statement.id, new Set(decided.map(({ scenario }) => scenario)));
+  const judged = (verdict: StatementVerdict, reason: string) => ({
+    statement,
+    verdict,
+    contradictions,
+    reason,
+    violations,
+  });
   const [first] = contradictions;
-  if (first !== undefined) return { statement, verdict: 'does not hold', contradictions, reason: first.when };
+  if (first !== undefined) return judged('does not hold', first.when);
   const doubt =
     missingCheck(statement, outcomes) ??
     missingEvidence(statement, outcomes) ??
     doubtDespiteChecks(statement, outcomes, suspected);
-  return { statement, verdict: doubt === null ? 'holds' : 'not tested', contradictions, reason: doubt ?? '' };
+  if (doubt !== null) return judged('not tested', doubt);
+  if (violations.detected === 0)
+    return judged('not proven', 'Its checks passed, but none is known to detect a violation.');
+  return judged('holds', '');
+}
+
+/** The state of a scenario's first `Then` step. */
+function firstOutcomeOf({ steps }: Outcome) {
+  return steps.find(({ isOutcome }) => isOutcome)?.state;
 }
 
 export function contradictionsOf(statement: Statement, outcomes: readonly Outcome[]): Contradiction[] {
@@ -78,7 +99,7 @@ export function contradictionsOf(statement: Statement, outcomes: readonly Outcom
     (one) => isViolatedIn(one) || checks.some((check) => statesOf(id, check, one).includes('failed')),
   );
   const example = outcomes.find(
-    ({ scenario, steps }) => scenario === counterexample?.scenario && steps[0]?.state === 'passed',
+    (outcome) => outcome.scenario === counterexample?.scenario && firstOutcomeOf(outcome) === 'passed',
   );
   return [
     ...byIssues(id, outcomes),
@@ -112,7 +133,7 @@ function contradicts({ breaks = [], requirement, notReproduced }: KnownIssue, id
 }
 
 function statesOf(id: string, check: Check, { statements, steps }: Outcome) {
-  return statements.includes(id) ? steps.filter(({ text }) => performs(text, check)).map(({ state }) => state) : [];
+  return statements.includes(id) ? steps.filter((step) => performs(step, check)).map(({ state }) => state) : [];
 }
 
 function missingCheck({ id, checks, none }: Statement, outcomes: readonly Outcome[]): string | null {
@@ -149,7 +170,7 @@ function doubtDespiteChecks(
   if (losing) return `Its checks passed, but ${losing.scenario} lost messages for an unknown reason.`;
   const isUntried =
     counterexample &&
-    !outcomes.some(({ scenario, steps }) => scenario === counterexample.scenario && steps[0]?.state === 'failed');
+    !outcomes.some((outcome) => outcome.scenario === counterexample.scenario && firstOutcomeOf(outcome) === 'failed');
   if (isUntried) return `Its checks passed, but its counterexample ${counterexample.scenario} has no result.`;
   const open = suspected.find((issue) => contradicts(issue, id) && !isRuledOut(issue, outcomes));
   return open ? `Its checks passed, but they do not rule out the known issue ${open.id}.` : null;

@@ -16,6 +16,17 @@ export function statementsOfRun(report: RunReport): Section<JudgedStatement>[] {
   );
 }
 
+/** The report with `statements`, which has the verdict of each statement that one of its scenarios is about. */
+export function withStatements(report: RunReport): RunReport {
+  const tagged = new Set(report.scenarios.flatMap(({ requirements }) => requirements));
+  if (tagged.size === 0) return report;
+  const statements = statementsOfRun(report)
+    .flatMap((section) => section.statements)
+    .filter(({ statement, verdict }) => tagged.has(statement.id) || verdict === 'does not hold')
+    .map(({ statement, verdict, violations }) => ({ id: statement.id, verdict, violations }));
+  return { ...report, statements };
+}
+
 /** Whether a run has a scenario for every statement of the guide, as the whole suite and `@guide` do. */
 export function coversGuide({
   scenarios,
@@ -55,8 +66,8 @@ function outcomeOf(report: RunReport, result: ScenarioResult): Outcome {
     scenario: id ?? name,
     statements: requirements,
     steps: steps
-      .filter(({ kind }) => kind === 'Outcome')
-      .map((step) => ({ text: step.text, state: stateOfStep(result, step) })),
+      .filter(({ kind }) => kind !== 'Hook')
+      .map((step) => ({ text: step.text, isOutcome: step.kind === 'Outcome', state: stateOfStep(result, step) })),
     issues: issuesWithIds([...(result.knownIssues ?? (knownIssue ? [knownIssue] : [])), ...noted]),
     findings: findingsOf(result),
     checked: result.checks,

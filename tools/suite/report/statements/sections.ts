@@ -6,11 +6,12 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import { type Requirement, readRequirements } from '../scenarios/requirements.ts';
 import { checksTable, guideTable } from '../tables.ts';
 import { checkClasses } from '../../../lab/judge/checks.ts';
+import { idsOfStep, type StepText } from './step-ids.ts';
 
 /** Selects the scenarios that decide every statement of the guide. */
 export const guideTag = '@guide';
 
-/** Phrases of `Then` steps. A step that contains any of them performs the check. */
+/** Ids of steps. Any one of those steps performs the check. */
 export type Check = readonly string[];
 
 export interface Statement extends Requirement {
@@ -28,18 +29,14 @@ export interface Section<T = Statement> {
 
 export const isOfGuide = ({ original }: Section<unknown>): boolean => original !== undefined;
 
-export const performs = (step: string, check: Check): boolean => check.some((phrase) => step.includes(phrase));
+export const performs = (step: StepText, check: Check): boolean => idsOfStep(step).some((id) => check.includes(id));
 
 const isInvariant = (name: string) => name in checkClasses;
 
 /** Older results do not list the checks that had evidence, so a check of the judge also needs one of the steps that assert it. */
 export const stepsAssertingIt: Readonly<Record<string, Check>> = {
-  'no-acknowledged-loss': [
-    'no acknowledged message is lost',
-    'is stored and was delivered',
-    'delivers the direct messages',
-  ],
-  'one-master-per-epoch': ['at most one broker was master', 'has a larger epoch'],
+  'no-acknowledged-loss': ['nothing-lost', 'upgrade-loses-nothing', 'client-loses-nothing', 'direct-delivered'],
+  'one-master-per-epoch': ['one-master-in-each-epoch', 'epochs-grow'],
 };
 
 let sections: readonly Section[] | undefined;

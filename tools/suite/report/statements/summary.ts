@@ -3,6 +3,7 @@ import { counted } from '../../../base/text/units.ts';
 import type { RunReport } from '../types.ts';
 import { countStatements, type JudgedStatement, statementVerdicts } from './judge.ts';
 import { contradictedBy, coversGuide, statementsOfRun } from './of-run.ts';
+import type { Proof } from './proof.ts';
 import { guideTag, isOfGuide } from './sections.ts';
 import { overallVerdict, runSummary } from '../verdict.ts';
 
@@ -11,7 +12,7 @@ export interface GuideSummary {
   readonly heading: readonly string[];
   /** The counts of each section. */
   readonly rows: readonly (readonly string[])[];
-  /** The statements of the guide that do not hold or were not tested, in its order. */
+  /** The statements of the guide that have another verdict than `holds`, in its order. */
   readonly exceptions: readonly JudgedStatement[];
 }
 
@@ -48,16 +49,27 @@ export function guideSummary(report: RunReport): GuideSummary | null {
       ? ''
       : ` Besides, ${counted(apart.length, 'scenario')} failed outside the checks of any statement.`;
   return {
-    headline: `The deployment guide has ${all.length} statements: ${countsText(all)}.${besides}`,
-    heading: ['Section', ...statementVerdicts],
-    rows: shown.map(({ title, statements }) => [title].concat(countStatements(statements).map(String))),
+    headline: `The deployment guide has ${all.length} statements: ${countsText(all)}.${besides}${proofSentence(all)}`,
+    heading: ['Section', ...statementVerdicts, 'violations detected'],
+    rows: shown.map(({ title, statements }) =>
+      [title].concat(countStatements(statements).map(String), detectedOfPlanted(statements)),
+    ),
     exceptions: all.filter(({ verdict }) => verdict !== 'holds'),
   };
 }
 
+function detectedOfPlanted(statements: readonly JudgedStatement[]): string {
+  const sum = (key: keyof Proof) => statements.reduce((total, { violations }) => total + violations[key], 0);
+  return `${sum('detected')} of ${sum('planted')}`;
+}
+
+function proofSentence(statements: readonly JudgedStatement[]): string {
+  return ` The scenarios that passed detect ${detectedOfPlanted(statements)} planted violations.`;
+}
+
 /** For example `53 hold, 1 does not hold, 2 not tested`. */
 export function countsText(statements: readonly JudgedStatement[]): string {
-  const plurals = ['hold', 'do not hold', 'not tested'];
+  const plurals = ['hold', 'do not hold', 'not proven', 'not tested'];
   return countStatements(statements)
     .flatMap((count, i) => (count === 0 ? [] : counted(count, statementVerdicts[i]!, plurals[i])))
     .join(', ');
