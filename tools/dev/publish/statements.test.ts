@@ -9,7 +9,8 @@ import { renderHtml } from '../../suite/report/html/page.ts';
 import { printedRun, verboseRun } from '../../suite/report/fixture/printed.ts';
 import { renderStepSummary } from '../../suite/report/outputs/github.ts';
 import { builtInScenarios, scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
-import { statementsOfRun } from '../../suite/report/statements/of-run.ts';
+import { statementsOfRun, withStatements } from '../../suite/report/statements/of-run.ts';
+import { idsOfStep, stepIds } from '../../suite/report/statements/step-ids.ts';
 import {
   guideTag,
   isOfGuide,
@@ -80,19 +81,19 @@ test('@guide decides every statement of the guide, and only the one with a count
   assert.deepEqual(idsThat('does not hold', ...guide), ['CTL-CMP-15']);
 });
 
-test('every statement has checks or a reason, every phrase occurs in its scenarios, and known issues name statements', () => {
+test('every statement has checks or a reason, every step id occurs in its scenarios, and known issues name statements', () => {
   const statements = statementSections().flatMap((one) => one.statements);
   for (const { id, checks, none } of statements) {
     assert.equal(checks.length === 0, none !== undefined, `${id} in matrix/statement-checks.yaml`);
     const steps = builtInScenarios().flatMap((one) => (one.tags.includes(`@${id}`) ? one.steps : []));
     const ofJudge = Object.values(stepsAssertingIt);
     const alternatives = checks.flatMap((check) =>
-      ofJudge.some((one) => one.join() === check.join()) ? [check] : check.map((phrase) => [phrase]),
+      ofJudge.some((one) => one.join() === check.join()) ? [check] : check.map((stepId) => [stepId]),
     );
-    for (const phrases of alternatives)
+    for (const ids of alternatives)
       assert.ok(
-        steps.some(({ type, text }) => String(type) === 'Outcome' && performs(text, phrases)),
-        `${id}: ${phrases.join()}`,
+        steps.some(({ type, text }) => performs({ text, isOutcome: String(type) === 'Outcome' }, ids)),
+        `${id}: ${ids.join()}`,
       );
   }
   for (const named of knownIssues().flatMap(({ breaks = [] }) => breaks))
@@ -100,6 +101,26 @@ test('every statement has checks or a reason, every phrase occurs in its scenari
       statements.some(({ id }) => id === named),
       named,
     );
+});
+
+test('no step has two ids, and a statement names every id', () => {
+  for (const { text } of builtInScenarios().flatMap(({ steps }) => steps))
+    assert.ok(idsOfStep({ text, isOutcome: true }).length <= 1, text);
+  const statements = statementSections().flatMap((section) => section.statements);
+  const named = new Set([...statements.flatMap(({ checks }) => checks.flat()), ...Object.values(stepsAssertingIt).flat()]);
+  assert.deepEqual([...named].sort(), stepIds().sort());
+});
+
+test('a statement is not proven if no scenario that passed detects a violation of it', () => {
+  const judged = (id: string, ...scenarios: ScenarioResult[]) => {
+    const { verdict, violations } = withStatements(reportOf(scenarios)).statements!.find((one) => one.id === id)!;
+    return [verdict, violations.detected, violations.planted];
+  };
+  assert.deepEqual(judged('CTL-CMP-01', resultOf('table-old-brokers/old-namesrv')), ['holds', 2, 2]);
+  assert.deepEqual(judged('CTL-DEP-09', resultOf('controller-as-namesrv')), ['holds', 1, 2]);
+  assert.deepEqual(judged('CTL-CMP-14', resultOf('old-and-new-namesrv-routes')), ['holds', 1, 2]);
+  assert.deepEqual(judged('CTL-DEP-03', resultOf('controllers-form-group/new-namesrv-three-standalone')), ['not proven', 0, 2]);
+  assert.deepEqual(judged('CTL-BRK-04', resultOf('next-leader-knows-replicas')), ['not proven', 0, 0]);
 });
 
 test('a failed step counts only against the statements that it checks, and no pass cancels it', () => {

@@ -51,7 +51,9 @@ export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): 
   if (run.verdict !== 'fail') return false;
   const details = detailsOf(run);
   const hasLoss = violationsIn(details).some((one) => isLoss(one) && one.dependsOnTiming !== true);
-  return hasLoss || isSafetyFailure(details) || isWrongValue(details) || serverExitOf(details) === 'by itself';
+  // An old result has only a sentence, which does not say whether the failure was lateness.
+  const isWrong = run.failureDetails !== undefined && isWrongValue(details);
+  return hasLoss || isSafetyFailure(details) || isWrong || serverExitOf(details) === 'by itself';
 }
 
 /** A precondition changes nothing that a scenario does, so results with and without it can be compared. */

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { RefusedError } from '../../../reference-impl/client/refused.ts';
 import {
   ConditionFailure,
+  failureDetails,
   Inconclusive,
   NotYet,
   ProcessExit,
@@ -13,7 +14,9 @@ import {
   SetupError,
   Unsupported,
 } from '../../base/errors.ts';
-import { verdictOfError } from './verdict-of-error.ts';
+import { tooEarlyFailure } from '../../base/waiting/too-early.ts';
+import { throughout, until } from '../../base/waiting/until.ts';
+import { verdictOfError, verdictOfFailure } from './verdict-of-error.ts';
 
 /** Converts an error to the form in which Cucumber reports it. */
 const told = (thrown: Error) => ({ type: thrown.constructor.name, message: thrown.message });
@@ -62,4 +65,23 @@ test('only errors caused by the target count as failures', () => {
   assert.deepEqual(new Set(ofTheLab.map(verdict)), new Set(['inconclusive']));
   assert.equal(verdict(new Unsupported('no DLedger')), 'unsupported');
   assert.equal(verdictOfError(undefined), 'inconclusive');
+});
+
+test('overload excuses lateness, and neither a wrong value nor an early event', async () => {
+  const overloaded = (error: Error) => verdictOfFailure(told(error), failureDetails(error), true);
+  const brief = { deadlineMs: 1, machine: { stretch: () => 1, since: () => null } };
+  const never = () => false;
+  const wrong = [
+    new ConditionFailure('broker-a-0 has checkSyncStateSetPeriod=6000, not 5000.'),
+    tooEarlyFailure('the slave took over at once', 600_000, Date.now()),
+    await errorOf(() => throughout('nobody takes over', never, Boolean, brief)),
+  ];
+  assert.deepEqual(wrong.map(overloaded), ['fail', 'fail', 'fail']);
+  const late = [
+    await errorOf(() => until('a slave takes over', never, Boolean, brief)),
+    await errorOf(() => throughout('no election', never, Boolean, { ...brief, needsHeartbeats: true })),
+    new ConditionFailure('No send was answered at all.', { isLate: true }),
+    new NotYet('no master'),
+  ];
+  assert.deepEqual(late.map(overloaded), ['inconclusive', 'inconclusive', 'inconclusive', 'inconclusive']);
 });

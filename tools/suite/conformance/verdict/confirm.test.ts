@@ -55,3 +55,16 @@ test('at most twenty failures are rerun', async () => {
   assert.equal(played.length, 20);
   assert.deepEqual(said, ['10 failures not run again: the limit is 20.']);
 });
+
+test('a wrong value stays a failure although the rerun passes, and a late one does not', async () => {
+  const wrong = { kind: 'assertion', message: 'the log begins at another file' } as const;
+  const results = [
+    { ...result('a', 1, 'fail'), failureDetails: wrong },
+    { ...result('a', 2, 'fail'), failureDetails: { ...wrong, isLate: true as const } },
+  ];
+  const { confirmed } = await confirm(results, () => 'pass');
+  assert.deepEqual(
+    confirmed.map(({ verdict }) => verdict),
+    ['fail', 'inconclusive'],
+  );
+});
