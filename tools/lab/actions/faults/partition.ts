@@ -116,12 +116,12 @@ export class Partition {
   }
 }
 
-/** A link has one fault at a time, so adding a direction heals the link and cuts it again. */
 async function make(cut: Cut): Promise<void> {
   if (cut.made === cut.streams.size) return;
-  if (cut.made > 0) await cut.link.heal();
+  const isPartlyCut = cut.made > 0;
   cut.made = cut.streams.size;
-  await cut.link.blackhole([...cut.streams]);
+  if (isPartlyCut) await cut.link.widenBlackhole();
+  else await cut.link.blackhole([...cut.streams]);
 }
 
 /** A list of servers, and which pairs of indexes `i < j` can still reach each other. */
