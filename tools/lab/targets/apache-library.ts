@@ -10,6 +10,7 @@ import { type MavenResult, requireMaven, runMaven } from './maven.ts';
 import { type Dependency, parentPomText, pomText } from './pom.ts';
 import { type ReleasePart, recentlyUnavailableParts, cacheUnavailableParts } from './unavailable-parts.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
+import { isVerified, recordAsVerified, verifyCachedJars } from './verified-jars.ts';
 
 const wanted: Record<Release, readonly ReleasePart[]> = {
   old: ['namesrv', 'broker', 'tools', 'client'],
@@ -34,6 +35,10 @@ export async function fetchMissingParts(
 ): Promise<readonly ReleasePart[]> {
   const lib = path.join(folder, 'lib');
   const lacking = partsNotIn(lib, version, release);
+  const cached = wanted[release].filter((part) => !lacking.includes(part)).map(dependencyOn(version));
+  // A killed run may have left dependencies without any part.
+  if (cached.length === 0) await removeOwnedAsync(lib, 'private');
+  await verifyCachedJars(folder, `Apache RocketMQ ${version}`, (scratch) => fetchTogether(scratch, version, cached));
   if (lacking.length === 0 || isOffline()) return lacking;
   const refused = (await recentlyUnavailableParts(version)) ?? [];
   const hoped = lacking.filter((part) => !refused.includes(part));
@@ -50,7 +55,9 @@ export async function fetchMissingParts(
       await cacheUnavailableParts(version, [...refused, ...hoped.filter((part) => !there.includes(part))]);
       if (there.length > 0) await fetchTogether(scratch, version, there.map(dependencyOn(version)));
     }
+    const hasOnlyDownloads = !existsSync(lib) || isVerified(folder);
     await moveInto(lib, path.join(scratch, 'lib'), version);
+    if (hasOnlyDownloads) recordAsVerified(folder);
   } finally {
     await removeOwnedAsync(scratch, 'private');
   }
@@ -122,6 +129,9 @@ export async function jarsOfArtifact(dependency: Dependency): Promise<string> {
   const folder = await cacheFolder('jars', `${artifact}-${version}`);
   const lib = path.join(folder, 'lib');
   return await withLock(folder, async () => {
+    const download = (scratch: string) => fetchTogether(scratch, version, [dependency]);
+    const isOfRocketmq = dependency.group === undefined;
+    if (isOfRocketmq) await verifyCachedJars(folder, `${artifact} ${version}`, download);
     if (existsSync(lib)) return lib;
     if (isOffline())
       throw new SetupError(`${artifact} ${version} is not in the cache, and --offline prevents downloading it.`);
@@ -130,9 +140,10 @@ export async function jarsOfArtifact(dependency: Dependency): Promise<string> {
     const scratch = path.join(folder, 'fetch');
     await removeOwnedAsync(scratch, 'private');
     await mkdir(scratch, { recursive: true });
-    if (!(await fetchTogether(scratch, version, [dependency])))
+    if (!(await download(scratch)))
       throw new SetupError(`${artifact} ${version} is not in the repository that \`mvn\` uses.`);
     await rename(path.join(scratch, 'lib'), lib);
+    recordAsVerified(folder);
     await removeOwnedAsync(scratch, 'private');
     return lib;
   });

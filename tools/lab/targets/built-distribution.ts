@@ -13,7 +13,7 @@ import { withLock } from '../machine/lock.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
 
 const unpackMs = 300_000;
-const buildCommand = 'mvn -Prelease-all -DskipTests install';
+const buildCommand = 'mvn -Prelease-all -DskipTests package';
 
 export const isCheckout = (folder: string): boolean => existsSync(path.join(folder, 'distribution/pom.xml'));
 export const isArchive = (file: string): boolean => /\.(zip|tar\.gz|tgz)$/.test(file);

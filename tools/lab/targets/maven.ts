@@ -1,6 +1,7 @@
 import { type ExecaError, execa } from 'execa';
 import { lt } from 'semver';
 import { SetupError } from '../../base/errors.ts';
+import { cacheFolder } from '../machine/folders.ts';
 
 /** Earlier Maven versions access Maven Central over plain HTTP, which it rejects. */
 const oldest = '3.2.3';
@@ -23,10 +24,13 @@ export async function requireMaven(): Promise<void> {
 }
 
 /**
- * Runs `mvn` with the user's own settings. A failed build is returned as a result. Throws `SetupError` on a timeout.
+ * Runs `mvn` with the user's mirrors and credentials, but with a local repository in Switchlab's cache. In the user's
+ * own, `mvn install` replaces a release with a build of the same version. A failed build is returned as a result.
+ * Throws `SetupError` on a timeout.
  */
 export async function runMaven(args: readonly string[], deadlineMs: number): Promise<MavenResult> {
-  const { failed, timedOut, exitCode, all } = await execa('mvn', ['--batch-mode', ...args], {
+  const repository = `-Dmaven.repo.local=${await cacheFolder('maven')}`;
+  const { failed, timedOut, exitCode, all } = await execa('mvn', ['--batch-mode', repository, ...args], {
     timeout: deadlineMs,
     reject: false,
     all: true,
