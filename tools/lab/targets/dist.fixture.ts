@@ -8,8 +8,10 @@ import { parseTargets } from './targets.ts';
 // These scripts imitate a distribution's: each role's script calls `runserver.sh`, which starts the server and waits
 // for it.
 const roleScript = (main: string) => `sh "$ROCKETMQ_HOME/bin/runserver.sh" -Drole=1 ${main} $@\n`;
-export const javaRunserverScript = `JAVA_OPT="\${JAVA_OPT} -server -Xms4g -Xmx4g -XX:+UseG1GC -XX:G1HeapRegionSize=16m -XX:+AlwaysPreTouch \${JAVA_OPT_EXT}"
-java \${JAVA_OPT} -cp "$ROCKETMQ_HOME/lib/*" $@
+/** Like the scripts of 5.3.3 on Linux, this ignores `JAVA_HOME`, and takes the Java beside the first `javac`. */
+export const findJavaScript = `JAVA="$(dirname "$(readlink -f "$(which javac)")")/java"\n`;
+export const javaRunserverScript = `${findJavaScript}JAVA_OPT="\${JAVA_OPT} -server -Xms4g -Xmx4g -XX:+UseG1GC -XX:G1HeapRegionSize=16m -XX:+AlwaysPreTouch \${JAVA_OPT_EXT}"
+"$JAVA" \${JAVA_OPT} -cp "$ROCKETMQ_HOME/lib/*" $@
 `;
 /** A `runserver.sh` that prints its JVM options, and starts a Node.js echo server instead of Java. */
 export const nodeRunserverScript = `echo "options \${JAVA_OPT_EXT}"
@@ -49,8 +51,14 @@ export const singleNamesrvTopology: Topology = {
   brokers: [],
 };
 
-export async function startDistribution(home: string, topology = singleNamesrvTopology): Promise<Cluster> {
+/** @param choosesJava prepares the target, as a run does, which needs Java */
+export async function startDistribution(
+  home: string,
+  topology = singleNamesrvTopology,
+  choosesJava = false,
+): Promise<Cluster> {
   const targets = parseTargets(`dist:${home}`);
+  if (choosesJava) await targets.new.prepare();
   const evidenceFolder = path.join(home, 'evidence');
   return await Cluster.start(topology, {
     targets,

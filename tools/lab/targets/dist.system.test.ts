@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -11,6 +11,7 @@ import { until } from '../../base/waiting/until.ts';
 import {
   type FakeDistribution,
   everyRole,
+  findJavaScript,
   javaRunserverScript,
   namesrvLogOf,
   singleNamesrvTopology,
@@ -79,3 +80,23 @@ test('a role without a script is unsupported', async () => {
   const withController = { ...singleNamesrvTopology, controllers: [{ guest: false, config: {} }] };
   await assert.rejects(startDistribution(home, withController), Unsupported);
 });
+
+for (const [kind, programs] of [
+  ['JDK', ['java', 'javac']],
+  ['JRE', ['java']],
+] as const)
+  test(`scripts that look for javac on the PATH get the Java of JAVA_HOME, which is a ${kind}`, async (context) => {
+    const bin = path.join(folder.path, kind, 'bin');
+    mkdirSync(bin, { recursive: true });
+    for (const program of programs)
+      writeFileSync(path.join(bin, program), `#!/bin/sh\necho 'chosen ${kind}, version "21.0.1"' >&2\n`, {
+        mode: 0o755,
+      });
+    const { JAVA_HOME = '' } = process.env;
+    context.after(() => void (process.env.JAVA_HOME = JAVA_HOME));
+    process.env.JAVA_HOME = path.dirname(bin);
+    const runserver = `${findJavaScript}"$JAVA" -version\n${nodeRunserverScript}`;
+    const home = distribution({ version: '5.3.3', roles: everyRole, runserver });
+    await using cluster = await startDistribution(home, singleNamesrvTopology, true);
+    assert.match(namesrvLogOf(cluster), new RegExp(`chosen ${kind}`));
+  });
