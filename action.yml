@@ -20,13 +20,13 @@ inputs:
     description: "new: fail only for what the baseline does not have. loss: also fail for any lost message. Or new,loss. Empty to fail for every unexplained failure."
     default: ''
   baseline:
-    description: Absolute path of a run's folder or report.json to compare with, or a release; a simulation also needs that run's build. Leave it empty for the nearest release with published results.
+    description: Absolute path of a run's folder or report.json to compare with, or a release. A simulation uses that run's build if this job has it, and otherwise the nearest release. Leave it empty for the nearest release with published results.
     default: ''
   known-failing:
     description: File that lists the known issues that the build still has, absolute or relative to the workspace; empty for those of its release.
     default: ''
   simulate:
-    description: How long to run `campaign --simulated` on the target afterwards, such as 10m; empty for no simulation. Needs JDK 25. It varies the profile itself, and its result is not part of the merged report.
+    description: How long to run `campaign --simulated` on the target afterwards, such as 60m; empty for no simulation. With `fail-on` set to new, give it 60m, because an unfinished comparison fails with exit code 2. Needs JDK 25. It varies the profile itself, and its result is not part of the merged report.
     default: ''
   shard:
     description: i/n for shard i of n. The merge action combines the shards.

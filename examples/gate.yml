@@ -6,7 +6,7 @@ jobs:
     strategy: { fail-fast: false, matrix: { shard: [1/4, 2/4, 3/4, 4/4] } }
     steps:
       - uses: actions/checkout@v7
-      - run: mvn -B -Prelease-all -DskipTests install
+      - run: mvn -B -Prelease-all -DskipTests package
       - uses: actions/checkout@v7
         with: { repository: <owner>/<repository>, path: rocketmq-switchlab }
       - uses: ./rocketmq-switchlab
@@ -16,13 +16,13 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
-      - run: mvn -B -Prelease-all -DskipTests install
+      - run: mvn -B -Prelease-all -DskipTests package
       - uses: actions/checkout@v7
         with: { repository: <owner>/<repository>, path: rocketmq-switchlab }
       # With the cache, the baseline's runs are not repeated.
       - uses: actions/cache@v5
         with: { path: ~/.cache/rocketmq-switchlab/gate, key: 'gate-${{ github.run_id }}', restore-keys: gate- }
-      - run: npm run campaign -- --simulated --fail-on new --target "$GITHUB_WORKSPACE" --for 40m --name simulation
+      - run: npm run campaign -- --simulated --fail-on new --target "$GITHUB_WORKSPACE" --for 60m --name simulation
         working-directory: rocketmq-switchlab
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7

@@ -24,7 +24,7 @@ import { createProgram, groupOptions, printError } from './program.ts';
 import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
 import { type CampaignOptions, commandLine } from './campaign/campaign-options.ts';
-import { runSimulated, withSimulationOptions } from './campaign/campaign-simulated.ts';
+import { gateSeconds, runSimulated, runsGate, withSimulationOptions } from './campaign/campaign-simulated.ts';
 import { resultText } from '../base/text/result.ts';
 
 const interrupted = interruptSignal();
@@ -81,8 +81,11 @@ async function campaign(options: CampaignOptions): Promise<number> {
     throw new SetupError('--against needs --conf: it compares two folders.');
   const cells = wantedCells(options);
   const name = options.name ?? campaignName(new Date());
-  if (options.simulated)
-    return await runSimulated({ ...options, name, target: await resolveTargets(options.target) }, interrupted);
+  if (options.simulated) {
+    const seconds = runsGate(options) && program.getOptionValueSource('for') === 'default' ? gateSeconds : options.for;
+    const target = await resolveTargets(options.target);
+    return await runSimulated({ ...options, name, target, for: seconds }, interrupted);
+  }
   if ((options.replay ?? options.knownFailing ?? options.failOn ?? options.baseline ?? options.faults) !== undefined)
     throw new SetupError('--replay, --faults, --fail-on, --baseline and --known-failing need --simulated.');
   const variants = variantsOf([conf, against].filter((typed) => typed !== undefined));

@@ -14,6 +14,7 @@ import { untilAborted, withTimeLimit } from '../../lab/machine/interrupts.ts';
 import { watchedScratch } from '../../lab/machine/watcher.ts';
 import { assertSimulatable, buildSimulator } from '../../lab/host/simulated/build.ts';
 import { preferMemoryForScratch, tunedFor } from '../../lab/host/simulated/simulator.ts';
+import { buildDigest } from '../../lab/targets/build-digest.ts';
 import { type Build, patchedIssues, ruledOutIssues, seriesOf } from '../../lab/targets/build-issues.ts';
 import { selectFixes } from '../../lab/targets/fixes.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
@@ -38,7 +39,7 @@ import { replayResult } from '../../suite/campaign/simulated/replay-result.ts';
 import { replayExitCodes } from '../../suite/campaign/simulated/verdict.ts';
 import { type GatedBuild, levelOf, runGate } from '../../suite/campaign/gate/gate.ts';
 import type { ScenarioCommand } from '../../suite/campaign/gate/scenario-cases.ts';
-import { gateExitCode, gateVerdict, gateSummary } from '../../suite/campaign/gate/summary.ts';
+import { buildLines, gateExitCode, gateVerdict, gateSummary } from '../../suite/campaign/gate/summary.ts';
 import { baselineBuild, findBaseline } from '../../suite/conformance/verdict/named-baseline.ts';
 import { resultText } from '../../base/text/result.ts';
 import { campaignNextStep } from '../../suite/campaign/outcome.ts';
@@ -65,7 +66,10 @@ export function withSimulationOptions(program: Command): void {
       ).choices(faultSets),
     )
     .addOption(
-      new Option('--fail-on <what>', 'with --simulated: fail only if the build is worse than the baseline')
+      new Option(
+        '--fail-on <what>',
+        'with --simulated: fail only if the build is worse than the baseline; --for defaults to 60m',
+      )
         .choices(['new'])
         .conflicts('replay'),
     )
@@ -74,6 +78,14 @@ export function withSimulationOptions(program: Command): void {
       'with --fail-on new: a release, a dist:<folder>, or a run whose build to use (default: the nearest release)',
     )
     .option('--known-failing <file>', 'with --simulated: only the known issues in this file explain failures');
+}
+
+/** The default of `--for` in a run with the gate, which is inconclusive unless it finishes. */
+export const gateSeconds = 60 * 60;
+
+/** The grid and the gate's scenarios have clusters and faults of their own, so they do not run with the user's. */
+export function runsGate({ failOn, conf, faults, profile }: CampaignOptions): boolean {
+  return failOn !== undefined && (conf ?? faults ?? profile) === undefined;
 }
 
 /** Returns the exit code. Throws `SetupError`. */
@@ -114,7 +126,8 @@ export async function runSimulated(
   const space = spaceOf(target, build, given, isProtected, faults);
   const setup = { build, ...issuesOf(target, changes), stop: interrupted, interrupted };
   const [commands, journal, screen] = [commandsFor(options), new CampaignJournal(folder), screenOf(process.stdout)];
-  for (const note of [...(user?.notes ?? []), ...build.notes]) screen.say(note);
+  const aboutBuilds = baseline === undefined ? [] : buildLines(buildDigest(target.jars!), baseline);
+  for (const note of [...(user?.notes ?? []), ...build.notes, ...aboutBuilds]) screen.say(note);
   if (replay !== undefined)
     return await replayOne(stored ?? generateSchedule(Number(replay), space), setup, folder, commands);
   const identity = hash(
@@ -135,9 +148,8 @@ export async function runSimulated(
       'conformance',
       `${id} ${commandLine({ target: options.target, fixes: options.fixes, knownFailing: options.knownFailing, ...more })}`,
     );
-  // The grid and the scenarios have clusters and faults of their own.
   const gate =
-    baseline && (conf ?? options.faults ?? profile) === undefined
+    baseline && runsGate(options)
       ? await runGate({
           builds: { build: own, baseline },
           folder: path.join(folder, 'violation-0'),
@@ -185,11 +197,11 @@ export async function runSimulated(
   const exitCodes = [ofGate, hasSearch ? simulatedExitCode(journal) : 0];
   const next = campaignNextStep(exitCodes.includes(1), switchlabCommand('campaign', commandLine(options)));
   const search = hasSearch ? simulatedSummary(journal, commands) : undefined;
-  const outcome = (isWhole: boolean) =>
-    resultText({
-      ...(gate === undefined ? search! : gateSummary(gate, search && { ...search, exitCode: exitCodes[1]! }, isWhole)),
-      next,
-    });
+  const outcome = (isWhole: boolean) => {
+    const summary =
+      gate === undefined ? search! : gateSummary(gate, search && { ...search, exitCode: exitCodes[1]! }, isWhole);
+    return resultText({ ...summary, evidence: [...aboutBuilds, ...(summary.evidence ?? [])], next });
+  };
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome(true)}\n`);
   console.log(`\n${outcome(false)}`);
   return exitCodes.includes(1) ? 1 : Math.max(...exitCodes);
@@ -220,8 +232,8 @@ async function prepareBaseline(
   options: CampaignOptions,
   tested: Target,
   interrupted: AbortSignal,
-): Promise<GatedBuild> {
-  const { target: list, fixes } = baselineBuild(options.baseline && findBaseline(options.baseline), tested);
+): Promise<GatedBuild & { readonly digest: string; readonly note?: string }> {
+  const { target: list, fixes, note } = baselineBuild(options.baseline && findBaseline(options.baseline), tested);
   const target = simulatedAmong(list);
   assertSimulatable(target, fixes);
   await prepareRules([target], { fixes, labDefect: null });
@@ -229,6 +241,8 @@ async function prepareBaseline(
   return {
     setup: { build, ...issuesOf(target, { fixes }), stop: interrupted, interrupted },
     requested: requestedBuild(list, { fixes }),
+    digest: buildDigest(target.jars!),
+    note,
   };
 }
 

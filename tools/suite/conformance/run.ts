@@ -47,7 +47,7 @@ import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { assertSimulatable, buildSimulator } from '../../lab/host/simulated/build.ts';
-import { baselineResults, isRun } from './verdict/named-baseline.ts';
+import { baselineResults, distributionDigest, isRun } from './verdict/named-baseline.ts';
 import { guideText } from '../report/outputs/console.ts';
 
 interface Surroundings {
@@ -90,6 +90,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const assess = assessorOf(targets, request);
   const [patches, buildIssues] = [patchedIssues(targets.all, request), buildIssuesOf(targets, request)];
   const [series, { distributionOf }] = [seriesOf(targets.new, request), targets.new];
+  const buildDigest = distributionDigest(targets.new);
   const baseline = baselineResults(request, targets);
   const targetHash = hashOfTargets(request, targets);
   const inputs = inputsOf(request);
@@ -172,6 +173,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       ...(fixes === undefined ? {} : { fixes }),
       ...(patches.length === 0 ? {} : { patches }),
       ...(series && { series }),
+      ...(buildDigest && { buildDigest }),
       ...(distributionOf && { distributionOf }),
       ...(request.knownFailing && { knownFailing: request.knownFailing }),
       ...(buildIssues && { buildIssues }),

@@ -284,6 +284,10 @@ export const report = z
       .optional()
       .describe('Known issues that source patches removed. Absent if there are none.'),
     series: z.string().optional().describe('The digest of those patches, which identifies the patched build.'),
+    buildDigest: z
+      .string()
+      .optional()
+      .describe('Identifies the classes and libraries of the tested distribution. Absent for other targets.'),
     distributionOf: z
       .string()
       .optional()

@@ -1,14 +1,12 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
-
-/** An entry of a ZIP file's directory has the CRC-32 at byte 16, and the name at byte 46. */
-const directoryEntry = /PK\cA\cB[^]{12}([^]{4})[^]{26}([\w/$]+)\.class/g;
+import { classChecksums } from '../../../lab/targets/build-digest.ts';
 
 /** The classes of RocketMQ and DLedger whose bytes are not the baseline's. Another compiler changes them all. */
 export function changedClasses(build: Pick<SimulatorBuild, 'jars'>, baseline: Pick<SimulatorBuild, 'jars'>): string[] {
-  const before = checksumsIn(baseline.jars);
-  const changed = [...checksumsIn(build.jars)].filter(([name, checksum]) => before.get(name) !== checksum);
+  const before = classChecksums(baseline.jars);
+  const changed = [...classChecksums(build.jars)].filter(([name, checksum]) => before.get(name) !== checksum);
   return [...new Set(changed.map(([name]) => name.replace(/\$.*/, '').replaceAll('/', '.')))].sort();
 }
 
@@ -20,16 +18,4 @@ export function loggingClasses(build: SimulatorBuild, folder: string): Simulator
 export function loadedAmong(classes: readonly string[], folder: string): string[] {
   const logs = globSync('*.log', { cwd: folder }).map((file) => readFileSync(path.join(folder, file), 'latin1'));
   return classes.filter((name) => logs.some((log) => log.includes(`\n${name} `) || log.includes(`\n${name}$`)));
-}
-
-function checksumsIn(jars: readonly string[]): Map<string, string> {
-  const own = jars.filter((jar) => /^(rocketmq|dledger)/.test(path.basename(jar)));
-  return new Map(
-    own.flatMap((jar) =>
-      Array.from(
-        readFileSync(jar, 'latin1').matchAll(directoryEntry),
-        ([, checksum, name]) => [name!, checksum!] as const,
-      ),
-    ),
-  );
 }

@@ -13,7 +13,7 @@ import { differenceLines, findingLines } from './finding.ts';
 import { gridCells } from './grid.ts';
 import { RunCache } from './run-cache.ts';
 import { type RequestedBuild, type ScenarioCommand, scenarioCases } from './scenario-cases.ts';
-import type { GateResult, PartResult } from './summary.ts';
+import type { GateResult, PartResult, UntestedCase } from './summary.ts';
 import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
 import { runRules, setRunRules } from '../../../lab/faults/rule-files.ts';
@@ -83,6 +83,7 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
     scenarios: partOf(scenarios, done, runs),
     unusedClasses: changed.filter((name) => !loaded.has(name)),
     durationMs: Date.now() - startedMs,
+    wasInterrupted: options.interrupted.aborted,
   };
 }
 
@@ -139,11 +140,12 @@ async function compareInRounds(
 }
 
 function partOf(cases: readonly string[], done: readonly string[], { build, baseline }: Builds): PartResult {
-  const reasonOf = (name: string) => build.observed(name, 0)!.untested ?? baseline.observed(name, 0)!.untested;
-  const own = cases.filter((name) => done.includes(name));
-  return {
-    cases,
-    compared: own.filter((name) => reasonOf(name) === undefined),
-    untested: own.flatMap((name) => (reasonOf(name) === undefined ? [] : { name, reason: reasonOf(name)! })),
-  };
+  const compared: string[] = [];
+  const untested: UntestedCase[] = [];
+  for (const name of cases.filter((each) => done.includes(each))) {
+    const run = [build, baseline].map((runs) => runs.observed(name, 0)).find((each) => each?.untested !== undefined);
+    if (run?.untested === undefined) compared.push(name);
+    else untested.push({ name, reason: run.untested, isUnsupported: run.isUnsupported });
+  }
+  return { cases, compared, untested };
 }

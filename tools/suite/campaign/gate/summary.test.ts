@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { gateExitCode, type GateResult, type PartResult, gateSummary } from './summary.ts';
+import { buildLines, gateExitCode, type GateResult, type PartResult, gateSummary } from './summary.ts';
 import { resultText } from '../../../base/text/result.ts';
 
 const nothing: PartResult = {
-  cases: ['a', 'b', 'c'],
+  cases: ['a', 'b', 'c', 'd'],
   compared: [],
   untested: [],
 };
@@ -13,34 +13,50 @@ const resultOf = ({ undecided = [], finding = [], ...grid }: Partial<PartResult 
   finding,
   suspects: 0,
   durationMs: 0,
+  wasInterrupted: false,
   baseline: '5.5.1',
   grid: { ...nothing, ...grid },
-  scenarios: { ...nothing, cases: ['s'] },
+  scenarios: { ...nothing, cases: [] },
   unusedClasses: ['x.Y'],
 });
 const missed = (name: string) => ({ name, reason: 'The group did not reach the state.' });
+const unsupported = (name: string) => ({ name, reason: 'It needs real processes.', isUnsupported: true as const });
+const textOf = (result: GateResult) => resultText({ ...gateSummary(result), next: [''] });
 
-test('a comparison of nothing, with mostly untested cases, or with an undecided suspect is no pass', () => {
-  const compared = ['a'];
-  const all = [
-    { compared },
-    { compared, finding: ['lost'] },
-    {},
-    { compared, untested: ['b', 'c'].map(missed) },
-    { compared, undecided: ['lost'] },
-  ];
-  assert.deepEqual(
-    all.map(resultOf).map((one) => gateExitCode(one)),
-    [0, 1, 2, 2, 2],
+for (const [what, part, exitCode] of [
+  ['all cases compared', { compared: nothing.cases }, 0],
+  ['one of four cases without a result', { compared: ['a', 'b', 'c'], untested: [missed('d')] }, 0],
+  ['cases that cannot be simulated', { compared: ['a'], untested: ['b', 'c', 'd'].map(unsupported) }, 0],
+  ['a finding in its first case', { compared: ['a'], finding: ['lost'] }, 1],
+  ['a case that did not run', { compared: ['a', 'b', 'c'] }, 2],
+  ['half of its cases without a result', { compared: ['a', 'b'], untested: ['c', 'd'].map(missed) }, 2],
+  ['no case that can be simulated', { untested: nothing.cases.map(unsupported) }, 2],
+  ['an undecided suspect', { compared: nothing.cases, undecided: ['lost'] }, 2],
+] as const)
+  test(`a comparison with ${what} has exit code ${exitCode}`, () => {
+    assert.equal(gateExitCode(resultOf(part)), exitCode);
+  });
+
+test('a run whose time ended says what it covered', () => {
+  assert.match(
+    textOf(resultOf({ compared: ['a'], untested: [missed('b')] })),
+    /- b: The group did not[^]*time of --for ended.*\n- c\n- d\n[^]*inconclusive[^]*1 of 4 cells of the grid, and 0 of 0/,
   );
 });
 
-test('a run whose time ended says what it covered', () => {
-  const text = resultText({ ...gateSummary(resultOf({ compared: ['a'], untested: [missed('b')] })), next: [''] });
-  assert.match(
-    text,
-    /- b: The group did not[^]*time ended.*\n- c\n- s\n[^]*executed:\n- x\.Y[^]*1 of 3 cells of the grid, and 0 of 1 scenario/,
-  );
+test('an interrupted run says so, and only a finished one lists the changed classes that nothing loaded', () => {
+  const text = textOf({ ...resultOf({ compared: ['a'] }), wasInterrupted: true });
+  assert.match(text, /because the run was interrupted/);
+  assert.doesNotMatch(text, /ended|x\.Y/);
+  assert.match(textOf(resultOf({ compared: nothing.cases })), /executed:\n- x\.Y/);
+});
+
+test('the result has the digests of both builds, and says if they are equal', () => {
+  assert.deepEqual(buildLines('aa', { digest: 'bb', note: 'Why.' }), [
+    'Why.',
+    'Digests: aa for this build, and bb for the baseline.',
+  ]);
+  assert.match(buildLines('aa', { digest: 'aa' }).join(), /are identical.* aa\./);
 });
 
 test('a finding of the random search decides the verdict, although the grid found nothing', () => {

@@ -17,6 +17,8 @@ export interface Observation {
   readonly resembles: readonly string[];
   /** Why the run does not test its case. */
   readonly untested?: string;
+  /** The case needs what the simulator or the build lacks. */
+  readonly isUnsupported?: true;
   /** The machine may have caused the result, as with a full disk. */
   readonly hasError?: boolean;
 }
@@ -87,7 +89,11 @@ export function observationOfScenario(result: ScenarioResult, sifted: readonly S
   ];
   const untested = ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined;
   const hasError = verdict !== 'unsupported' && failedSteps(steps).some((step) => detailsOfStep(step).kind === 'error');
-  return { ...observationOf(counts, knownIssues, untested), ...(hasError && { hasError }) };
+  return {
+    ...observationOf(counts, knownIssues, untested),
+    ...(hasError && { hasError }),
+    ...(verdict === 'unsupported' && { isUnsupported: true }),
+  };
 }
 
 const countOf = ({ check, id, count }: SiftedViolation): Count => [nameOf(check, id), count ?? 1];

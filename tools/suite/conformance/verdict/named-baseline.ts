@@ -2,12 +2,14 @@
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { shellQuoted, switchlabCommand } from '../../../base/text/own-command.ts';
+import { buildDigest } from '../../../lab/targets/build-digest.ts';
 import { inheritedRelease, type Target } from '../../../lab/targets/target.ts';
-import { absoluteTargets, type Targets } from '../../../lab/targets/targets.ts';
+import { absoluteTargets, parseTargets, type Targets } from '../../../lab/targets/targets.ts';
 import { nearestRelease } from '../../../model/known-issues/apache-releases.ts';
 import { type Baseline, baselineOfRun, publishedBaseline } from '../../published/compare.ts';
 import { publishedReleases } from '../../published/standing.ts';
 import { readReport } from '../../report/outputs/write.ts';
+import type { RunReport } from '../../report/types.ts';
 import { findRun } from '../finish.ts';
 import type { ConformanceRequest } from '../request.ts';
 
@@ -25,16 +27,44 @@ export function findBaseline(typed: string): string {
 
 export const isRun = (baseline?: string): baseline is string => baseline !== undefined && path.isAbsolute(baseline);
 
-/** The build that a simulation runs beside `target`. */
-export function baselineBuild(
-  baseline: string | undefined,
-  target: Target,
-): Pick<ConformanceRequest, 'target' | 'fixes'> {
-  if (baseline === undefined) return { target: `apache:${nearestRelease(inheritedRelease(target)!)}` };
-  const { target: name, fixes } = isRun(baseline)
-    ? readReport(baseline).report
-    : { target: baseline, fixes: undefined };
-  return { target: name, fixes };
+/** Undefined unless the target is a distribution. Only a distribution can change while it keeps its name. */
+export function distributionDigest({ name, jars }: Target): string | undefined {
+  return name.startsWith('dist:') && jars !== undefined ? buildDigest(jars) : undefined;
+}
+
+interface BaselineBuild extends Pick<ConformanceRequest, 'target' | 'fixes'> {
+  /** Why this is not the build that `--baseline` names. */
+  readonly note?: string;
+}
+
+/** The build that a simulation runs beside `target`. If a run's build is gone, it is the nearest release. */
+export function baselineBuild(baseline: string | undefined, target: Target): BaselineBuild {
+  const release = nearestRelease(inheritedRelease(target)!);
+  const nearest = { target: `apache:${release}` };
+  if (baseline === undefined) return nearest;
+  if (!isRun(baseline)) return { target: baseline };
+  const { report } = readReport(baseline);
+  const reason = whyBuildIsGone(report, target);
+  if (reason === null) return { target: report.target, fixes: report.fixes };
+  return {
+    ...nearest,
+    note: `The baseline is the nearest release, ${release}, and not the build of the run ${report.run}: ${reason}.`,
+  };
+}
+
+function whyBuildIsGone(report: RunReport, tested: Target): string | null {
+  let build: Target;
+  try {
+    build = parseTargets(report.target).new;
+  } catch (thrown) {
+    if (thrown instanceof SetupError) return `${report.target} is not on this machine`;
+    throw thrown;
+  }
+  const digest = distributionDigest(build);
+  if (digest === undefined || digest === report.buildDigest) return null;
+  if (report.buildDigest !== undefined) return `${build.name} has changed since that run`;
+  // Reports of earlier versions have no digest.
+  return build.name === tested.name ? `${build.name} now holds the build under test` : null;
 }
 
 /** The results with which a conformance run is compared. Throws `SetupError` if it needs some, and there are none. */

@@ -1,0 +1,31 @@
+import { hash } from 'node:crypto';
+import { globSync, readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+
+/** An entry of a ZIP file's directory has the CRC-32 at byte 16, and the name at byte 46. */
+const directoryEntry = /PK\cA\cB[^]{12}([^]{4})[^]{26}([\w/$]+)\.class/g;
+
+const isOfRocketmq = (jar: string) => /^(rocketmq|dledger)/.test(path.basename(jar));
+
+/**
+ * Identifies the build in a folder of jars, by the classes of RocketMQ and DLedger and the names and sizes of the other
+ * jars. The bytes of the jars would not do, because every build gives them new timestamps.
+ */
+export function buildDigest(lib: string): string {
+  const jars = globSync('*.jar', { cwd: lib })
+    .sort()
+    .map((jar) => path.join(lib, jar));
+  const classes = [...classChecksums(jars)].map((entry) => entry.join(' ')).sort();
+  const libraries = jars
+    .filter((jar) => !isOfRocketmq(jar))
+    .map((jar) => `${path.basename(jar)} ${statSync(jar).size}`);
+  return hash('sha256', [...classes, ...libraries].join('\n')).slice(0, 12);
+}
+
+/** The checksum of each class of RocketMQ and DLedger in these jars, by its path. */
+export function classChecksums(jars: readonly string[]): Map<string, string> {
+  const entries = jars
+    .filter(isOfRocketmq)
+    .flatMap((jar) => readFileSync(jar, 'latin1').matchAll(directoryEntry).toArray());
+  return new Map(entries.map(([, checksum, name]) => [name!, checksum!]));
+}
