@@ -4,6 +4,7 @@ import type { SwitchlabWorld } from './world.ts';
 import { failureDetails, ProcessExit } from '../../tools/base/errors.ts';
 import { needsFailpoints } from '../../tools/lab/faults/failpoint-faults.ts';
 import { hasDiskFault } from '../../tools/lab/faults/faults.ts';
+import { fullDiskFailure, isFullDiskFailure } from '../../tools/lab/machine/full-disk.ts';
 import { failureMediaType } from '../../tools/suite/report/types.ts';
 import { scenarioId, scenarioTags } from '../../tools/suite/report/scenarios/scenario-ids.ts';
 import { endSimulation } from './host.ts';
@@ -50,10 +51,8 @@ setDefinitionFunctionWrapper(
         if (this.failure === undefined && this.simulated?.failure) throw this.simulated.failure;
         return result;
       } catch (thrown) {
-        const ofHost =
-          isSafetyFailure(failureDetails(thrown)) && !(thrown instanceof ProcessExit)
-            ? undefined
-            : this.simulated?.failure;
+        const isViolation = isSafetyFailure(failureDetails(thrown)) && !(thrown instanceof ProcessExit);
+        const ofHost = fullDiskFailure(thrown) ?? (isViolation ? undefined : this.simulated?.failure);
         if (ofHost === undefined && this.skipsFailedStep(thrown)) return undefined;
         const failure = ofHost ?? this.explainFailure(thrown);
         this.failure ??= failure;
@@ -70,8 +69,8 @@ After(async function (this: SwitchlabWorld) {
   try {
     await this.end();
   } finally {
-    if (this.simulated === null) this.observeStarvation();
-    else await endSimulation(this.simulated);
+    if (this.simulated !== null) await endSimulation(this.simulated);
+    else if (!isFullDiskFailure(this.failure)) this.observeStarvation();
   }
 });
 

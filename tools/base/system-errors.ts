@@ -66,7 +66,8 @@ function places(): Place[] {
     { folder: resultsFolder(), move: 'choose another folder with --output' },
     { folder: stateRoot(), move: 'set XDG_STATE_HOME to another folder' },
     { folder: cacheRoot(), move: 'set XDG_CACHE_HOME to another folder' },
-    { folder: temporaryRoot, move: 'set TMPDIR to another folder' },
+    // A simulation moves its temporary files to shared memory, which is another disk.
+    ...[temporaryRoot, tmpdir()].map((folder) => ({ folder, move: 'set TMPDIR to another folder' })),
   ];
 }
 

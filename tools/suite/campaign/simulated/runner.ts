@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { moduleExtension } from '../../../base/paths/project-root.ts';
+import { fullDiskText } from '../../../base/system-errors.ts';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
 import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
 import type { SimulatedRun } from './simulate.ts';
@@ -22,7 +23,7 @@ export interface SimulatedSetup {
 }
 
 export interface JudgedRun extends SimulatedVerdict {
-  /** Absent after an error of the simulator. */
+  /** Absent after an error of the simulator, and on a full disk. */
   readonly run?: SimulatedRun;
 }
 
@@ -40,6 +41,8 @@ export class Runner implements AsyncDisposable {
   /** Throws the reason of `stop`. */
   async run(schedule: SimulatedSchedule): Promise<JudgedRun> {
     const run = await this.#ask<SimulatedRun>(schedule);
+    const fullDisk = fullDiskText();
+    if (fullDisk !== null) return { verdict: 'inconclusive', cause: null, error: fullDisk };
     if (typeof run === 'string') return { verdict: 'inconclusive', cause: null, error: run };
     return { ...verdictOf(run, this.#setup.issues, this.#setup.ruledOut), run };
   }
