@@ -5,6 +5,7 @@ import type { AdminCommand } from '../../../../reference-impl/admin/command.ts';
 import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
 import { type OptionValues, commonOptions, parseOptions } from '../../../../reference-impl/admin/options.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
+import type { Release } from '../../../../reference-impl/base/release.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import { hostText } from '../../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
@@ -15,6 +16,8 @@ import { localAddresses, localSetting } from './local-values.ts';
 
 export interface AdminCall {
   readonly command: AdminCommand;
+  /** The newest release whose form of the command takes these options. */
+  readonly release: Release;
   readonly options: OptionValues;
 }
 
@@ -28,7 +31,8 @@ export function adminCallOf([name = '', ...args]: readonly string[]): AdminCall 
     );
   const command = adminCommands.find((one) => one.name.toLowerCase() === name.toLowerCase());
   if (command === undefined) return null;
-  const options = parseOptions([...command.options(command.releases.at(-1)!), ...commonOptions], args);
+  const call = parseCall(command, args);
+  const { options } = call;
   // The server parses both as a properties file, in which they could set an address under another key.
   if (
     command.name.endsWith('Config') &&
@@ -37,22 +41,43 @@ export function adminCallOf([name = '', ...args]: readonly string[]): AdminCall 
     throw new Error('-k must be one key, and -v one line without a backslash.');
   if (command.anyOf?.every((short) => !options.has(short)))
     throw new Error(`it needs -${command.anyOf.join(' or -')}.`);
-  return command.notBuilt?.some((short) => options.has(short)) ? null : { command, options };
+  return command.notBuilt?.some((short) => options.has(short)) ? null : call;
+}
+
+/** Throws the newest release's error if no release takes these options. */
+function parseCall(command: AdminCommand, args: readonly string[]): AdminCall {
+  const errors: unknown[] = [];
+  for (const release of command.releases.toReversed()) {
+    try {
+      return { command, release, options: parseOptions([...command.options(release), ...commonOptions], args) };
+    } catch (thrown) {
+      errors.push(thrown);
+    }
+  }
+  throw errors[0];
 }
 
 export const isQuery = (subcommand: string) =>
   /^(get|list|query)|(status|stats|list|route|progress|connection)$/i.test(subcommand);
 
-/** The call with the addresses of the copy. Throws `SetupError` if it names a server that the copy lacks. */
+/** Apache's mqadmin takes the whole value of -a for one address in these commands. The others accept a list. */
+const askOneController = ['electMaster', 'getControllerMetaData', 'cleanBrokerMetadata'];
+
+/**
+ * The call with the addresses of the copy. Throws `SetupError` if it names a server that the copy lacks, or a list of
+ * controllers where Apache's mqadmin takes one.
+ */
 export function localCallOf(args: readonly string[], site: Site, values: PlaceholderValues): AdminCall {
-  const { command, options } = adminCallOf(args)!;
-  const specs = [...command.options(command.releases.at(-1)!), ...commonOptions];
+  const { command, release, options } = adminCallOf(args)!;
+  const specs = [...command.options(release), ...commonOptions];
   const local = ([short, written]: [string, string]): [string, string] => {
     const [{ long }, value] = [specs.find((spec) => spec.short === short)!, fillPlaceholders(written, values)];
     if (long === 'brokerName' && site.replicas(value).length === 0)
       throw new SetupError(
         `The cluster has no group "${value}". Use {group}, or one of ${site.groups(false).join(', ')}.`,
       );
+    if (short === 'a' && askOneController.includes(command.name) && value.includes(';'))
+      throw new SetupError(`mqadmin ${command.name}: -a takes one controller, not a list. Use {controller}.`);
     // An offset message id contains the address of its broker.
     for (const id of long === 'msgId' ? value.split(',') : []) {
       const host = parseOffsetMsgId(id.trim())?.storeHost;
@@ -64,7 +89,7 @@ export function localCallOf(args: readonly string[], site: Site, values: Placeho
       /^(namesrv|broker|controller)Addr|^(from|to)Broker/.test(long) ? localAddresses(value, site) : value,
     ];
   };
-  return { command, options: new Map([...options].map(local)) };
+  return { command, release, options: new Map([...options].map(local)) };
 }
 
 /** The brokers whose setting a call changes. */
@@ -80,8 +105,7 @@ export function brokersUpdatedBy(
 }
 
 /** Throws if the command reports an error. Its output is dropped, because it can contain passwords. */
-export async function runAdminCall({ command, options }: AdminCall, site: Site): Promise<void> {
-  const release = command.releases.at(-1)!;
+export async function runAdminCall({ command, release, options }: AdminCall, site: Site): Promise<void> {
   const client = site.client(release);
   const namesrvAddrs = options.get('n')?.split(';') ?? client.namesrvAddrs;
   // An address can also come from a response, so every connection is checked.

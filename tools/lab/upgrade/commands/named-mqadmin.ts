@@ -1,0 +1,60 @@
+// A rehearsal runs Switchlab's mqadmin, but its runbook names Apache's, whose commands and options differ by release.
+// Apache's exits with 0 for a command that it lacks, so such a step would be skipped unnoticed.
+import { isDeepStrictEqual } from 'node:util';
+import { major, satisfies } from 'semver';
+import type { AdminCommand } from '../../../../reference-impl/admin/command.ts';
+import { commonOptions, parseOptions } from '../../../../reference-impl/admin/options.ts';
+import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { SetupError } from '../../../base/errors.ts';
+import type { PlanAction } from '../action.ts';
+import { operationsOf, type Site, type SiteMember } from '../site.ts';
+import { adminCallOf } from './admin-call.ts';
+
+/** The releases that have a command, from `MQAdminStartup`. The first row that matches its name applies. */
+const releasesByName: readonly (readonly [name: RegExp, range: string])[] = [
+  [/^getAclConfig$/, '<4.9.8 || >=5.0.0 <5.2.0'],
+  [/AclConfig|^updateGlobalWhiteAddr$/, '<5.3.3'],
+  [/(User|Acl)$/, '>=5.3.0'],
+  [/^addWritePerm$/, '>=4.9.2'],
+  [/^cleanBrokerMetadata$/, '>=5.1.1'],
+];
+
+/** 5.5.1 wants exactly one of -b and -c for these commands, and 5.3.3 does not. The releases between count as strict. */
+const needsOnePlace = { commands: ['getBrokerConfig', 'getBrokerEpoch'], range: '>5.3.3' };
+
+/**
+ * Throws `SetupError` if an `mqadmin` step does not work with the mqadmin that the runbook names for this server.
+ * @param isUpgraded whether the plan upgrades the server
+ */
+export function assertNamedMqadminRuns(action: PlanAction, member: SiteMember, site: Site, isUpgraded: boolean): void {
+  if (action.verb !== 'mqadmin') return;
+  const { rocketmq } = isUpgraded || hasOnlyNewMqadmin(member) ? site.to : site.from;
+  const refusal = rocketmq === null ? null : mqadminRefusal(action.of, rocketmq);
+  if (refusal !== null)
+    throw new SetupError(`mqadmin ${action.of[0]}: the runbook uses the mqadmin of ${rocketmq}, which ${refusal}`);
+}
+
+/** Why the mqadmin of a release refuses a rehearsed command, as a clause and a remedy. Null if it accepts it. */
+export function mqadminRefusal(words: readonly string[], version: string): string | null {
+  const { command, options } = adminCallOf(words)!;
+  if (!satisfies(version, releasesWith(command)))
+    return 'has no such command. Remove the step, and run the command yourself with the mqadmin of a release that has it.';
+  try {
+    parseOptions([...command.options(major(version) >= 5 ? 'new' : 'old'), ...commonOptions], words.slice(1));
+  } catch (thrown) {
+    return `does not accept these options (${errorText(thrown)}). \`mqadmin help ${command.name}\` lists its own.`;
+  }
+  const isStrict = needsOnePlace.commands.includes(command.name) && satisfies(version, needsOnePlace.range);
+  return isStrict && options.has('b') === options.has('c') ? 'needs either -b or -c. Give exactly one of them.' : null;
+}
+
+function releasesWith({ name, releases }: AdminCommand): string {
+  const [, range] = releasesByName.find(([pattern]) => pattern.test(name)) ?? [];
+  return range ?? (releases.includes('old') ? '*' : '>=5.0.0');
+}
+
+/** Only a host whose folders are known has a command for the old release. Containers, for example, use the new image. */
+function hasOnlyNewMqadmin(member: SiteMember): boolean {
+  const operations = operationsOf(member);
+  return isDeepStrictEqual(operations.mqadmin([], false), operations.mqadmin([], true));
+}
