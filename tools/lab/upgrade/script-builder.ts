@@ -205,7 +205,7 @@ export class ScriptBuilder {
     if (!own) return null;
     const { hand, ...action } = own;
     assertLocal(action, site, () => placeholderValuesOf(site, first!, masters));
-    assertNamedMqadminRuns(action, first!, site, this.#upgraded.has(first!));
+    assertNamedMqadminRuns(action, first!, context.state, this.#upgraded.has(first!));
     return {
       action,
       after: rollback?.after ?? verbs[action.verb].after?.({ ...context, of: action.of, isUndo: true }) ?? [],
@@ -217,7 +217,7 @@ export class ScriptBuilder {
   #apply({ isPrecaution }: PlanStep, action: PlanAction, member: SiteMember, context: StepContext): InstructionContext {
     const { state, masters, groups, isRolling } = context;
     assertLocal(action, state.site, () => placeholderValuesOf(state.site, member, masters));
-    assertNamedMqadminRuns(action, member, state.site, this.#upgraded.has(member));
+    assertNamedMqadminRuns(action, member, state, this.#upgraded.has(member));
     const changes = keyChanges(action, state.of(member).settings);
     if (changes.length > 0 && !isPrecaution)
       state.change(member, { settings: changedSettings(state.of(member).settings, changes) });

@@ -71,3 +71,11 @@ test("a list of controllers is refused where Apache's mqadmin takes one address"
   }
   await expand(['mqadmin: getSyncStateSet -a {controllers} -b {group}', upgrade]);
 });
+
+test('a query that the new mqadmin cannot send to a 4.x broker is refused until the brokers are upgraded', async () => {
+  for (const step of ['mqadmin: consumerProgress -g Billing', 'mqadmin: topicStatus -t Orders']) {
+    await assert.rejects(expand([step, upgrade]), /of 5\.5\.1, which cannot ask a 4\.x broker.*broker-a-0 runs 4\.x/);
+    await expand([upgrade, step]);
+    await expand([step]);
+  }
+});

@@ -7,7 +7,8 @@ import { commonOptions, parseOptions } from '../../../../reference-impl/admin/op
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { PlanAction } from '../action.ts';
-import { operationsOf, type Site, type SiteMember } from '../site.ts';
+import type { PlannedState } from '../planned-state.ts';
+import { operationsOf, type SiteMember } from '../site.ts';
 import { adminCallOf } from './admin-call.ts';
 
 /** The releases that have a command, from `MQAdminStartup`. The first row that matches its name applies. */
@@ -26,10 +27,17 @@ const needsOnePlace = { commands: ['getBrokerConfig', 'getBrokerEpoch'], range: 
  * Throws `SetupError` if an `mqadmin` step does not work with the mqadmin that the runbook names for this server.
  * @param isUpgraded whether the plan upgrades the server
  */
-export function assertNamedMqadminRuns(action: PlanAction, member: SiteMember, site: Site, isUpgraded: boolean): void {
+export function assertNamedMqadminRuns(
+  action: PlanAction,
+  member: SiteMember,
+  state: PlannedState,
+  isUpgraded: boolean,
+): void {
   if (action.verb !== 'mqadmin') return;
-  const { rocketmq } = isUpgraded || hasOnlyNewMqadmin(member) ? site.to : site.from;
-  const refusal = rocketmq === null ? null : mqadminRefusal(action.of, rocketmq);
+  const { to, from } = state.site;
+  const { rocketmq } = isUpgraded || hasOnlyNewMqadmin(member) ? to : from;
+  if (rocketmq === null) return;
+  const refusal = mqadminRefusal(action.of, rocketmq) ?? oldBrokerRefusal(action.of, rocketmq, state);
   if (refusal !== null)
     throw new SetupError(`mqadmin ${action.of[0]}: the runbook uses the mqadmin of ${rocketmq}, which ${refusal}`);
 }
@@ -46,6 +54,15 @@ export function mqadminRefusal(words: readonly string[], version: string): strin
   }
   const isStrict = needsOnePlace.commands.includes(command.name) && satisfies(version, needsOnePlace.range);
   return isStrict && options.has('b') === options.has('c') ? 'needs either -b or -c. Give exactly one of them.' : null;
+}
+
+/** From 5.0.0 on, these commands also ask a broker for the topic's configuration, which 4.x does not support. */
+function oldBrokerRefusal(words: readonly string[], version: string, state: PlannedState): string | null {
+  const { command, options } = adminCallOf(words)!;
+  const asksForTopic = command.name === 'consumerProgress' || (command.name === 'topicStatus' && !options.has('c'));
+  const oldBroker = state.site.brokers.find((broker) => state.of(broker).process?.target.release === 'old');
+  if (!asksForTopic || major(version) < 5 || oldBroker === undefined) return null;
+  return `cannot ask a 4.x broker for this, and ${oldBroker.name} runs 4.x at this point. Move the step after the upgrade.`;
 }
 
 function releasesWith({ name, releases }: AdminCommand): string {
