@@ -26,6 +26,6 @@ export function buildDigest(lib: string): string {
 export function classChecksums(jars: readonly string[]): Map<string, string> {
   const entries = jars
     .filter(isOfRocketmq)
-    .flatMap((jar) => readFileSync(jar, 'latin1').matchAll(directoryEntry).toArray());
+    .flatMap((jar) => Array.from(readFileSync(jar, 'latin1').matchAll(directoryEntry)));
   return new Map(entries.map(([, checksum, name]) => [name!, checksum!]));
 }

@@ -1,5 +1,5 @@
-// On Linux, the start scripts of 5.1.0 and later may ignore `JAVA_HOME`. They resolve the first `javac` on the PATH, and
-// run the `java` in the same folder.
+// On Linux, the start scripts of 5.1.0 and later may ignore `JAVA_HOME`. They resolve the first `javac` on the PATH,
+// and run the `java` in the same folder.
 import { hash } from 'node:crypto';
 import { existsSync, lstatSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -14,7 +14,7 @@ export async function environmentForScripts(javaHome: string): Promise<Record<st
   return { JAVA_HOME: javaHome, PATH: [first, process.env.PATH].join(path.delimiter) };
 }
 
-/** A JRE has no `javac`. Returns a `bin` folder with a link to its `java`, and an empty `javac`, which no script runs. */
+/** A JRE has no `javac`. Returns a folder with a link to its `java`, and an empty `javac`, which no script runs. */
 async function withStandInCompiler(java: string): Promise<string> {
   const bin = await cacheFolder('java-homes', hash('sha256', java).slice(0, 16), 'bin');
   await withLock(path.dirname(bin), async () => {

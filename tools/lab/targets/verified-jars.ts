@@ -1,4 +1,4 @@
-// Earlier versions of Switchlab filled the cache from the user's local Maven repository, in which `mvn install` replaces
+// Earlier versions filled the cache from the user's local Maven repository, in which `mvn install` replaces
 // a release with the user's own build. `verified.txt` beside a `lib` folder lists its jars and their sizes, once they
 // are known to be downloads.
 import { existsSync, globSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';

@@ -20,7 +20,7 @@ const releasesByName: readonly (readonly [name: RegExp, range: string])[] = [
   [/^cleanBrokerMetadata$/, '>=5.1.1'],
 ];
 
-/** 5.5.1 wants exactly one of -b and -c for these commands, and 5.3.3 does not. The releases between count as strict. */
+/** 5.5.1 wants exactly one of -b and -c for these commands, and 5.3.3 does not. Those between count as strict. */
 const needsOnePlace = { commands: ['getBrokerConfig', 'getBrokerEpoch'], range: '>5.3.3' };
 
 /**
@@ -70,7 +70,7 @@ function releasesWith({ name, releases }: AdminCommand): string {
   return range ?? (releases.includes('old') ? '*' : '>=5.0.0');
 }
 
-/** Only a host whose folders are known has a command for the old release. Containers, for example, use the new image. */
+/** Only a host whose folders are known has a command for the old release. Containers use the new image. */
 function hasOnlyNewMqadmin(member: SiteMember): boolean {
   const operations = operationsOf(member);
   return isDeepStrictEqual(operations.mqadmin([], false), operations.mqadmin([], true));

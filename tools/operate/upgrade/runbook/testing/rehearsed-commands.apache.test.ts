@@ -3,6 +3,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { adminCommands } from '../../../../../reference-impl/admin/commands.ts';
 import { errorText } from '../../../../../reference-impl/base/errors.ts';
+import type { Settings } from '../../../../base/input/settings-file.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import { Cluster } from '../../../../lab/cluster/cluster.ts';
 import { addressOf } from '../../../../lab/cluster/plan-servers.ts';
@@ -24,7 +25,7 @@ const deadline = { deadlineMs: 120_000, pollMs: 500 };
 test('the samples have every option of every rehearsed command', () => {
   const calls = [...adminSamples.flat(), ...lastAdminSamples].map(([line]) => adminCallOf(line.split(' '))!);
   const missing = adminCommands.flatMap((command) => {
-    const used = calls.filter((call) => call.command === command).flatMap(({ options }) => options.keys().toArray());
+    const used = calls.filter((call) => call.command === command).flatMap(({ options }) => Array.from(options.keys()));
     if (!calls.some((call) => call.command === command)) return [command.name];
     const specs = command.releases.flatMap((release) => command.options(release));
     const rehearsed = specs.filter(({ short, long }) => long !== 'interval' && !command.notBuilt?.includes(short));
@@ -67,7 +68,7 @@ for (const version of ['4.9.7', '5.5.1'])
 async function startPair(version: string, folder: string): Promise<Cluster> {
   const isOld = version.startsWith('4.');
   const release = isOld ? 'old' : 'new';
-  const config = isOld ? { aclEnable: true } : { authenticationEnabled: true, authorizationEnabled: true };
+  const config: Settings = isOld ? { aclEnable: true } : { authenticationEnabled: true, authorizationEnabled: true };
   const tuned = readProfile('tuned');
   const targets = parseTargets('5.5.1,4.9.7');
   await prepareTargets(targets.all);
