@@ -1,31 +1,28 @@
 // Runs the violations of the guide that lack a current result, and appends the results to `matrix/violations`.
 //
-//   node tools/dev/publish/record-violations.ts [--minutes 30] [names, as for --planted]
+//   node tools/dev/publish/record-violations.ts [--minutes 30] [--undetected] [names, as for --planted]
 //
-// Named violations run even if they have a result. No batch starts after `--minutes`, so the command can be repeated.
+// Named violations run even if they have a result, and with `--undetected` so do those that no scenario has detected.
+// No batch starts after `--minutes`.
 import { parseArgs } from 'node:util';
 import { currentHashes } from '../../suite/conformance/selection/current-hashes.ts';
-import { hashOfViolation, runViolations } from '../../suite/planted/violations/run-violations.ts';
+import { lacksResult, runViolations } from '../../suite/planted/violations/run-violations.ts';
 import { allViolations, isSelectedBy, type Violation } from '../../suite/planted/violations/violation.ts';
 import { latestViolationResults, recordViolationResults } from '../../suite/report/statements/violation-results.ts';
 
 const { values, positionals: names } = parseArgs({
-  options: { minutes: { type: 'string', default: 'Infinity' } },
+  options: { minutes: { type: 'string', default: 'Infinity' }, undetected: { type: 'boolean', default: false } },
   allowPositionals: true,
 });
 const endMs = Date.now() + Number(values.minutes) * 60_000;
 const hashes = (await currentHashes()).reference;
 const recorded = latestViolationResults();
 
-function lacksResult(violation: Violation): boolean {
-  const result = recorded.get(violation.name);
-  if (result?.hash !== hashOfViolation(violation)) return true;
-  const detectedBy = Object.entries(result.detectedBy);
-  return detectedBy.length > 0 && detectedBy.every(([id, hash]) => hashes.get(id) !== hash);
-}
-
 const isNamed = (violation: Violation) => names.some((name) => isSelectedBy(name, violation));
-const wanted = allViolations().filter(names.length > 0 ? isNamed : lacksResult);
+const isOpen = (violation: Violation) =>
+  lacksResult(violation, recorded, hashes) ||
+  (values.undetected && !['detected', 'unobservable'].includes(recorded.get(violation.name)!.outcome));
+const wanted = allViolations().filter(names.length > 0 ? isNamed : isOpen);
 let left = wanted.length;
 for await (const results of runViolations(wanted, { seed: 1, parallel: null, stop: new AbortController().signal })) {
   recordViolationResults(results);

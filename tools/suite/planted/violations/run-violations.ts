@@ -12,8 +12,23 @@ const reasonLengthMax = 200;
 /** Scenarios that were inconclusive run again at this parallelism, since machine load may have been the cause. */
 const calmParallel = 3;
 
-export function hashOfViolation({ statement, changes, wrongSetting, unobservable }: Violation): string {
+function hashOfViolation({ statement, changes, wrongSetting, unobservable }: Violation): string {
   return hashOf([JSON.stringify([statement, changes, wrongSetting, unobservable])]).slice(0, 12);
+}
+
+/**
+ * Whether a violation has no result for its present text, or was detected only by scenarios that have changed since.
+ * @param hashes today's hash of each scenario, by id
+ */
+export function lacksResult(
+  violation: Violation,
+  results: ReadonlyMap<string, ViolationResult>,
+  hashes: ReadonlyMap<string, string>,
+): boolean {
+  const result = results.get(violation.name);
+  if (result?.hash !== hashOfViolation(violation)) return true;
+  const detectedBy = Object.entries(result.detectedBy);
+  return detectedBy.length > 0 && detectedBy.every(([id, hash]) => hashes.get(id) !== hash);
 }
 
 /** The scenarios of `@guide` that check a statement. */
