@@ -5,6 +5,7 @@ confirm-offset-within-message: 2
 consumer-from-slave-is-corrected: 2
 controller-applies-entries-twice: 2
 crashed-replica-ignores-longer-log: 2
+dledger-crash-hides-messages: 2
 dledger-leader-resumes-with-shorter-log: 2
 dledger-queues-differ-after-crash: 2
 dledger-queues-keep-truncated-entries: 2

@@ -28,5 +28,5 @@ shows:
     failure:
       - { kind: assertion, id: [replica-messages-equal] }
 note: >-
-  The first affected release was derived from the source. The same method also removes valid queue entries, because it counts
-  the log without DLedger's headers. No loss was traced to that.
+  The first affected release was derived from the source. The same method also removes valid queue entries, which is
+  dledger-crash-hides-messages.

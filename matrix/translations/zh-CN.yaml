@@ -255,6 +255,8 @@
   "在副本组的每个 Broker（包括 Slave）上删除该消费者组及其位点。"
 "A DLedger broker that is leader right after its restart can give new messages the queue offsets of old ones. They are never delivered.":
   "重启后立即成为 Leader 的 DLedger Broker 可能把旧消息的队列位点分配给新消息，这些新消息永远不会被投递。"
+"After one crash, a DLedger broker hides acknowledged messages, even with SYNC_FLUSH. While it leads, consumers do not get them.":
+  "DLedger Broker 只要崩溃一次，就会读不出部分已确认的消息，即使配置了 SYNC_FLUSH。它担任 Leader 期间，消费者收不到这些消息。"
 "A killed DLedger leader can restart with wrong consume queues. If it leads again, some acknowledged messages cannot be read.":
   "被强制终止的 DLedger Leader 重启后 ConsumeQueue 可能出错。若它再次成为 Leader，部分已确认的消息将无法读取。"
 "A DLedger broker that was killed restarts with truncated consume queues, and messages that are in its log are not delivered.":

@@ -14,6 +14,9 @@
     - { mark: store-opened-after-crash }
     - { mark: queue-skips-several, withinSeconds: 600, unless: [store-opened, store-recovered, started] }
 
+- issue: dledger-crash-hides-messages
+  text: After a broker was killed, compare the messages that each replica returns for the time before.
+
 - issue: dledger-leader-reuses-queue-offsets
   text: >-
     A broker was leader right after its start, and a consume queue dropped an entry before the role change ended. If the other
