@@ -1,4 +1,5 @@
 import { Then, When } from '@cucumber/cucumber';
+import { electAsOperator } from '../tools/lab/actions/leaders.ts';
 import { MasterChanges } from '../tools/lab/actions/master-changes.ts';
 import { assertOldMasterStaysUnlisted } from '../tools/lab/actions/operator.ts';
 import { FakeBrokerGroup } from '../tools/lab/actions/protocol/fake-broker-group.ts';
@@ -71,7 +72,7 @@ When(
   traits(() => faultOn('master', 'replaced by an operator')),
   async function (this: SwitchlabWorld, who: string) {
     const [server] = await serversOf(this.trial, who);
-    await this.trial.requireControllerMode().with(ControllerRecord).moveMaster(server!);
+    await electAsOperator(this.trial, server!);
   },
 );
 

@@ -46,3 +46,56 @@ Feature: DLedger groups
       Then the old master comes back as a slave
       And every replica returns the same messages
       And no acknowledged message is lost
+
+  Rule: A DLedger broker that has crashed still delivers every acknowledged message
+
+    # 5.5.1 shows the bug only for messages before its last checkpoint of the queues, which it writes once a minute by default.
+    @id:dledger-crash-hides-messages
+    Scenario: an idle DLedger master that is killed delivers every acknowledged message when it leads again
+      Given brokers with the settings
+        | flushDiskType                     | SYNC_FLUSH |
+        | flushConsumeQueueThoroughInterval | 1000       |
+      And three new brokers in a DLedger group, with traffic
+      And the scenario waits until 200 more messages are acknowledged
+      And producers stop
+      And the scenario waits for 5 s
+      When the master is killed
+      And the old master comes back
+      And an operator elects the old master
+      # Later messages show that the queues are not merely behind the log.
+      And producers start again
+      And the scenario waits until 50 more messages are acknowledged
+      Then no acknowledged message is lost
+
+    @id:dledger-crash-with-recheck
+    Scenario: with recheckReputOffsetFromCq, an idle DLedger master that is killed delivers every acknowledged message when it leads again
+      Given brokers with the settings
+        | flushDiskType                     | SYNC_FLUSH |
+        | flushConsumeQueueThoroughInterval | 1000       |
+        | recheckReputOffsetFromCq          | true       |
+      And three new brokers in a DLedger group, with traffic
+      And the scenario waits until 200 more messages are acknowledged
+      And producers stop
+      And the scenario waits for 5 s
+      When the master is killed
+      And the old master comes back
+      And an operator elects the old master
+      And producers start again
+      And the scenario waits until 50 more messages are acknowledged
+      Then no acknowledged message is lost
+
+    @id:dledger-crash-of-old-broker
+    Scenario: an idle old DLedger master that is killed delivers every acknowledged message when it leads again
+      Given brokers with the settings
+        | flushDiskType                     | SYNC_FLUSH |
+        | flushConsumeQueueThoroughInterval | 1000       |
+      And three old brokers in a DLedger group, with traffic
+      And the scenario waits until 200 more messages are acknowledged
+      And producers stop
+      And the scenario waits for 5 s
+      When the master is killed
+      And the old master comes back
+      And an operator elects the old master
+      And producers start again
+      And the scenario waits until 50 more messages are acknowledged
+      Then no acknowledged message is lost

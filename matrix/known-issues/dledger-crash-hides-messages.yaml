@@ -17,4 +17,18 @@ cause: >-
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/dledger/DLedgerCommitLog.java]
 introducedBy: 7599
 searched: 2027-01-04
+proof:
+  scenario: dledger-crash-hides-messages
+shows:
+  - scenarios: [dledger-crash-hides-messages]
+    steps: [no acknowledged message is lost]
+    # The broker acknowledged them, cut its queues after a crash, and removed nothing from its log in between.
+    loses:
+      acknowledged:
+        from: 'Finish handling broker role change succ=true term=\d+ role=LEADER'
+        to: 'dledger maxPhyOffsetOfConsumeQueue\(\d+\) >= processOffset'
+        unless: '\[TRUNCATE\]|role=FOLLOWER'
+      traits: [edge]
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss] }
 note: The first affected release was derived from the source.

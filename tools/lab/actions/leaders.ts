@@ -30,6 +30,17 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
   await awaitGroupOnline(trial);
 }
 
+/** Makes a replica master as an operator would: by DLedger's leadership transfer, or by the controllers' electMaster. */
+export async function electAsOperator(trial: Trial, next: PlannedServer): Promise<void> {
+  if (trial.options.topology.brokers[0]!.roles !== 'dledger') {
+    await trial.requireControllerMode().with(ControllerRecord).moveMaster(next);
+    return;
+  }
+  await transferLeadership(trial, next);
+  await awaitListedAsMaster(trial, next);
+  await awaitGroupOnline(trial);
+}
+
 /**
  * Writes a message so that the current epoch is not empty when the master is moved. An empty epoch triggers a bug of
  * Apache's releases that is rare in production. Every broker has the topic that is named after its group.
