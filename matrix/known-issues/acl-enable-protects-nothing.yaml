@@ -15,5 +15,6 @@ source:
   - org.apache.rocketmq.common.BrokerConfig#aclEnable (still read in 5.5.1, but unused)
 avoid:
   text: Before the upgrade, or at once if it is done, set authenticationEnabled and authorizationEnabled with their metadata providers, and set migrateAuthFromV1Enabled=true to import the accounts.
+  fromSource: true
 cause: 5.3.3 removed the old access control and its files. The setting is still accepted, so the broker starts normally but checks no requests.
 references: [https://github.com/apache/rocketmq/pull/9363]

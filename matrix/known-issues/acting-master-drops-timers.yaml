@@ -14,6 +14,7 @@ source:
   - org.apache.rocketmq.store.timer.TimerMessageStore.TimerDequeuePutMessageService#run (has the limit since 5.3.2)
 avoid:
   text: From 5.3.2 on, set timerEnableRetryUntilSuccess=true on every broker.
+  fromSource: true
 cause: The retries for a message take about a second at most. Then the timer continues with the next message. Without enableRemoteEscape, every attempt fails.
 upstream: 7927
 analysis:

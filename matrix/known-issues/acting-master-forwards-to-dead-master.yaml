@@ -15,6 +15,7 @@ source:
   - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl#check (forwards half messages since 5.1.0, and gives up after 11 attempts)
 avoid:
   text: Lower loadBalancePollNameServerInterval, which shortens the time with a stale route.
+  fromSource: true
 cause: >-
   The slave picks any queue of a cached route. Until the next poll of the NameServers, that route still contains the queues of the
   slave's own group.

@@ -12,6 +12,7 @@ source:
   - org.apache.rocketmq.broker.BrokerController#start (skips the periodic registration until shouldStartTime)
 avoid:
   text: Remove disappearTimeAfterStart, or keep it below 90000.
+  fromSource: true
 ownServer: >-
   Keeps registering. POP redeliveries and timer messages still wait (reference-impl/broker/timer/timer-service.ts).
 cause: The broker registers once at startup, and not again until that time has passed. NameServers drop it after 2 minutes.

@@ -12,6 +12,7 @@ source:
   - org.apache.rocketmq.store.RunningFlags#makeFenced (new in 5.1.1)
 avoid:
   text: Set brokerRole=SYNC_MASTER in every broker's file. The broker then refuses sends until the controllers assign its role.
+  fromSource: true
 cause: >-
   Until it hears from a controller, a broker uses the role set in its file. By default that is a master that waits for no slave. Clients
   with an old route still reach it. It acknowledges their messages without replication, and truncates them when it becomes a slave of the

@@ -14,6 +14,7 @@ source:
 avoid:
   text: Remove compressedRegister from the file before the broker starts on 5.x.
   settings: { compressedRegister: false }
+  fromSource: true
 ownServer: >-
   Flags its registrations as compressed (reference-impl/broker/registration/registration.ts).
 cause: >-

@@ -15,6 +15,7 @@ source:
 avoid:
   text: Remove brokerRole, which DLedger assigns itself, or set transientStorePoolEnable=false.
   settings: { transientStorePoolEnable: false }
+  fromSource: true
 cause: >-
   The buffer pool is filled only at startup, and not for a slave. An election changes the broker's role, after which it counts the
   empty pool as exhausted, and rejects sends as busy.

@@ -11,6 +11,7 @@ source:
   - org.apache.rocketmq.broker.out.BrokerOuterAPI#sendHeartbeatToController (sends from another thread and awaits no answer; the same in 5.5.1)
 avoid:
   text: Keep controllerHeartBeatTimeoutMills well above 5000 on every broker (10000 is the default). Then the second request succeeds.
+  fromSource: true
 cause: >-
   The broker sends its first heartbeat and its election request concurrently. If the controller handles the request first, it considers
   the broker dead. With a timeout below 5 s, that heartbeat has expired by the next attempt, and the race repeats.

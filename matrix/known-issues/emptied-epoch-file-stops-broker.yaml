@@ -13,6 +13,7 @@ avoid:
   text: Check that epochFileCheckpoint.bak is intact (beside storePathEpochFile, by default in the store).
   procedures:
     restore-file: If it is
+  fromSource: true
 ownServer: >-
   Replaces the epoch file with a new one, instead of overwriting it (reference-impl/ha/epoch-file.ts).
 cause: >-

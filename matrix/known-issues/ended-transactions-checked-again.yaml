@@ -11,6 +11,7 @@ source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (the progress of the checks is copied with the consumer offsets)
 avoid:
   text: Make consumers ignore duplicate messages. A shorter transactionOpBatchInterval (3000 by default) reduces their number.
+  fromSource: true
 ownServer: >-
   Writes commits and rollbacks before it responds. With messageIndexEnable, a new master also finds commits in its log
   (reference-impl/broker/transactions/recover-half-messages.ts). A new master rereads the minute before its check offsets, and checks each

@@ -13,6 +13,7 @@ source:
 avoid:
   text: List the controllers' addresses in controllerAddr, and set fetchControllerAddrByDnsLookup=false.
   settings: { fetchControllerAddrByDnsLookup: false }
+  fromSource: true
 cause: >-
   A lookup that fails returns an empty list, which replaces the known addresses. No heartbeats are sent until the next lookup, two
   minutes later, and the controllers elect another master meanwhile.

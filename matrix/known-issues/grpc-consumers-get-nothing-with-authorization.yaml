@@ -16,6 +16,7 @@ source:
 avoid:
   text: Authenticate and authorize clients in the proxy, and block their access to the brokers' ports. You can then set authorizationEnabled=false on the brokers.
   settings: { authorizationEnabled: false }
+  fromSource: true
 cause: >-
   The proxy leaves the request's timestamp for the broker to set. By then, the authorization check has already decoded the request, so
   the broker sets the timestamp in a place that is no longer read. Every request is treated as timed out.

@@ -12,6 +12,7 @@ source:
   - org.apache.rocketmq.store.ha.HAService#run (the same in 4.x)
 avoid:
   text: Probe listenPort instead of the HA port.
+  fromSource: true
 cause: >-
   When a client disconnects immediately, the attempt to remove its connection from the list can run before the connection is added. The
   connection then stays in the list forever, with its buffers. The socket itself is closed.

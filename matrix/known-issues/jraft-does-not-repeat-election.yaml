@@ -13,6 +13,7 @@ source:
 avoid:
   text: Use DLedger controllers, which are the default.
   settings: { controllerType: DLedger }
+  fromSource: true
 cause: >-
   The scan for groups with a dead master inverts its liveness check: live brokers are treated as dead, and dead ones as alive. It skips
   groups that need an election, and requests one for groups that have lost only a slave.

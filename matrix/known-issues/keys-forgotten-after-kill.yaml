@@ -12,6 +12,7 @@ source:
   - org.apache.rocketmq.store.CommitLog#isMappedFileMatchedRecover (looks at the index only with messageIndexSafe; since 5.5.0 in IndexService)
 avoid:
   text: Set messageIndexSafe=true; startup after a crash then takes longer. Delivery is not affected, and you can still look up messages by offsetMsgId.
+  fromSource: true
 cause: >-
   A broker that was killed deletes the index file that it was writing. It reindexes messages only from the commit log file that contains
   its checkpoint, but one index file covers many commit log files.

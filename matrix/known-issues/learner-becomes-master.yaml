@@ -17,6 +17,7 @@ source:
 avoid:
   text: Keep enableElectUncleanMaster=false on every controller. Start a learner only when its group has a master.
   settings: { enableElectUncleanMaster: false }
+  fromSource: true
 ownServer: >-
   Never elects a learner, whose heartbeats carry asyncLearner, and a learner never requests an election
   (reference-impl/broker/role/role-decision.ts).

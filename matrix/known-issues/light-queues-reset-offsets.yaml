@@ -12,6 +12,7 @@ source:
   - org.apache.rocketmq.broker.offset.LmqConsumerOffsetManager#configFilePath
 avoid:
   text: Set enableLmq only on new brokers, or stop the consumers and restore their offsets after the change.
+  fromSource: true
 ownServer: >-
   Imports consumerOffset.json (reference-impl/broker/offsets/offset-table.ts).
 cause: >-

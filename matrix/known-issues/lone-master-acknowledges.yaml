@@ -21,6 +21,7 @@ avoid:
     With that setting, only the sends that were already waiting for a slave can be lost.
     docs/patches.md has an experimental patch for 5.5.1.
   settings: { minInSyncReplicas: 2 }
+  fromSource: true
 cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the
   controllers' response. With a set of one, it needs no acknowledgement from a slave, but the controllers may still elect that slave.

@@ -13,6 +13,7 @@ avoid:
   text: Keep fileReservedTime (72 hours by default) longer than any slave outage, and keep disk usage below diskMaxUsedSpaceRatio.
   procedures:
     resync-replica: For a slave that was offline for longer
+  fromSource: true
 cause: >-
   The master deletes old commit log files without checking its slaves. A slave that requests a deleted offset receives neither data nor
   an error, so it stays connected and replicates nothing.

@@ -11,6 +11,7 @@ source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#registerBrokerToController
 avoid:
   text: Give every broker an address that does not change (brokerIP1 and listenPort).
+  fromSource: true
 cause: >-
   A broker is identified only by its address. The SyncStateSet keeps the old address, where no broker responds. The broker at the new
   address is not a member and cannot be elected.

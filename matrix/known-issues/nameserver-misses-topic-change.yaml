@@ -12,6 +12,7 @@ source:
   - org.apache.rocketmq.broker.BrokerController#registerBrokerAll and registerIncrementBrokerData
 avoid:
   text: Leave forceRegister at its default, true.
+  fromSource: true
 ownServer: >-
   Registers again with that NameServer. Slaves register every period, to learn of a new master
   (reference-impl/broker/registration/registration.ts).

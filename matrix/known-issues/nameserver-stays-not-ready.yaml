@@ -13,6 +13,7 @@ source:
 avoid:
   text: Leave needWaitForService at its default, false.
   settings: { needWaitForService: false }
+  fromSource: true
 cause: The first route that is returned turns off the readiness check. Because of a faulty condition, a NameServer with the check turned off is treated as not ready, however long it has been running.
 references: [https://github.com/apache/rocketmq/issues/9182]
 note: Found in the source; not observed on a release.

@@ -14,6 +14,7 @@ avoid:
   text: Set allAckInSyncStateSet=true on every broker.
   settings:
     allAckInSyncStateSet: true
+  fromSource: true
 ownServer: >-
   A new master that lacks consumed messages moves the copied offsets back (reference-impl/broker/slave/metadata-copy.ts), within the limits
   in docs/development/server.md.

@@ -12,6 +12,7 @@ source:
   - org.apache.rocketmq.namesrv.routeinfo.RouteInfoManager#registerBroker (compares these versions since 5.0.0)
 avoid:
   text: Make sure that every broker has allAckInSyncStateSet=true. Sends to the old master then fail, instead of being acknowledged and lost.
+  fromSource: true
 cause: >-
   NameServers keep the master with the higher version, and brokers are supposed to report their epoch as that version. These releases
   report 0, so the routes list the master that registered last.

@@ -11,6 +11,7 @@ source:
   - org.apache.rocketmq.store.CommitLog#asyncPutMessage (read in 4.9.7 and 5.3.3, and as putMessage in 4.0.0 and 4.1.0)
 avoid:
   text: Keep mappedFileSizeCommitLog well above maxMessageSize, as the defaults do.
+  fromSource: true
 cause: >-
   If a message does not fit into the current file, the broker appends it to a new one. It does not check whether that second attempt
   succeeded, and answers SEND_OK.

@@ -10,6 +10,7 @@ source:
   - org.apache.rocketmq.broker.processor.PopMessageProcessor#appendCheckPoint
 avoid:
   text: Keep invisible times below timerMaxDelaySec, 3 days by default.
+  fromSource: true
 ownServer: >-
   Refuses the request with code 13 (reference-impl/broker/pop/pop-path.ts).
 cause: >-

@@ -13,6 +13,7 @@ source:
 avoid:
   text: Leave popConsumerKVServiceEnable at its default, false.
   settings: { popConsumerKVServiceEnable: false }
+  fromSource: true
 cause: >-
   The broker writes a record with the new time and deletes the one with the old time. When both times are the same to the millisecond,
   they are the same record, so no record remains to trigger the redelivery.

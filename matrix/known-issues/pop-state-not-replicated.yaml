@@ -13,6 +13,7 @@ source:
 avoid:
   text: Leave popConsumerKVServiceEnable at its default, false.
   settings: { popConsumerKVServiceEnable: false }
+  fromSource: true
 ownServer: >-
   Always keeps the POP state in the log (reference-impl/broker/pop/revive-log.ts).
 cause: >-

@@ -10,6 +10,7 @@ source:
   - org.apache.rocketmq.store.DefaultMessageStore#recoverTopicQueueTable (runs at the start and at role changes in controller mode, not when brokerRole is updated)
 avoid:
   text: Change brokerRole and brokerId in the file, and restart the broker.
+  fromSource: true
 cause: >-
   The table of next queue offsets is built at startup, and replicated messages do not advance it. Consumers that are past these offsets
   never get the new messages.

@@ -13,6 +13,7 @@ source:
   - org.apache.rocketmq.store.timer.TimerMessageStore#buildDeleteKey (5.4.0 added appendTopicForTimerDeleteKey, which is off by default)
 avoid:
   text: Set appendTopicForTimerDeleteKey=true until those messages are past their delivery time.
+  fromSource: true
 ownServer: >-
   Honours the recall records of all 5.x releases (reference-impl/broker/timer/slot.ts).
 cause: Recall records written by those releases contain the topic and the key. Later releases look only for the key.

@@ -12,6 +12,7 @@ source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#registerBrokerWhenRoleChange
 avoid:
   text: Lower registerBrokerTimeoutMills, which limits the delay; for example to 3000, if a registration with all your topics takes less than that.
+  fromSource: true
 cause: >-
   A broker runs one registration at a time, and each waits for every NameServer. If a periodic registration is waiting for an unreachable
   NameServer when the broker is elected, its registration as master starts only after that one has timed out.

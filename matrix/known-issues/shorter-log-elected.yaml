@@ -13,6 +13,7 @@ source:
 avoid:
   text: Set enableElectUncleanMaster=false on the controllers. Members of the SyncStateSet are never that far apart.
   settings: { enableElectUncleanMaster: false }
+  fromSource: true
 cause: >-
   Candidates are compared by the difference between their maximum offsets, truncated to 32 bits. From 2 GiB on, the sign can be wrong,
   which reverses the order.

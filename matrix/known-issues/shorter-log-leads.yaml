@@ -13,7 +13,8 @@ source:
   - org.apache.rocketmq.controller.elect.impl.DefaultElectPolicy#tryElect
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate
 avoid:
-  text: Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that a restarted master has its messages. This was not measured.
+  text: Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that a restarted master has its messages.
+  fromSource: true
 ownServer: >-
   After a power loss, restores its log before it leads (reference-impl/broker/role/power-loss-recovery.ts).
 cause: >-

@@ -13,6 +13,7 @@ source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection.AbstractWriteSocketService#transferToSlave (its last branch is the same from 5.0.0 to 5.5.1)
 avoid:
   text: Set haHousekeepingInterval on every broker to the longest stall that you accept, but above haSendHeartbeatInterval (5000).
+  fromSource: true
 cause: >-
   Once the master has written all its data to the socket, it records the slave as caught up, although the slave has confirmed nothing. So
   the slave leaves the SyncStateSet only when haHousekeepingInterval closes the silent connection.

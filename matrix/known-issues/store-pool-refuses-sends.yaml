@@ -14,6 +14,7 @@ source:
 avoid:
   text: Set transientStorePoolEnable=false.
   settings: { transientStorePoolEnable: false }
+  fromSource: true
 cause: >-
   Whether the store uses its buffer pool depends on the broker's current role, but the pool is filled only at startup. A broker that
   started as a slave has no buffers when it becomes master.

@@ -15,6 +15,7 @@ source:
   - org.apache.rocketmq.store.timer.TimerMessageStore#convertMessage (expects the properties of a timer message, from 5.0.0 to 5.5.1)
 avoid:
   text: Set timerSkipUnknownError=true, so that the timer skips the entry. It then also skips a valid message after any other unexpected error.
+  fromSource: true
 cause: >-
   The timer keeps its entry for a truncated message. When the entry is due, another message is at that offset, and converting it throws a
   NumberFormatException. The timer logs "Unknown error", and retries that entry without end.

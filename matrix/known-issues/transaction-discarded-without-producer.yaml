@@ -11,6 +11,7 @@ source:
   - org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckListener#sendCheckMessage
 avoid:
   text: Keep a producer of each group connected, or raise transactionCheckMax.
+  fromSource: true
 ownServer: >-
   Does not count checks without a producer, nor those made with too few replicas in sync
   (reference-impl/broker/transactions/check-round.ts).

@@ -10,6 +10,7 @@ source:
   - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl#check
 avoid:
   text: Keep the immunity time below transactionCheckMax times transactionCheckInterval.
+  fromSource: true
 ownServer: >-
   Counts no checks during that time (reference-impl/broker/transactions/verdict.ts).
 cause: >-

@@ -14,6 +14,7 @@ avoid:
     For a pair, set minInSyncReplicas=2 and allAckInSyncStateSet=true; a group of two brokers then refuses writes after a failover until
     its second replica is back, so upgrade to a fixed release. A master that believes it has no slave refuses
     sends.
+  fromSource: true
 cause: >-
   The master asks the controllers to add a slave to the SyncStateSet, and keeps using the old set until they respond. If the response is
   lost, the controllers may elect that slave, while the master has acknowledged messages without it.

@@ -13,6 +13,7 @@ source:
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (compares offsets only, from 5.0.0 to 5.5.1; no change of role empties its list)
 avoid:
   text: After you have elected another master, wait longer than slaveTimeout (3 seconds by default) before you elect the old one again.
+  fromSource: true
 ownServer: >-
   Fails waiting sends with FLUSH_SLAVE_TIMEOUT when the role changes (reference-impl/broker/send/acknowledgements.ts).
 cause: >-

@@ -15,6 +15,7 @@ source:
 avoid:
   text: Set transientStorePoolEnable=false.
   settings: { transientStorePoolEnable: false }
+  fromSource: true
 cause: >-
   The pool has a switch for controller-mode slaves, which have no buffers to copy to their files. The switch is off by default, so a
   master outside controller mode treats its buffers as written and never copies them to the files.

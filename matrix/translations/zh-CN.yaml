@@ -257,6 +257,10 @@
   "重启后立即成为 Leader 的 DLedger Broker 可能把旧消息的队列位点分配给新消息，这些新消息永远不会被投递。"
 "After one crash, a DLedger broker hides acknowledged messages, even with SYNC_FLUSH. While it leads, consumers do not get them.":
   "DLedger Broker 只要崩溃一次，就会读不出部分已确认的消息，即使配置了 SYNC_FLUSH。它担任 Leader 期间，消费者收不到这些消息。"
+"A real run fails without this setting, and passes with it.":
+  "真实运行已验证：不加此配置会失败，加上后通过。"
+"This advice comes from the source code.":
+  "此建议来自源码分析。"
 "A killed DLedger leader can restart with wrong consume queues. If it leads again, some acknowledged messages cannot be read.":
   "被强制终止的 DLedger Leader 重启后 ConsumeQueue 可能出错。若它再次成为 Leader，部分已确认的消息将无法读取。"
 "A DLedger broker that was killed restarts with truncated consume queues, and messages that are in its log are not delivered.":
@@ -355,8 +359,8 @@
   "使用 SYNC_FLUSH 时，Slave 在消息落盘之前就确认，因此断电后可能缺少这些消息。"
 "A replica that lacks acknowledged messages can lead although another in-sync replica has them. That one then deletes its copy.":
   "缺少已确认消息的副本可能担任 Master，即使另一个同步副本拥有这些消息；后者随后会删除自己的副本。"
-"Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that a restarted master has its messages. This was not measured.":
-  "请同时设置 allAckInSyncStateSet=true 和 flushDiskType=SYNC_FLUSH，使重启后的 Master 保有其消息。此方法未经实测。"
+"Set both allAckInSyncStateSet=true and flushDiskType=SYNC_FLUSH, so that a restarted master has its messages.":
+  "请同时设置 allAckInSyncStateSet=true 和 flushDiskType=SYNC_FLUSH，使重启后的 Master 保有其消息。"
 "After a power loss of both replicas, start the former master first.":
   "两个副本都断电后，请先启动原 Master。"
 "With RocksDB queues, a truncation of the log can also remove queue entries of earlier messages.":

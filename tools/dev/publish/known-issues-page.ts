@@ -8,6 +8,7 @@ import {
   type KnownIssue,
   knownIssues,
   rangeText,
+  textWithBasis,
 } from '../../model/known-issues/known-issue.ts';
 import { trackerLinks } from '../../model/known-issues/upstream.ts';
 
@@ -114,7 +115,7 @@ export function linkedWorkaround({ avoid }: KnownIssue): string | null {
   const steps = Object.entries(avoid.procedures ?? {}).map(
     ([id, condition]) => `${condition}, follow [${id}](../reference/procedures.md#${id}).`,
   );
-  return [avoid.text, ...steps].join(' ');
+  return [textWithBasis(avoid), ...steps].join(' ');
 }
 
 /** A link from a generated page to the issue's file. */

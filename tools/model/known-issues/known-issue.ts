@@ -12,6 +12,7 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { unknownScope } from '../procedures/instructions.ts';
 import { procedureReferences } from '../procedures/procedure.ts';
 import { withProcedures } from '../procedures/references.ts';
+import { type AdviceBasis, basisSentence } from './advice-basis.ts';
 import { logPeriod, lossMechanism, sign, signature, violationSignature } from './signature.ts';
 
 /** The kinds of harm that an issue can cause, most severe first. */
@@ -147,6 +148,8 @@ const issueFile = z.strictObject({
        * affected releases passed.
        */
       proof: text.optional(),
+      /** Required instead of `proof` if the text names a setting. */
+      fromSource: z.literal(true).optional(),
       procedures: procedureReferences.optional(),
     })
     .nullable(),
@@ -255,9 +258,24 @@ export function issuesDespite(fixes: readonly string[], absent: readonly string[
   });
 }
 
-/** The workaround with the procedures that it refers to; null if there is none. */
+type Workaround = NonNullable<KnownIssue['avoid']>;
+
+/** What a workaround's setting rests on; null if it names no setting. */
+export function workaroundBasis({ proof, fromSource }: Workaround): AdviceBasis | null {
+  if (proof !== undefined) return 'proved';
+  return fromSource ? 'source' : null;
+}
+
+/** The text of a workaround, followed by what its setting rests on. */
+export function textWithBasis(avoid: Workaround): string {
+  const basis = workaroundBasis(avoid);
+  const advice = translated(avoid.text);
+  return basis === null ? advice : `${advice} ${basisSentence(basis)}`;
+}
+
+/** The workaround with its basis and the procedures that it refers to; null if there is none. */
 export function workaroundText({ avoid }: KnownIssue): string | null {
-  return avoid && withProcedures(translated(avoid.text), avoid.procedures, unknownScope).remedy;
+  return avoid && withProcedures(textWithBasis(avoid), avoid.procedures, unknownScope).remedy;
 }
 
 /** Formats a semver range for display, such as `5.0.0 to 5.1.0`. */

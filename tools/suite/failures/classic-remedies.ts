@@ -5,6 +5,7 @@ import type { ClientKind } from '../../lab/judge/invariants/client-kinds.ts';
 import { acknowledgesAlone } from '../../lab/settings/fixed-roles.ts';
 import type { FailureCase } from './cases.ts';
 import { type ClientCell, isHarmed } from './client-cells.ts';
+import { fromSource, provedBy } from '../../model/known-issues/advice-basis.ts';
 
 export function isClassic({ roles = 'elected' }: FailureCase): boolean {
   return roles !== 'elected';
@@ -37,7 +38,9 @@ export function classicWriteCauses({
   const remedy =
     release === 'old'
       ? 'Add a second slave.'
-      : 'Add a slave, or accept fewer copies with enableSlaveActingMaster, enableAutoInSyncReplicas and minInSyncReplicas = 1.';
+      : fromSource(
+          'Add a slave, or accept fewer copies with enableSlaveActingMaster, enableAutoInSyncReplicas and minInSyncReplicas = 1.',
+        );
   return [
     `A SYNC_MASTER that lacks a slave to wait for answers with SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT, which the stock producer returns without an exception. ${remedy}`,
   ];
@@ -50,11 +53,11 @@ export function classicPauseCause({ roles }: FailureCase): string {
 }
 
 export function classicLossCause({ release }: FailureCase): string {
-  const keys =
-    release === 'old'
-      ? 'brokerRole = SYNC_MASTER'
-      : 'brokerRole = SYNC_MASTER, and inSyncReplicas and totalReplicas to 2 or more';
-  return `Your settings allow this loss: the master acknowledges before a slave has a message. Set ${keys}.`;
+  const cause = 'Your settings allow this loss: the master acknowledges before a slave has a message.';
+  if (release === 'old') return `${cause} ${fromSource('Set brokerRole = SYNC_MASTER.')}`;
+  const waiting = provedBy(['sync-master', 'two-copies'], 'Set brokerRole = SYNC_MASTER and inSyncReplicas = 2.');
+  const counting = fromSource('With enableSlaveActingMaster, also set totalReplicas to the number of replicas.');
+  return `${cause} ${waiting} ${counting}`;
 }
 
 /** Explains the consumers that were seen to stop while a fixed master is down. */
@@ -68,16 +71,20 @@ export function consumerCauses(
   const reading =
     release === 'old' || isOn(broker.slaveReadEnable)
       ? []
-      : ifHarmed(['pull'], 'A slave serves no messages without slaveReadEnable = true.');
+      : ifHarmed(['pull'], fromSource('A slave serves no messages without slaveReadEnable = true.'));
   if (isOn(broker.enableSlaveActingMaster))
     return reading.concat(
       isOn(namesrv?.supportActingMaster)
         ? ifHarmed(
             ['timer', 'pop', 'grpc-consumer'],
-            'An acting master stores nothing itself. For timer messages and POP acknowledgements, it needs enableRemoteEscape = true and the master of another group. Without them, POP messages are delivered again, and due timer messages can be dropped.',
+            fromSource(
+              'An acting master stores nothing itself. For timer messages and POP acknowledgements, it needs enableRemoteEscape = true and the master of another group. Without them, POP messages are delivered again, and due timer messages can be dropped.',
+            ),
           )
         : [
-            'Clients find an acting master only with supportActingMaster = true on the NameServers. Set it, or add their file if they have it.',
+            fromSource(
+              'Clients find an acting master only with supportActingMaster = true on the NameServers. Set it, or add their file if they have it.',
+            ),
           ],
     );
   const acting =

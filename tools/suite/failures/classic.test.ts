@@ -64,7 +64,7 @@ test('an asynchronous fixed master can lose messages only with its machine', () 
     ['no', 'possible'],
   );
   assert.deepEqual(rows[0]!.remedies, []);
-  assert.match(rows[1]!.remedies.join(), /Set brokerRole = SYNC_MASTER\.$/);
+  assert.match(rows[1]!.remedies.join(), /Set brokerRole = SYNC_MASTER\. This advice comes from the source code\.$/);
 });
 
 test('the clients follow from the release, the Proxy and --without', () => {

@@ -5,6 +5,7 @@ import type { Outage } from '../../lab/run/outage.ts';
 import { defaultsOf } from '../../lab/settings/overridden-settings.ts';
 import type { FailureCase, Side } from './cases.ts';
 import { classicLossCause, classicPauseCause, classicWriteCauses, isClassic } from './classic-remedies.ts';
+import { fromSource, provedBy } from '../../model/known-issues/advice-basis.ts';
 
 /** An interruption of writes that is no longer than the send timeout of stock clients needs no remedy. */
 const harmlessStopMs = 3_000;
@@ -71,15 +72,22 @@ export function lossRemedies(failure: FailureCase, { acknowledgesEarly }: Outage
   else if (acknowledgesEarly && isClassic(failure)) found.push(classicLossCause(failure));
   else if (acknowledgesEarly && isOn(settings.allAckInSyncStateSet))
     found.push(
-      'Your settings allow this loss: a replica that is out of sync can be elected. Set enableElectUncleanMaster = false.',
+      fromSource(
+        'Your settings allow this loss: a replica that is out of sync can be elected. Set enableElectUncleanMaster = false.',
+      ),
     );
   else if (acknowledgesEarly)
     found.push(
-      'Your settings allow this loss: the master acknowledges before its slaves have a message. Set allAckInSyncStateSet = true.',
+      provedBy(
+        ['all-ack'],
+        'Your settings allow this loss: the master acknowledges before its slaves have a message. Set allAckInSyncStateSet = true.',
+      ),
     );
   else
     found.push(
-      'The master acknowledged messages while no surviving slave was in sync. Set minInSyncReplicas above the number of replicas that fail together.',
+      fromSource(
+        'The master acknowledged messages while no surviving slave was in sync. Set minInSyncReplicas above the number of replicas that fail together.',
+      ),
     );
   return found;
 }

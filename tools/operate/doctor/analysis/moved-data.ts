@@ -5,6 +5,7 @@ import { diagnosticAt, type Diagnostic } from '../rule.ts';
 import { settingText } from '../../../model/deployment/shown.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { defaultStoreOf, mayBeDefaultStore } from '../../../model/deployment/home-folder.ts';
+import { fromSource } from '../../../model/known-issues/advice-basis.ts';
 
 /** The first release that spells `mapedFileSize…` as `mappedFileSize…`. */
 const sizesRenamed = '4.5.2';
@@ -69,7 +70,9 @@ export function movedDataDiagnostics(file: ConfFile, from: string): MovedData[] 
     found.push({
       ...diagnostic,
       key: now,
-      remedy: `Check that the store's files have this size, and set ${settingText(now, line.value)} instead.`,
+      remedy: fromSource(
+        `Check that the store's files have this size, and set ${settingText(now, line.value)} instead.`,
+      ),
     });
   }
   return found;

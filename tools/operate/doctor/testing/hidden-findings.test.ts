@@ -73,10 +73,10 @@ test('warnings about a release are printed as warnings, before the notes', () =>
     versions: ['5.3.2'],
   });
   const text = renderText(read, diagnose(...read.clusters), references, plain);
-  assert.match(text.match(/^(error|warning|note)\b/gm)!.join(), /^warning,warning,warning(,note)+$/);
+  assert.match(text.match(/^(error|warning|note)\b/gm)!.join(), /^warning,warning,warning,warning(,note)+$/);
   assert.match(
     text,
-    /^warning .*\n.*slaves lose topics.*\n +effect .*\n +fix [^]*^Result: This cluster can lose data: see warning D19.*: 3 warnings, \d+ notes\.$/m,
+    /^warning .*\n.*slaves lose topics.*\n +effect .*\n +fix [^]*^Result: This cluster can lose data: see warning D19.*: 4 warnings, \d+ notes\.$/m,
   );
 });
 

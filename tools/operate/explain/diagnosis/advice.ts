@@ -5,6 +5,7 @@ import { type Remedy, withProcedures } from '../../../model/procedures/reference
 import type { RootCause } from './causes.ts';
 import { issueOf, type LogLineSignature } from './signatures.ts';
 import { isOverruledByResponse, type Symptom } from './symptom.ts';
+import { textWithBasis } from '../../../model/known-issues/known-issue.ts';
 
 export interface Diagnosis extends RootCause, Remedy {
   readonly confirm: string;
@@ -85,7 +86,7 @@ async function remedyOf(
         ? 'No release has a fix yet.'
         : `It is fixed in ${issue.fixed}. That release can have worse issues: the releases command compares it with yours.`;
     if (issue.avoid === null) return { remedy: upgrade, procedures: [] };
-    const { remedy, procedures } = withProcedures(issue.avoid.text, issue.avoid.procedures, scope);
+    const { remedy, procedures } = withProcedures(textWithBasis(issue.avoid), issue.avoid.procedures, scope);
     return { remedy: `${remedy} ${upgrade}`, procedures };
   }
   const [id, name] = signature.rules[0]!.split('/');

@@ -4,6 +4,7 @@ import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { portsOf } from '../../../../model/deployment/ports.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule } from '../../rule.ts';
 import { wrongMembers } from '../../analysis/wrong-members.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const mode = 'enableControllerInNamesrv';
 
@@ -40,7 +41,7 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'controller settings in a NameServer without an embedded controller',
       consequence: 'No controller starts, so brokers that need it do not come online.',
-      remedy: 'Set enableControllerInNamesrv = true, or remove the settings.',
+      remedy: fromSource('Set enableControllerInNamesrv = true, or remove the settings.'),
       requirement: 'CTL-CFG-01',
       proof: { scenario: 'namesrv-default' },
     },

@@ -1,6 +1,7 @@
 import { controllerList } from '../../analysis/controller-list.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 export const rule: Rule = {
   title: 'A host name in controllerAddr for several controllers needs fetchControllerAddrByDnsLookup=true',
@@ -10,7 +11,9 @@ export const rule: Rule = {
       finds: 'one host name for several controllers, with fetchControllerAddrByDnsLookup off',
       consequence:
         'The broker treats the name as one controller. The others get no heartbeats and consider the broker dead.',
-      remedy: 'List every controller, or set fetchControllerAddrByDnsLookup = true (brokers from 5.1.0 on).',
+      remedy: fromSource(
+        'List every controller, or set fetchControllerAddrByDnsLookup = true (brokers from 5.1.0 on).',
+      ),
       requirement: 'CTL-BRK-06',
       proof: { scenario: 'server-default/broker-fetchControllerAddrByDnsLookup' },
     },

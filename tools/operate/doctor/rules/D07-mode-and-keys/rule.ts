@@ -3,6 +3,7 @@ import { type ConfiguredGroup, inControllerMode } from '../../../../model/deploy
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** Keys that have no effect with fixed roles. */
 const modeOnly = ['allAckInSyncStateSet', 'syncFromLastFile', 'asyncLearner', 'haMaxTimeSlaveNotCatchup'];
@@ -80,8 +81,9 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'the same, with enableControllerMode unset, in a group without a fixed-role slave',
       consequence: 'The broker never connects to a controller. Its role is fixed, and a failed master is not replaced.',
-      remedy:
+      remedy: fromSource(
         'Check which mode the group has run in. If it has no messages yet and controllers should elect its master, set enableControllerMode = true on every replica. If it has run with fixed roles, switching is an upgrade of the whole group: the rehearse command tests it on copies.',
+      ),
       requirement: 'CTL-BRK-01',
       proof: { scenario: 'classic-ignores-controller' },
     },

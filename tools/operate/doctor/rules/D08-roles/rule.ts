@@ -4,6 +4,7 @@ import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../../../model/known-issues/known-issue.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** Reports all fixed-role settings of a broker in controller mode as one finding. */
 function ignored(broker: ConfFile): Diagnostic[] {
@@ -144,8 +145,9 @@ export const rule: Rule = {
       finds: 'a brokerId above 0 without brokerRole = SLAVE, in a group that already has a master',
       consequence:
         "The broker starts as a second master with brokerId 0. The two overwrite each other's registration, so clients alternate between them and the messages are split across two commit logs.",
-      remedy:
+      remedy: fromSource(
         'Check whether its store contains messages that the master does not have. If not, set brokerRole = SLAVE.',
+      ),
       requirement: 'CTL-PAR-01',
       reason: 'With fixed roles, a master has brokerId 0 and each slave has a higher id.',
       proof: { scenario: 'fixed-slave-serves' },
@@ -155,8 +157,9 @@ export const rule: Rule = {
       finds: 'two fixed-role masters with the same brokerName',
       consequence:
         "The two overwrite each other's registration, so clients alternate between them and the messages are split across two commit logs.",
-      remedy:
+      remedy: fromSource(
         'Check both stores. If one has no messages of its own, make it the slave: brokerRole = SLAVE and brokerId = 1. If both have messages, they are two groups, and renaming one changes the route to its messages.',
+      ),
       requirement: 'CTL-PAR-01',
       reason: 'NameServers keep one address for each combination of brokerName and brokerId.',
       proof: { scenario: 'fixed-slave-serves' },

@@ -2,6 +2,7 @@ import { counted } from '../../../../base/text/units.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 function findProblems(broker: ConfFile, replicas: number) {
   const least = broker.number('minInSyncReplicas');
@@ -74,7 +75,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'inSyncReplicas above the number of replicas',
       consequence: 'Every message is stored, but the send returns FLUSH_SLAVE_TIMEOUT.',
-      remedy: 'Lower inSyncReplicas, or set allAckInSyncStateSet = true instead.',
+      remedy: fromSource('Lower inSyncReplicas, or set allAckInSyncStateSet = true instead.'),
       requirement: 'CTL-PAR-05',
       proof: { scenario: 'in-sync-replicas-time-out' },
     },
@@ -82,7 +83,9 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'inSyncReplicas equal to the number of replicas',
       consequence: 'While one replica is down, every send returns FLUSH_SLAVE_TIMEOUT.',
-      remedy: 'Set allAckInSyncStateSet = true instead: the master then waits only for the replicas that are in sync.',
+      remedy: fromSource(
+        'Set allAckInSyncStateSet = true instead: the master then waits only for the replicas that are in sync.',
+      ),
       requirement: 'CTL-PAR-05',
       proof: { scenario: 'in-sync-replicas-time-out' },
     },

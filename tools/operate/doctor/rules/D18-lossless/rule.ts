@@ -4,6 +4,7 @@ import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../.
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { parseEndpoint, isLoopback, normalizedHost } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { fromSource, provedBy } from '../../../../model/known-issues/advice-basis.ts';
 
 const allAck = 'allAckInSyncStateSet';
 
@@ -70,8 +71,10 @@ function syncMasters({ replicas }: ConfiguredGroup, known: Known): Diagnostic[] 
       'brokerRole',
       `SYNC_MASTER with inSyncReplicas ${count}`,
     );
-    const remedy =
-      'Set inSyncReplicas = 2 on master and slave. While the slave is down, messages are then stored, but sends return FLUSH_SLAVE_TIMEOUT.';
+    const remedy = provedBy(
+      ['two-copies'],
+      'Set inSyncReplicas = 2 on master and slave. While the slave is down, messages are then stored, but sends return FLUSH_SLAVE_TIMEOUT.',
+    );
     return [slaves === 0 ? diagnostic : { ...diagnostic, remedy }];
   });
 }
@@ -124,7 +127,10 @@ export const rule: Rule = {
       losesData: true,
       consequence:
         'The master acknowledges messages before a slave has them. A failover loses those that were not replicated yet.',
-      remedy: 'Set allAckInSyncStateSet = true on every replica, or set it to false explicitly to accept the loss.',
+      remedy: provedBy(
+        ['all-ack'],
+        'Set allAckInSyncStateSet = true on every replica, or set it to false explicitly to accept the loss.',
+      ),
       requirement: 'CTL-BRK-13',
       proof: { scenario: 'default-settings-loss' },
     },
@@ -143,7 +149,7 @@ export const rule: Rule = {
       losesData: true,
       consequence:
         'The master does not wait for a slave, so a failover can lose acknowledged messages. With fixed roles, SYNC_MASTER prevented that.',
-      remedy: 'Set allAckInSyncStateSet = true.',
+      remedy: provedBy(['all-ack'], 'Set allAckInSyncStateSet = true.'),
       requirement: 'CTL-BRK-13',
       proof: { scenario: 'default-settings-loss' },
     },
@@ -163,8 +169,9 @@ export const rule: Rule = {
       finds: 'a fixed-role SYNC_MASTER that waits for more slaves than it has',
       consequence:
         'Every message is stored, but every send returns FLUSH_SLAVE_TIMEOUT (SLAVE_NOT_AVAILABLE in 4.9), which applications treat as a failure.',
-      remedy:
+      remedy: fromSource(
         'Set brokerRole = ASYNC_MASTER while it has no slave, or start the slaves that it waits for (and pass their files to the doctor).',
+      ),
       requirement: 'CTL-PAR-01',
       proof: { scenario: 'fixed-master-loses-slave' },
     },
@@ -173,7 +180,7 @@ export const rule: Rule = {
       finds: 'replicas of one group with and without allAckInSyncStateSet',
       losesData: true,
       consequence: 'After a failover to the other replica, acknowledged messages can be lost.',
-      remedy: 'Set allAckInSyncStateSet = true on every replica.',
+      remedy: provedBy(['all-ack'], 'Set allAckInSyncStateSet = true on every replica.'),
       requirement: 'CTL-BRK-14',
       proof: { scenario: 'default-settings-loss' },
     },
@@ -183,7 +190,10 @@ export const rule: Rule = {
       losesData: true,
       consequence:
         'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
-      remedy: 'Set flushDiskType = SYNC_FLUSH. Every send then waits for the disk, which lowers throughput.',
+      remedy: provedBy(
+        ['sync-flush'],
+        'Set flushDiskType = SYNC_FLUSH. Every send then waits for the disk, which lowers throughput.',
+      ),
       requirement: 'CTL-PAR-10',
       proof: 'CTL-RIP-03 shows that a master without slaves acknowledges messages',
     },

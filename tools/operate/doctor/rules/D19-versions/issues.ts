@@ -7,6 +7,7 @@ import {
   type KnownIssue,
   knownIssues,
   rangeText,
+  textWithBasis,
 } from '../../../../model/known-issues/known-issue.ts';
 import { evidenceOf, evidenceText, isConfirmed } from '../../../../model/known-issues/evidence.ts';
 import { adviceOn } from '../../releases/advice.ts';
@@ -175,7 +176,7 @@ function affectsDefaults(issue: KnownIssue): boolean {
 function remedyOf(issue: KnownIssue): string {
   const { always, avoid, fixed } = issue;
   const workaround =
-    avoid?.text ??
+    (avoid && textWithBasis(avoid)) ??
     `There is no workaround, ${fixed === null ? 'and no release has a fix' : `but ${fixed} has the fix`}.`;
   const key = always || avoid?.settings !== undefined ? undefined : enablingKey(issue);
   return key === undefined ? workaround : `Check whether this applies to your use of ${key}. ${workaround}`;

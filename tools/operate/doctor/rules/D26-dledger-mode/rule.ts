@@ -6,6 +6,7 @@ import { isLoopback } from '../../../../model/deployment/host.ts';
 import { temporaryFolder } from '../../analysis/host-folders.ts';
 import { membersOf } from '../../../../model/deployment/raft-members.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const key = 'enableDLegerCommitLog';
 const deprecatedSince = '5.5.1';
@@ -56,8 +57,9 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'members of a DLedger group without enableDLegerCommitLog',
       consequence: 'The broker runs as a standalone master: its messages have no replica, and there is no failover.',
-      remedy:
+      remedy: fromSource(
         'Check whether the broker already has messages. A new broker only needs enableDLegerCommitLog = true. Existing messages stay in the old commit log and are not replicated to the other members.',
+      ),
       reason: 'DLedger settings take effect only in DLedger mode.',
       proof: noScenario,
     },

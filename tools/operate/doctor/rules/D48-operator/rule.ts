@@ -3,6 +3,7 @@ import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { isApacheImage, releaseOfImage } from '../../../../model/deployment/platforms/image.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 function brokers(broker: ConfFile): Diagnostic[] {
   const { workload, within } = broker.facts;
@@ -74,7 +75,7 @@ export const rule: Rule = {
       finds: 'a Broker resource with replicas, whose broker-common.conf has no brokerRole',
       consequence:
         'The operator makes a replica a slave by changing this line. Without the line, each replica starts as a second master with the same name.',
-      remedy: 'Set brokerRole=ASYNC_MASTER, or SYNC_MASTER. The operator writes SLAVE for replicas.',
+      remedy: fromSource('Set brokerRole=ASYNC_MASTER, or SYNC_MASTER. The operator writes SLAVE for replicas.'),
       link,
       proof,
       leadsTo: ['D8', 'D60'],
@@ -83,7 +84,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'a Broker resource whose broker-common.conf has brokerRole=SLAVE',
       consequence: 'The line also applies to the master, which exits at start with code 253.',
-      remedy: 'Set brokerRole=ASYNC_MASTER, or SYNC_MASTER. The operator writes SLAVE for replicas.',
+      remedy: fromSource('Set brokerRole=ASYNC_MASTER, or SYNC_MASTER. The operator writes SLAVE for replicas.'),
       link,
       proof,
       leadsTo: ['D8', 'D60'],

@@ -5,6 +5,7 @@ import { Deployment } from '../../../../model/deployment/deployment.ts';
 import { issueHitsOf } from '../../releases/known-issues.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import { atServer, abbreviatedList } from '../../live/at-server.ts';
+import { textWithBasis } from '../../../../model/known-issues/known-issue.ts';
 
 function check({ running, files }: Deployment): Diagnostic[] {
   const clusters = Map.groupBy(running?.brokers ?? [], ({ cluster }) => cluster);
@@ -43,7 +44,7 @@ function ofGroup(name: string, releases: ReturnType<typeof byRelease>, files: re
   return {
     ...atServer('loses', oldest![1][0]!, text),
     consequence: issue.title,
-    remedy: issue.avoid?.text ?? finish,
+    remedy: issue.avoid === null ? finish : textWithBasis(issue.avoid),
     procedures: issue.avoid?.procedures,
   };
 }

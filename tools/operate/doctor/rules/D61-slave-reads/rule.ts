@@ -3,6 +3,7 @@ import { type ConfiguredGroup, inControllerMode } from '../../../../model/deploy
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { isDeployed } from '../../analysis/is-deployed.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const key = 'slaveReadEnable';
 
@@ -33,7 +34,7 @@ export const rule: Rule = {
       finds: 'a fixed-role slave without slaveReadEnable from 5.0 on',
       consequence:
         'While the master is down, consumers get "system busy" from the slave instead of messages. In 4.9, they get messages.',
-      remedy: 'Set slaveReadEnable = true on master and slave, before an upgrade from 4.x.',
+      remedy: fromSource('Set slaveReadEnable = true on master and slave, before an upgrade from 4.x.'),
       reason,
       proof: { scenario: 'fixed-slave-serves' },
     },
@@ -42,7 +43,7 @@ export const rule: Rule = {
       finds: 'slaveReadEnable on the master and not on its slave, from 5.0 on',
       consequence:
         'The master redirects consumers that are far behind to the slave, and the slave refuses them with "system busy".',
-      remedy: 'Set slaveReadEnable = true on the slave too.',
+      remedy: fromSource('Set slaveReadEnable = true on the slave too.'),
       reason,
       proof: { scenario: 'fixed-slave-serves' },
     },

@@ -2,6 +2,7 @@ import { gte, lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import { isOn } from '../../../../base/input/settings-file.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** The first release without ACL 1.0 (`aclEnable`). `newSince` is the first release with ACL 2.0. */
 const oldUntil = '5.3.3';
@@ -125,7 +126,7 @@ export const rule: Rule = {
       finds: 'aclEnable from 5.3.3 on, without its replacement, ACL 2.0',
       consequence:
         'The broker accepts the line but performs no access checks. It no longer reads plain_acl.yml, and logs no warning.',
-      remedy: `Before a broker of this release starts, set ${migration}.`,
+      remedy: fromSource(`Before a broker of this release starts, set ${migration}.`),
       reason: '5.3.3 and later never read aclEnable.',
       proof,
       leadsTo: ['D19/acl-enable-protects-nothing'],
@@ -145,7 +146,7 @@ export const rule: Rule = {
       harm: 'advice',
       finds: 'aclEnable up to 5.3.2',
       consequence: 'After an upgrade to 5.3.3 or newer, the broker performs no access checks, and logs no warning.',
-      remedy: `No action is needed now. In an upgrade to 5.3.3 or newer, set ${migration}.`,
+      remedy: fromSource(`No action is needed now. In an upgrade to 5.3.3 or newer, set ${migration}.`),
       reason: '5.3.3 and later never read aclEnable.',
       proof,
     },
@@ -155,8 +156,9 @@ export const rule: Rule = {
       finds: 'authenticationEnabled or authorizationEnabled before 5.3.0, without aclEnable',
       consequence:
         'This release does not recognize the key. The broker performs no access checks, and logs no warning.',
-      remedy:
+      remedy: fromSource(
         'Set aclEnable = true, with the accounts in conf/plain_acl.yml. The keys in this file exist only from 5.3.0 on.',
+      ),
       reason: 'These keys were added in 5.3.0.',
       proof,
     },
@@ -195,7 +197,7 @@ export const rule: Rule = {
       harm: 'open',
       finds: 'authorizationEnabled without authenticationEnabled',
       consequence: "Clients are not authenticated, so the users' permissions protect nothing.",
-      remedy: 'Set authenticationEnabled = true and authenticationMetadataProvider too.',
+      remedy: fromSource('Set authenticationEnabled = true and authenticationMetadataProvider too.'),
       reason: 'Permissions belong to users, and only authentication establishes the user.',
       proof,
     },

@@ -5,6 +5,7 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { TlsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { modeClash } from './modes.ts';
 import { isOn } from '../../../../base/input/settings-file.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** Settings that show an intent to encrypt, strongest first. */
 const demands = [/^tls\.server\.mode=enforcing$/, /^tls\.enable=true$/, /^tls\.server\.(certPath|keyPath)=./];
@@ -95,7 +96,7 @@ export const rule: Rule = {
       harm: 'open',
       finds: 'client certificates that are required but not verified',
       consequence: 'Every certificate is accepted, whoever signed it.',
-      remedy: 'Add tls.server.authClient=true, and list your CA certificates in tls.server.trustCertPath.',
+      remedy: fromSource('Add tls.server.authClient=true, and list your CA certificates in tls.server.trustCertPath.'),
       reason: 'tls.server.authClient is false by default.',
       proof,
     },

@@ -2,6 +2,7 @@ import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { SegmentFacts, SizeKey } from '../../../../model/deployment/store/store-facts.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** The size of a consume queue entry. The file size is rounded up to a multiple of it. */
 const entryBytes = 20;
@@ -32,7 +33,7 @@ function wrongSizes(broker: ConfFile): Diagnostic[] {
   });
   const lines = [first, ...others].map(([key, { bytes }]) => `${key} = ${bytes}`);
   const places = others.filter(([key]) => broker.given(key)).map(([key]) => broker.place(key));
-  const remedy = `Set ${lines.join(' and ')} to match the store.`;
+  const remedy = fromSource(`Set ${lines.join(' and ')} to match the store.`);
   return [{ ...diagnosticAt('other-size', broker, first[0], wording.join('; ')), remedy, places }];
 }
 

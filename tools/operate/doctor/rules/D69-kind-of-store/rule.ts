@@ -2,6 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 function queues(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
@@ -84,8 +85,9 @@ export const rule: Rule = {
       finds: 'storeType = defaultRocksDB on a store whose queues are files (--store)',
       consequence:
         'The messages already in the store can no longer be consumed, because RocksDB has no consume queues for them.',
-      remedy:
+      remedy: fromSource(
         'Check the store first. If it has messages that you need, keep storeType = default with rocksdbCQDoubleWriteEnable = true until all messages from before that change have expired. Then change the type.',
+      ),
       link: 'https://github.com/apache/rocketmq/issues/8589',
       proof,
     },
@@ -95,7 +97,9 @@ export const rule: Rule = {
       finds: 'file-based queues on a store whose queues are in RocksDB (--store)',
       consequence:
         'Messages that were written with RocksDB can no longer be consumed, because there are no consume queue files for them.',
-      remedy: 'Check the store first: it was written with storeType = defaultRocksDB, and still needs that setting.',
+      remedy: fromSource(
+        'Check the store first: it was written with storeType = defaultRocksDB, and still needs that setting.',
+      ),
       link: 'https://github.com/apache/rocketmq/issues/8589',
       proof,
     },
@@ -105,8 +109,9 @@ export const rule: Rule = {
       finds: 'a fixed-role broker on a store with a DLedger commit log (--store)',
       consequence:
         'The broker starts without an error, but its messages are missing: they remain in a folder that it does not read.',
-      remedy:
+      remedy: fromSource(
         'Check whether everything in the DLedger log was consumed. Until it has been, the group needs enableDLegerCommitLog = true, as before.',
+      ),
       requirement: 'CTL-UPG-05',
       reason: 'A broker with a fixed role cannot read a DLedger store that has not been converted.',
       proof: { scenario: 'dledger-in-place-forced' },
@@ -117,8 +122,9 @@ export const rule: Rule = {
       losesData: true,
       consequence:
         'The broker takes the role set in its file. If another replica was the last master, the messages that exist only on that replica are lost.',
-      remedy:
+      remedy: fromSource(
         'Check whether the group is meant to leave controller mode. If not, set enableControllerMode = true again. If so, the replica with the longest commit log has to be the master.',
+      ),
       reason: 'In controller mode any replica may have been the last master.',
       proof,
     },

@@ -1,5 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const threads = 'sendMessageThreadPoolNums';
 const lock = 'useReentrantLockWhenPutMessage';
@@ -20,7 +21,9 @@ export const rule: Rule = {
       finds: 'more than 16 send threads without useReentrantLockWhenPutMessage',
       consequence:
         'Only one thread writes at a time. The others spin and take CPU time from it. Under load, sending fails with "[TIMEOUT_CLEAN_QUEUE]broker busy, start flow control for a while".',
-      remedy: 'Set useReentrantLockWhenPutMessage = true, and use about as many threads as there are processors.',
+      remedy: fromSource(
+        'Set useReentrantLockWhenPutMessage = true, and use about as many threads as there are processors.',
+      ),
       reason: 'The default lock is a spin lock, which suits few threads.',
       proof: "Switchlab's own server has no send threads",
     },

@@ -2,6 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const pool = 'transientStorePoolEnable';
 const size = 'transientStorePoolSize';
@@ -27,8 +28,9 @@ export const rule: Rule = {
       finds: 'transientStorePoolEnable with a transientStorePoolSize of 1 or 2',
       consequence:
         'The current commit log file and the next one use all buffers. The broker then refuses messages: "[REJECTREQUEST]system busy, start flow control for a while".',
-      remedy:
+      remedy: fromSource(
         'Set transientStorePoolSize = 5, the default, if there is 5 GiB of memory for it; otherwise remove transientStorePoolEnable.',
+      ),
       link: 'https://github.com/apache/rocketmq/issues/2439',
       proof: 'no scenario fills a log of 1 GiB',
     },

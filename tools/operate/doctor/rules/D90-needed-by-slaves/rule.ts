@@ -1,6 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { ConfiguredGroup, Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const reserved = 'fileReservedTime';
 const forced = 'diskSpaceCleanForciblyRatio';
@@ -45,7 +46,7 @@ export const rule: Rule = {
       finds: 'fileReservedTime of less than 24 hours in a group with slaves',
       consequence:
         'A slave that was offline for longer may be missing messages that its master has deleted. It then silently stops replicating.',
-      remedy: 'Check whether the disks have enough space for fileReservedTime = 72.',
+      remedy: fromSource('Check whether the disks have enough space for fileReservedTime = 72.'),
       procedures: { 'resync-replica': 'For a slave that was offline for longer than fileReservedTime' },
       reason,
       proof,

@@ -6,6 +6,7 @@ import { controllerList } from '../../analysis/controller-list.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isIpAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** The request code with which a controller notifies a broker of its role. Controllers do not sign requests. */
 const roleChange = '1008';
@@ -58,7 +59,9 @@ export const rule: Rule = {
       harm: 'advice',
       finds: 'authenticationEnabled in controller mode without 1008 on the allow lists',
       consequence,
-      remedy: `No action is needed if that is fast enough. Otherwise set authenticationWhitelist = ${roleChange} and authorizationWhitelist = ${roleChange}, and restrict the port to brokers and controllers if you can: anyone who reaches it can then change the broker's role.`,
+      remedy: fromSource(
+        `No action is needed if that is fast enough. Otherwise set authenticationWhitelist = ${roleChange} and authorizationWhitelist = ${roleChange}, and restrict the port to brokers and controllers if you can: anyone who reaches it can then change the broker's role.`,
+      ),
       reason,
       proof,
     },

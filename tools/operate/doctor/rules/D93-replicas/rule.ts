@@ -3,6 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { areCopiesNamedByHost } from '../../analysis/host-named.ts';
+import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const key = 'brokerName';
 
@@ -108,8 +109,9 @@ export const rule: Rule = {
       finds: 'a broker up to 5.1.0 that is alone in its group in controller mode and has no brokerIP1',
       consequence:
         "When the machine's address changes, the controllers treat the broker as a new one. It starts as a slave, and its group has no master. From 5.1.1 on, brokers have a persistent id.",
-      remedy:
+      remedy: fromSource(
         "Set brokerIP1 to a stable address. If it is already a slave, check whether another broker has any of the group's messages. If none has, set enableElectUncleanMaster = true on the controllers, make this broker master with mqadmin electMaster, and set the option back to false.",
+      ),
       requirement: 'CTL-REG-20',
       proof: { scenario: 'id-of-moved-slave' },
       leadsTo: ['D19/reg-20'],
