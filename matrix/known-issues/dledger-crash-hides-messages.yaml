@@ -28,7 +28,6 @@ shows:
         from: 'Finish handling broker role change succ=true term=\d+ role=LEADER'
         to: 'dledger maxPhyOffsetOfConsumeQueue\(\d+\) >= processOffset'
         unless: '\[TRUNCATE\]|role=FOLLOWER'
-      traits: [edge]
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
 note: The first affected release was derived from the source.
