@@ -2,7 +2,8 @@ import { counted } from '../../../../base/text/units.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { fromSource, provedBy } from '../../../../model/known-issues/advice-basis.ts';
+import { ineffectiveCounts } from './ineffective-counts.ts';
 
 function findProblems(broker: ConfFile, replicas: number) {
   const least = broker.number('minInSyncReplicas');
@@ -14,7 +15,7 @@ function findProblems(broker: ConfFile, replicas: number) {
   else if (least > 1 && least === replicas) {
     diagnostics.push(diagnosticAt('min-all', broker, 'minInSyncReplicas', `minInSyncReplicas = ${least}, ${beside}`));
   }
-  if (acks <= 1) return diagnostics;
+  if (acks <= 1 || broker.flag('duplicationEnable')) return diagnostics;
   if (broker.flag('allAckInSyncStateSet')) {
     diagnostics.push(
       diagnosticAt('acks-ignored', broker, 'inSyncReplicas', `inSyncReplicas = ${acks} with allAckInSyncStateSet`),
@@ -98,6 +99,38 @@ export const rule: Rule = {
       requirement: 'CTL-BRK-18',
       proof: { scenario: 'all-ack-ignores-in-sync-replicas' },
     },
+    'acks-async': {
+      severity: 'warning',
+      harm: 'misled',
+      losesData: true,
+      finds: 'inSyncReplicas in a group whose fixed master is an ASYNC_MASTER, the default',
+      consequence:
+        'inSyncReplicas has no effect. Sends return SEND_OK even if no slave runs, so a message can have only one copy.',
+      remedy: `Check that a slave replicates from the master, because sends will fail without one. ${provedBy(['sync-master'], 'Then set brokerRole = SYNC_MASTER on the master.')} If one copy is enough, remove inSyncReplicas instead.`,
+      requirement: 'CTL-PAR-01',
+      proof: { scenario: 'fixed-master-loses-slave/async-master' },
+    },
+    'acks-duplication': {
+      severity: 'warning',
+      harm: 'misled',
+      losesData: true,
+      finds: 'inSyncReplicas with duplicationEnable',
+      consequence: 'inSyncReplicas has no effect: the master waits for no slave.',
+      remedy: fromSource(
+        'Remove duplicationEnable, unless your own code replicates the log. If it does, remove inSyncReplicas.',
+      ),
+      reason: 'CommitLog#needHandleHA is false with duplicationEnable.',
+      proof: 'the lab runs no broker with duplicationEnable',
+    },
+    'acks-dledger': {
+      severity: 'note',
+      harm: 'misled',
+      finds: 'inSyncReplicas in DLedger mode',
+      consequence: 'inSyncReplicas has no effect: the leader always waits for a majority of dLegerPeers.',
+      remedy: 'Remove it.',
+      reason: 'DLedgerCommitLog does not read inSyncReplicas.',
+      proof: 'no scenario sets it in DLedger mode',
+    },
   },
-  check: ({ groups }) => groups.flatMap(group),
+  check: ({ groups }) => [...groups.flatMap(group), ...groups.flatMap(ineffectiveCounts)],
 };
