@@ -18,7 +18,7 @@ import { allClientKinds, type ClientKind } from '../tools/lab/judge/invariants/c
 import { readTopology } from '../tools/lab/settings/topology.ts';
 import { ClientProbes } from '../tools/lab/stock-clients/probes/client-probes.ts';
 import { withOwnTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';
-import { readUserCluster } from '../tools/lab/user-cluster/read-cluster.ts';
+import { readCheckedCluster } from '../tools/suite/user-cluster/checked-cluster.ts';
 import { after, afterLostMaster, afterTraffic, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import { state } from './support/state.ts';
@@ -30,8 +30,12 @@ function ofUser<T>(read: () => T): T {
   try {
     return read();
   } catch (thrown) {
-    throw thrown instanceof SetupError ? new ScenarioError(thrown.message, { cause: thrown }) : thrown;
+    return throwAsScenarioError(thrown);
   }
+}
+
+function throwAsScenarioError(thrown: unknown): never {
+  throw thrown instanceof SetupError ? new ScenarioError(thrown.message, { cause: thrown }) : thrown;
 }
 
 function topologyName(name: string, featureFolder: string): string {
@@ -70,14 +74,18 @@ Given(
   })),
   async function (this: SwitchlabWorld, folder: string, traffic: boolean) {
     const request = { base: this.featureFolder, path: folder, sites: this.sites, hosts: [] };
-    const read = (release: string | null) => ofUser(() => readUserCluster({ ...request, release }));
+    const read = (release: string | null) => readCheckedCluster({ ...request, release }).catch(throwAsScenarioError);
     // As in every scenario, controller mode runs on the new release, even if the target names only an old one.
-    const onNew = read(await this.brokerRelease('new'));
+    const onNew = await read(await this.brokerRelease('new'));
     const isElected = onNew.topology.brokers.some(({ roles }) => roles === 'elected');
-    const { topology, notes } = isElected ? onNew : read(await this.brokerRelease());
+    const { topology, notes, fixFirst } = isElected ? onNew : await read(await this.brokerRelease());
     this.profile = withOwnTimeouts(this.profile, topology);
     await startGroup(this, topology, traffic);
-    for (const note of [`The servers have the timeouts of ${folder}, not those of the run's profile.`, ...notes])
+    for (const note of [
+      `The servers have the timeouts of ${folder}, not those of the run's profile.`,
+      ...fixFirst,
+      ...notes,
+    ])
       this.trial.observe('configuration', folder, note);
   },
 );

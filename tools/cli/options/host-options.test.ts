@@ -30,7 +30,7 @@ test('a runbook names the hosts of the folders, but not the folder of generated 
   assert.doesNotMatch(printed, /Which host runs/);
 });
 
-test('conformance --cluster puts the brokers on the hosts of their folders', () => {
-  const { topology } = readInputCluster({ path: folder, sites: {}, hosts: [], hostsByFolder: true }, null);
+test('conformance --cluster puts the brokers on the hosts of their folders', async () => {
+  const { topology } = await readInputCluster({ path: folder, sites: {}, hosts: [], hostsByFolder: true }, null);
   assert.deepEqual(topology.brokers[0]!.hosts, ['mq-0', 'mq-1']);
 });

@@ -73,8 +73,9 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/bench': wholeLab,
   'tools/suite/matrix': [...wholeLab, ...suite('report')],
   'tools/suite/published': [...wholeLab, ...suite('report')],
-  'tools/suite/conformance': [...wholeLab, ...suite('report matrix published')],
-  'tools/suite/failures': [...wholeLab, ...suite('report conformance')],
+  'tools/suite/user-cluster': [...wholeLab, ...model('deployment'), ...operate('doctor')],
+  'tools/suite/conformance': [...wholeLab, ...suite('report matrix published user-cluster')],
+  'tools/suite/failures': [...wholeLab, ...suite('report conformance user-cluster')],
   'tools/suite/planted': [...wholeLab, ...suite('report conformance')],
   'tools/suite/track-record': [...wholeLab, ...suite('report conformance published')],
   'tools/suite/bisect': [...wholeLab, ...suite('report matrix conformance')],
@@ -131,7 +132,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
   'tools/dev/schemas': [...base, ...lab('settings targets upgrade'), ...suite('conformance')],
 
-  steps: [...wholeLab.filter((component) => !clients.includes(component)), ...suite('report')],
+  steps: [...wholeLab.filter((component) => !clients.includes(component)), ...suite('report user-cluster')],
 };
 
 /** The judge does no I/O and reads no clock. From outside its folder it may import types, and only these pure functions and constants. */

@@ -113,15 +113,10 @@ test('a DLedger group has every member of its list', () => {
 test('brokers that cannot form a group are refused with their place', () => {
   const refused = [
     [fixed('SLAVE', 1), fixed('SLAVE', 2), /broker-1\.conf:2 This slave has no master/],
-    [fixed('SYNC_MASTER', 0), fixed('ASYNC_MASTER', 1), /broker-2\.conf:2 This is a second master/],
-    [fixed('SYNC_MASTER', 0), fixed('SLAVE', 0), /broker-2\.conf:3 Give this slave a brokerId/],
     [broker('b0'), fixed('SLAVE', 1), /broker-2\.conf of the same group has a fixed role/],
-    [member('n0'), member('n7'), /broker-2\.conf:6 .*dLegerSelfId/],
-    [member('n0'), member('n1').replace('true', 'true '), /broker-2\.conf:3 .*whitespace/],
   ] as const;
   for (const [one, other, message] of refused)
     assert.throws(() => read({ 'broker-1.conf': one, 'broker-2.conf': other }), message);
-  assert.throws(() => read({ 'broker.conf': broker('b0') }, {}, '4.9.7'), /4\.9\.7 has no enableControllerMode/);
 });
 
 test('the Proxy keeps its numbers and switches, but no address or secret', () => {
@@ -139,11 +134,9 @@ test('the Proxy keeps its numbers and switches, but no address or secret', () =>
   assert.throws(() => read({ ...pair, 'rmq-proxy.json': '{"proxyMode":' }), /rmq-proxy\.json/);
 });
 
-test('a mode that only looks true is refused with the cause', () => {
-  const refuses = (value: string, cause: RegExp) =>
-    assert.throws(() => read({ 'broker.conf': `brokerName=a\nenableControllerMode=${value}\n` }), cause);
-  for (const value of ['true ', 'true\t']) refuses(value, /broker\.conf:2 .*whitespace after/);
-  for (const value of ['true # since May', 'yes']) refuses(value, /broker\.conf:2 .*anything but the word true/);
+test('a broker without namesrvAddr gets the NameServers of the copy, and a note', () => {
+  const { notes } = read({ ...pair, 'broker-1.conf': fixed('SLAVE', 1).replace(/namesrvAddr.*/, '') });
+  assert.match(notes.join('\n'), /NAMESRV_ADDR: broker-1\.conf\.$/m);
 });
 
 test('each member of a DLedger group keeps its brokerRole, and the id without which a slave does not start', () => {

@@ -13,7 +13,7 @@ import {
   placedControllers,
   podsOf,
 } from '../../model/deployment/placed-servers.ts';
-import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
+import { type DeploymentReading, readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import type { Role } from '../settings/role.ts';
 import type { Topology, TopologyGroup } from '../settings/topology.ts';
 import { placedGroup, rolesOf } from './group-roles.ts';
@@ -38,10 +38,18 @@ export interface UserCluster {
   readonly notes: readonly string[];
 }
 
-/** Turns a user's configuration files into a topology with the same servers, hosts and settings. Throws `SetupError`. */
-export function readUserCluster({ base, path, sites, hosts, hostsByFolder, release }: UserClusterRequest): UserCluster {
+export function readUserFiles({ base, path, hosts, hostsByFolder, release }: UserClusterRequest): DeploymentReading {
   const versions = release === null ? [] : [release];
-  const { deployment, clusters, leftOut } = readDeployment({ base, paths: [path], hosts, hostsByFolder, versions });
+  return readDeployment({ base, paths: [path], hosts, hostsByFolder, versions });
+}
+
+/**
+ * Turns a user's configuration files into a topology with the same servers, hosts and settings. Throws `SetupError`.
+ * The files must have passed the doctor: see `readCheckedCluster`.
+ */
+export function readUserCluster(request: UserClusterRequest): UserCluster {
+  const { path, sites } = request;
+  const { deployment, clusters, leftOut } = readUserFiles(request);
   for (const file of deployment.brokers) assertUnderstood(file);
   const hasControllers = deployment.brokers.map(rolesOf).includes('elected');
   for (const file of [...deployment.namesrvs, ...(hasControllers ? deployment.controllers : [])])
@@ -111,7 +119,7 @@ export function readUserCluster({ base, path, sites, hosts, hostsByFolder, relea
 }
 
 /**
- * Throws if RocketMQ would misread the file. This is checked first, because its server would otherwise seem to belong to another cluster.
+ * Throws if the file has no setting. This is checked first, because its server would otherwise seem to belong to another cluster.
  */
 function assertUnderstood(file: ConfFile): void {
   const { pairs } = file.facts;
@@ -120,10 +128,6 @@ function assertUnderstood(file: ConfFile): void {
     throw new SetupError(
       `${file.path} sets no key of a ${file.role}. If it is in UTF-16, save it as UTF-8; if it is empty or not in use, leave it out.`,
     );
-  const quoted = known.find(({ value }) => /^(["']).*\1\s*$/.test(value));
-  if (quoted === undefined) return;
-  const { path, line } = file.place(quoted.key);
-  throw new SetupError(`${path}:${line} RocketMQ reads the quotes as part of the value of ${quoted.key}. Remove them.`);
 }
 
 function assertOneCluster(path: string, { brokers, controllerGroups }: Deployment, clusters: number): void {
@@ -219,6 +223,7 @@ function assumptionsAbout(servers: readonly PlacedServer[]): string[] {
   const pathOf = ({ file }: PlacedServer) => file!.path;
   const isOpen = ({ file }: PlacedServer) =>
     file !== null && file.origin(file.role === 'broker' ? 'allAckInSyncStateSet' : 'listenPort') === 'assumed';
+  const lacksNamesrvs = ({ file }: PlacedServer) => file?.role === 'broker' && file.text('namesrvAddr') === '';
   return [
     ...note(
       'Assumed to run on a host of its own (--host names it)',
@@ -234,6 +239,11 @@ function assumptionsAbout(servers: readonly PlacedServer[]): string[] {
       'No file was given, so settings are assumed for servers on',
       servers.filter(({ file }) => file === null),
       ({ host }) => host,
+    ),
+    ...note(
+      'Assumed to get the addresses of all NameServers from -n or NAMESRV_ADDR',
+      servers.filter(lacksNamesrvs),
+      pathOf,
     ),
     ...note('A script may add or change settings, which are not tested, in', servers.filter(isOpen), pathOf),
   ];

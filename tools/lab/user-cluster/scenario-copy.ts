@@ -68,8 +68,8 @@ export function differingSettings(copies: readonly (readonly [file: ConfFile, co
 
 const isRocketMqKey = (key: string) => roles.some((role) => isKeyOfRole(role, key));
 
-/** With fixed roles, the lab numbers the replicas in the order of their ids. */
-function isAssigned(file: ConfFile, key: string): boolean {
+/** Whether the lab chooses the key's value. With fixed roles, it numbers the replicas in the order of their ids. */
+export function isAssigned(file: ConfFile, key: string): boolean {
   if (key !== 'brokerId' || file.role !== 'broker') return assigned.test(key);
   return !file.flag('enableControllerMode') && !file.flag('enableDLegerCommitLog');
 }

@@ -10,7 +10,7 @@ import { lateSettingsText, type StepTraits } from '../../lab/settings/step-trait
 import { readTopology } from '../../lab/settings/topology.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { readPlan } from '../../lab/upgrade/plan-file.ts';
-import { readUserCluster } from '../../lab/user-cluster/read-cluster.ts';
+import { readCheckedCluster } from '../user-cluster/checked-cluster.ts';
 import { type DefinedScenario, pathsOf } from '../report/scenarios/scenario-ids.ts';
 import type { ISupportCodeLibrary } from './runner/cucumber.ts';
 import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
@@ -35,10 +35,9 @@ export async function dryRun(request: ConformanceRequest): Promise<DryRun> {
   if (scenarios.length === 0) return { scenarios: [], notes: [] };
   const library = await loadStepsWithoutRun();
   const unmatched = await findUnmatchedSteps({ paths: pathsOf(scenarios) }, library);
-  const mistakes = [
-    ...unmatched.map(renderUnmatchedStep),
-    ...scenarios.flatMap((one) => mistakesOf(one, library, targets.of('broker', 'new').rocketmq)),
-  ];
+  const mistakes = unmatched.map(renderUnmatchedStep);
+  const release = targets.of('broker', 'new').rocketmq;
+  for (const scenario of scenarios) mistakes.push(...(await mistakesOf(scenario, library, release)));
   if (mistakes.length > 0) throw new SetupError(mistakes.join('\n'));
   return {
     scenarios: scenarios.map((one) => ({ name: one.name, place: placeText(one) })),
@@ -63,31 +62,36 @@ export function dryRunResult({ scenarios, notes }: DryRun): CommandResult {
 const startsCluster = ({ topology, clusterFiles, plan }: StepTraits) =>
   (topology ?? clusterFiles ?? plan) !== undefined;
 
-function mistakesOf(scenario: DefinedScenario, library: ISupportCodeLibrary, release: string | null): string[] {
+async function mistakesOf(
+  scenario: DefinedScenario,
+  library: ISupportCodeLibrary,
+  release: string | null,
+): Promise<string[]> {
   const steps = scenario.steps.flatMap((step) =>
     traitsOf({ ...scenario, steps: [step] }, library).map((traits) => ({ text: step.text, traits })),
   );
-  return steps.flatMap(({ text, traits }, i) => {
+  const mistakes: string[] = [];
+  for (const [i, { text, traits }] of steps.entries()) {
     try {
-      checkStep(
+      await checkStep(
         traits,
         steps.slice(0, i).some((earlier) => startsCluster(earlier.traits)),
         release,
       );
-      return [];
     } catch (thrown) {
       if (!(thrown instanceof SetupError || thrown instanceof ScenarioError)) throw thrown;
-      return `${placeText(scenario)}: in the step "${text}": ${thrown.message}`;
+      mistakes.push(`${placeText(scenario)}: in the step "${text}": ${thrown.message}`);
     }
-  });
+  }
+  return mistakes;
 }
 
-function checkStep(traits: StepTraits, hasCluster: boolean, release: string | null): void {
+async function checkStep(traits: StepTraits, hasCluster: boolean, release: string | null): Promise<void> {
   const { topology, clusterFiles, plan, role, settings = {}, faults } = traits;
   if (topology !== undefined) readTopology(...topology);
   if (plan !== undefined) readPlan(plan);
   if (clusterFiles !== undefined)
-    readUserCluster({ base: userFolder(), path: displayPath(clusterFiles), sites: {}, hosts: [], release });
+    await readCheckedCluster({ base: userFolder(), path: displayPath(clusterFiles), sites: {}, hosts: [], release });
   if (role !== undefined && hasCluster) throw new ScenarioError(lateSettingsText);
   if (role !== undefined) assertKnownKeys(role, settings);
   if (faults !== undefined && !hasCluster) throw new ScenarioError('No earlier step starts a cluster.');

@@ -118,6 +118,9 @@ function neighbourOf(topology: Topology, tested: TopologyGroup): TopologyGroup[]
   if (tested.roles !== 'fixed' || other === undefined) return [];
   const failing = placedProcesses({ ...topology, brokers: [tested] }).map(({ host }) => host);
   if (topology.sites !== undefined || other.hosts?.some((host) => failing.includes(host))) return [other];
+  // Without its slaves the master is made asynchronous, which must not cure one that waits for slaves that it never had.
+  const { inSyncReplicas = 1 } = { ...other.config, ...other.configs?.[0] };
+  if (other.replicas === 1 || Number(inSyncReplicas) > other.replicas) return [other];
   const alone = { brokerRole: 'ASYNC_MASTER', totalReplicas: 1, inSyncReplicas: 1, minInSyncReplicas: 1 };
   return [{ ...other, replicas: 1, hosts: other.hosts?.slice(0, 1), configs: [{ ...other.configs?.[0], ...alone }] }];
 }

@@ -14,7 +14,7 @@ import { renderMarkdown } from './view.ts';
 import { resultText } from '../../base/text/result.ts';
 import { tableResult } from '../report/outputs/console-failure-table.ts';
 
-const { topology } = readInputCluster(
+const { topology } = await readInputCluster(
   { path: `${projectRoot}/configs/samples/production-4.9`, sites: {}, hosts: [] },
   '4.9.7',
 );
@@ -44,6 +44,13 @@ test('a fixed master is never moved, and runs beside the master of one other gro
     { group: killed.group, replicas: 2 },
     { replicas: 1, configs: [{ brokerRole: 'ASYNC_MASTER' }] },
   ]);
+});
+
+test('a neighbour that waits for slaves that it does not have keeps its settings', () => {
+  const [tested, other] = topology.brokers;
+  const waiting = { ...other!, configs: [{ brokerRole: 'SYNC_MASTER', inSyncReplicas: 3 }, {}] };
+  const brokers = [tested!, waiting];
+  assert.deepEqual(topologyOfGroup({ ...topology, brokers }, killed.group).brokers, brokers);
 });
 
 test('a host of a DLedger group is lost with the leader and without it', () => {

@@ -15,10 +15,10 @@ import { renderMarkdown } from './view.ts';
 
 const markdownOf = (table: FailureTable) => renderMarkdown(viewOfFailures(table));
 
-const read = (name: string, sites: Sites = {}) =>
-  readInputCluster({ path: path.join(projectRoot, 'configs', name), sites, hosts: [] }, null).topology;
-const production = read('samples/production');
-const twoSites = failureCases(read('samples/two-sites', { east: ['*.east.*'], west: ['*.west.*'] }));
+const read = async (name: string, sites: Sites = {}) =>
+  (await readInputCluster({ path: path.join(projectRoot, 'configs', name), sites, hosts: [] }, null)).topology;
+const production = await read('samples/production');
+const twoSites = failureCases(await read('samples/two-sites', { east: ['*.east.*'], west: ['*.west.*'] }));
 const caseOf = (title: string) => twoSites.find((one) => one.title === title)!;
 
 const passed = { verdict: 'pass', steps: [], observations: [] } as const;
@@ -52,7 +52,7 @@ test('a group with other settings gets cases of its own', () => {
   assert.equal(new Set(titles).size, titles.length);
 });
 
-test('each site is lost and isolated with the master on either side', () => {
+test('each site is lost and isolated with the master on either side', async () => {
   const titles = (cases: typeof twoSites) =>
     cases.filter(({ area }) => area?.kind === 'site').map(({ title }) => title);
   assert.deepEqual(titles(twoSites), [
@@ -63,7 +63,7 @@ test('each site is lost and isolated with the master on either side', () => {
     'link between east and west cut, master in west',
     'link between east and west cut, master in east',
   ]);
-  assert.equal(titles(failureCases(read('topologies/sites/three.yaml'))).length, 12);
+  assert.equal(titles(failureCases(await read('topologies/sites/three.yaml'))).length, 12);
 });
 
 test('only a disconnected master gets a client with an old route', () => {

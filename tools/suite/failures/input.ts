@@ -9,7 +9,7 @@ import type { Sites } from '../../base/sites.ts';
 import { placedProcesses } from '../../lab/settings/placement.ts';
 import type { Profile } from '../../lab/settings/profile.ts';
 import { readTopology, type Topology } from '../../lab/settings/topology.ts';
-import { readUserCluster, type UserCluster } from '../../lab/user-cluster/read-cluster.ts';
+import { type CheckedCluster, readCheckedCluster } from '../user-cluster/checked-cluster.ts';
 
 /** The values of `--cluster`, `--site`, `--host` and `--hosts-by-folder`. */
 export interface ClusterInput {
@@ -20,12 +20,12 @@ export interface ClusterInput {
 }
 
 /** Reads a topology or configuration files. Throws `SetupError` unless the cluster can run. */
-export function readInputCluster(input: ClusterInput, release: string | null): UserCluster {
+export async function readInputCluster(input: ClusterInput, release: string | null): Promise<CheckedCluster> {
   const { path, sites, hosts } = input;
-  if (!isTopologyFile(path)) return checked(path, readUserCluster({ ...input, base: userFolder(), release }));
+  if (!isTopologyFile(path)) return checked(path, await readCheckedCluster({ ...input, base: userFolder(), release }));
   if (Object.keys(sites).length > 0 || hosts.length > 0 || input.hostsByFolder)
     throw new SetupError(`--site and --host are for configuration files. Write the hosts and sites into ${path}.`);
-  return checked(path, { topology: readTopology(path), notes: [] });
+  return checked(path, { topology: readTopology(path), notes: [], fixFirst: [] });
 }
 
 /** Removes the cluster's own values of the keys that the profile sets. A mix of both sets of timeouts could time out a healthy server. */
@@ -57,7 +57,7 @@ function isTopologyFile(path: string): boolean {
   return isMap(contents) && (contents.has('namesrvs') || contents.has('brokers'));
 }
 
-function checked(path: string, cluster: UserCluster): UserCluster {
+function checked(path: string, cluster: CheckedCluster): CheckedCluster {
   const { brokers } = cluster.topology;
   const processes = placedProcesses(cluster.topology);
   const controller = brokers.some(({ roles }) => roles === 'elected') ? (['controller'] as const) : [];

@@ -9,7 +9,7 @@ import { rowOf } from './rows.ts';
 
 const sites = { east: ['*.east.*'], west: ['*.west.*'] };
 const cases = failureCases(
-  readInputCluster({ path: `${projectRoot}/configs/samples/two-sites`, sites, hosts: [] }, null).topology,
+  (await readInputCluster({ path: `${projectRoot}/configs/samples/two-sites`, sites, hosts: [] }, null)).topology,
 );
 const outage: Outage = {
   watchedMs: 50_000,

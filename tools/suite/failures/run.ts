@@ -44,7 +44,12 @@ import { clientsOf, type GroupTraffic, type LeftOut, prepareTraffic } from './tr
 import { renderMarkdown } from './view.ts';
 import { readHistory } from '../../lab/run/history-file.ts';
 
-type FailurePlan = { readonly notes: readonly string[]; readonly caveat?: string } & (
+type FailurePlan = {
+  readonly notes: readonly string[];
+  readonly caveat?: string;
+  /** The doctor's errors in the cluster's files. Old plans lack them. */
+  readonly fixFirst?: readonly string[];
+} & (
   | {
       readonly cluster: string;
       readonly cases: readonly FailureCase[];
@@ -79,7 +84,7 @@ export async function prepareFailureRun(
   held: AsyncDisposableStack,
 ): Promise<{ readonly request: ConformanceRequest; readonly folder: HeldFolder }> {
   const { cluster: input } = options;
-  const { targets, profile, topology, notes } = clusterOf(asked, input);
+  const { targets, profile, topology, notes, fixFirst } = await clusterOf(asked, input);
   const program = userProgramOf(asked.client);
   const { plan, feature, groups } =
     program === null
@@ -116,30 +121,29 @@ export async function prepareFailureRun(
     : undefined;
   write(
     planFile,
-    JSON.stringify({ ...plan, notes: [timeouts, ...plan.notes, ...notes], caveat } satisfies FailurePlan),
+    JSON.stringify({ ...plan, notes: [timeouts, ...plan.notes, ...notes], caveat, fixFirst } satisfies FailurePlan),
   );
   const features = [path.relative(projectRoot, path.join(folder.path, 'failures.feature'))];
   return { request: { ...request, features }, folder };
 }
 
 /** The rows that a run would measure, and how its cluster would differ from the user's files. */
-export function dryFailureRun(asked: ConformanceRequest, options: FailureOptions): DryRun {
-  const { topology, notes } = clusterOf(asked, options.cluster);
+export async function dryFailureRun(asked: ConformanceRequest, options: FailureOptions): Promise<DryRun> {
+  const { topology, notes, fixFirst } = await clusterOf(asked, options.cluster);
   const rows =
     userProgramOf(asked.client) === null ? failureCases(topology).map(({ title }) => title) : programRows(topology);
-  return { scenarios: selected(rows, options.rows).map((name) => ({ name })), notes };
+  return { scenarios: selected(rows, options.rows).map((name) => ({ name })), notes: [...fixFirst, ...notes] };
 }
 
-function clusterOf(asked: ConformanceRequest, input: ClusterInput | null) {
+async function clusterOf(asked: ConformanceRequest, input: ClusterInput | null) {
   const targets = parseTargets(asked.target, null, asked.roles);
   const profile = readProfile(asked.profile ?? (input === null ? targets.defaultProfile : 'documented'));
-  const read =
-    input === null
-      ? { topology: programTopology, notes: [] }
-      : withoutSecrets(
-          readInputCluster(input, targets.of('broker', namedRelease(asked.roles?.broker ?? asked.target)).rocketmq),
-        );
-  return { targets, profile, topology: withProfile(read.topology, profile), notes: read.notes };
+  if (input === null)
+    return { targets, profile, topology: withProfile(programTopology, profile), notes: [], fixFirst: [] };
+  const release = targets.of('broker', namedRelease(asked.roles?.broker ?? asked.target)).rocketmq;
+  const read = await readInputCluster(input, release);
+  const { topology, notes } = withoutSecrets(read);
+  return { targets, profile, topology: withProfile(topology, profile), notes, fixFirst: read.fixFirst };
 }
 
 async function ofCluster(
@@ -207,7 +211,11 @@ export function writeFailureTable(
   report: RunReport,
   runFolder: string,
 ): { readonly table: TableView; readonly isMeasured: boolean } {
-  const { caveat, ...plan } = JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8')) as FailurePlan;
+  const {
+    caveat,
+    fixFirst = [],
+    ...plan
+  } = JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8')) as FailurePlan;
   const { values, view, isMeasured } = tableOf(plan, report, runFolder);
   const lacksClients = 'cluster' in plan && Object.values(plan.traffic ?? {}).some((one) => one.lacksClients);
   const lacking = lacksClients
@@ -216,9 +224,9 @@ export function writeFailureTable(
   const table = {
     ...view,
     isHarmless: view.isHarmless && !lacksClients,
-    summary: view.summary.concat(lacking, caveat ?? []),
+    summary: view.summary.concat(lacking, fixFirst, caveat ?? []),
   };
-  const notes = values.notes.concat(caveat ?? []);
+  const notes = values.notes.concat(fixFirst, caveat ?? []);
   writeFileSync(path.join(runFolder, 'failures.md'), renderMarkdown(table));
   writeFileSync(
     path.join(runFolder, 'failures.json'),
