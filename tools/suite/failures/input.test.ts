@@ -24,12 +24,12 @@ brokers: [{ group: a, release: new, roles: elected, ${group} }]
 
 test('a damaged configuration file is named with its defect', async () => {
   const name = 'controller-1.conf';
-  const noKey = /controller-1\.conf sets no key of a controller/;
   await assert.rejects(
     readWith(name, Buffer.from(`\ufeff${textOf(name)}`, 'utf16le')),
     /controller-1\.conf:1: D6: the file is UTF-16/,
   );
-  await assert.rejects(readWith(name, ''), noKey);
+  await assert.rejects(readWith(name, ''), /controller-1\.conf:1: D2: controllerDLegerPeers is empty/);
+  await assert.rejects(readWith('broker-a-0.conf', ''), /broker-a-0\.conf sets no key of a broker/);
   await assert.rejects(
     readWith(name, textOf(name).replace(/(controllerDLegerPeers *= *)(.*)/, '$1"$2"')),
     /controller-1\.conf:\d+: D71: quotes around controllerDLegerPeers/,
