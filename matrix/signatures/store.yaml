@@ -651,7 +651,7 @@
       class: [CommitLog]
       releases: '>=4.9.3 <=5.5.1'
       pattern: 'code 0x0\b'
-    - { text: 'truncate dirty logic files', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '[TruncateCQ]', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.1' }
   cause: Recovery found the end of the commit log, and trimmed the queues to it. Ordinary restarts log this.
   remedy: No action is needed.
   confirm: The broker then logs "boot success".

@@ -254,6 +254,14 @@
       releases: '>=4.9.3 <=5.5.1'
       pattern: '(?<address>physic|logics) disk '
 
+- id: dledger-queues-cut-after-crash
+  fragments:
+    - { text: 'dledger maxPhyOffsetOfConsumeQueue(', class: [DLedgerCommitLog], releases: '>=5.2.0 <=5.5.1' }
+
+- id: queues-refilled
+  fragments:
+    - { text: '[SetReputOffset]', class: [DefaultMessageStore], releases: '>=5.2.0 <=5.5.1' }
+
 - id: dledger-leads-since-start
   fragments:
     - text: 'Begin handling broker role change'

@@ -15,7 +15,12 @@
     - { mark: queue-skips-several, withinSeconds: 600, unless: [store-opened, store-recovered, started] }
 
 - issue: dledger-crash-hides-messages
-  text: After a broker was killed, compare the messages that each replica returns for the time before.
+  text: >-
+    A DLedger broker cut its consume queues after a crash, and did not refill them. Compare the messages that it returns for the time
+    before the crash with those of a replica that has not crashed.
+  steps:
+    - { mark: dledger-queues-cut-after-crash }
+    - { mark: started, withinSeconds: 600, unless: [queues-refilled, store-opened] }
 
 - issue: dledger-leader-reuses-queue-offsets
   text: >-

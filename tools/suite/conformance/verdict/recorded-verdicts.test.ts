@@ -29,6 +29,7 @@ function replayed(name: string) {
 const lostIn: Readonly<Record<string, number>> = {
   'acting-master-drops-timers': 8,
   'checkpoint-ahead-of-queues': 1173,
+  'dledger-crash-hides-messages': 124,
   'dledger-leader-reuses-queue-offsets': 1,
   'dledger-queues-keep-truncated-entries': 0,
   'dledger-store-opens-empty': 0,
