@@ -19,6 +19,7 @@ import { dledgerResults, dledgerTable, findingsTable, type PageLanguage } from '
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from '../../suite/published/standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
+import { conceptsFile, recommendedTables } from './recommended-configuration.ts';
 import { runsPage, runsPageFile } from './runs-page.ts';
 import { cautionsTable, seriesPage, seriesPageFile } from './series-page.ts';
 import { statementColumns } from './statement-columns.ts';
@@ -42,6 +43,7 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [statementsPageFile, statementsPage(columns)],
     [runsPageFile, runsPage(columns)],
     [featuresPageFile, featuresPage()],
+    [conceptsFile, withTables(readFileSync(conceptsFile, 'utf8'), recommendedTables())],
     ...writtenPages(['docs/analysis.md', 'docs/patches.md'], 'en', hashes),
     ...writtenPages(['docs/analysis.zh-CN.md'], 'zh', hashes),
   ]);
