@@ -13,7 +13,7 @@ source:
 avoid:
   text: >-
     Set recheckReputOffsetFromCq=true on every broker, so that it refills its queues from the log when it starts. That does not bring back
-    messages that an earlier crash has hidden.
+    the messages of an earlier crash.
   settings: { recheckReputOffsetFromCq: true }
   fromSource: true
 cause: >-
