@@ -1,4 +1,6 @@
 import { t } from '../../../../base/text/language.ts';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import { persistentLocationOf } from '../../../../model/deployment/place-on-machine.ts';
 import { fileChangesOf } from '../../plan/new-conf/file-changes.ts';
 import { isUpgraded } from '../../plan/steps-on.ts';
 import { sourceLines } from '../../platforms/source-texts.ts';
@@ -7,7 +9,19 @@ import type { UserFiles } from '../planned-deployments.ts';
 
 const namedMax = 8;
 
-/** Asks about each line that names the old release after the last step, such as a health check with its folder. */
+/** The settings that say where a server keeps data. By default, the stores are in `user.home`. */
+const dataKey = /\b(\w*[sS]tore(File)?[pP]ath\w*|kvConfigPath|authConfigPath|storeCheckpoint|abortFile)\b|user\.home/;
+
+interface Line {
+  readonly place: string;
+  readonly text: string;
+}
+
+/**
+ * Asks about each line that names the old release after the last step, such as a health check with its folder. A line
+ * that says
+ * where data is must not change, because its server would start empty.
+ */
 export function oldReleaseDecisions(files: UserFiles): string[] {
   const { members, script, serverOf, from, to } = files;
   const serversOf = (wanted: boolean) =>
@@ -23,20 +37,45 @@ export function oldReleaseDecisions(files: UserFiles): string[] {
   const staying = startFiles(serversOf(false)).difference(startFiles(upgraded));
   const { sources } = upgraded[0]!;
   const inStartFiles = [...sources.keys()].flatMap((file) =>
-    sourceLines(sources, file).flatMap((line, i) =>
-      !staying.has(file) && namesRelease(changes.get(file)?.replaced.get(i + 1) ?? line) ? `${file}:${i + 1}` : [],
-    ),
+    sourceLines(sources, file).flatMap((line, i): Line[] => {
+      const text = changes.get(file)?.replaced.get(i + 1) ?? line;
+      return !staying.has(file) && namesRelease(text) ? [{ place: `${file}:${i + 1}`, text }] : [];
+    }),
   );
   const inSettings = upgraded.flatMap(({ file }) =>
-    file.facts.pairs.flatMap(({ value, line, path = file.path }) =>
-      !sources.has(path) && namesRelease(value) && !changes.get(path)?.removed.has(line) ? `${path}:${line}` : [],
+    file.facts.pairs.flatMap(({ key, value, line, path = file.path }): Line[] =>
+      !sources.has(path) && namesRelease(value) && !changes.get(path)?.removed.has(line)
+        ? [{ place: `${path}:${line}`, text: key }]
+        : [],
     ),
   );
-  const places = [...new Set([...inStartFiles, ...inSettings])];
-  if (places.length === 0) return [];
-  const listed =
-    places.slice(0, namedMax).join(', ') + (places.length > namedMax ? t` and ${places.length - namedMax} more` : '');
+  const dataFolders = members.flatMap((member) => dataFolderNames(member, serverOf(member))).filter(namesRelease);
+  const holdsData = ({ text }: Line) => dataKey.test(text) || dataFolders.some((folder) => text.includes(folder));
+  const lines = [...inStartFiles, ...inSettings];
+  const kept = lines.filter(holdsData);
+  const others = lines.filter((line) => !holdsData(line));
   return [
-    t`These lines name ${from.rocketmq}, and no command of the runbook changes them: ${listed}. Change each together with its server, or make sure that it still works afterwards.`,
-  ];
+    kept.length > 0 &&
+      t`These lines keep data in a folder that is named after ${from.rocketmq}: ${placesText(kept)}. Do not change them, or their servers start without their data. Do not delete that folder with the old release.`,
+    others.length > 0 &&
+      t`These lines name ${from.rocketmq}, and no command of the runbook changes them: ${placesText(others)}. Make sure that each still works afterwards, or change it together with its server. Never change a path that leads to a store.`,
+  ].filter((text) => text !== false);
+}
+
+/** The texts by which a start file can refer to a server's data: its paths, and the volumes that hold them. */
+function dataFolderNames({ labels }: SiteMember, server: DeployedServer | null): string[] {
+  if (server === null) return [];
+  const configured = server.file.facts.pairs.flatMap(({ key, value }) => (dataKey.test(key) ? value.split(',') : []));
+  const folders = [...configured, labels.store ?? []].flat().map((folder) => folder.trim());
+  const mounts = server.container?.workload.mounts ?? [];
+  const volumes = folders.flatMap((folder) => persistentLocationOf(folder, mounts)?.mount ?? []);
+  // A relative source was made absolute, so its line has only its end.
+  const endsOf = (source: string) => source.split('/').map((_, i, names) => `${names.slice(i).join('/')}:`);
+  return [...folders, ...volumes.flatMap(({ source, target }) => [source, target].concat(endsOf(source)))];
+}
+
+function placesText(lines: readonly Line[]): string {
+  const places = [...new Set(lines.map(({ place }) => place))];
+  const more = places.length > namedMax ? t` and ${places.length - namedMax} more` : '';
+  return places.slice(0, namedMax).join(', ') + more;
 }
