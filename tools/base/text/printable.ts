@@ -7,3 +7,8 @@ export const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?! )\p{Zs}/gu;
 export function printable(text: string): string {
   return text.replaceAll(unprintable, (it) => signs[it] ?? `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
+
+/** Like `printable`, but line breaks and tabs stay, so that a script can be pasted. */
+export function printableLines(text: string): string {
+  return text.replaceAll(/[^\n\t]+/g, printable);
+}

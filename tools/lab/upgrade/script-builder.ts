@@ -6,6 +6,7 @@ import type { PlanAction, PlanVerb } from './action.ts';
 import { localCallOf } from './commands/admin-call.ts';
 import { localSettings } from './commands/local-values.ts';
 import { unrehearsedPrograms } from './commands/unrehearsed.ts';
+import { unknownPlaceholdersOf } from './instructions/unknown-placeholders.ts';
 import type { Condition } from './conditions/condition.ts';
 import { type ConditionsAfterStep, withDeferredAcknowledgements } from './deferred-acknowledgements.ts';
 import { type StepContexts, withDeliveredSettings } from './instructions/delivered-settings.ts';
@@ -161,6 +162,7 @@ export class ScriptBuilder {
     const isOpen = (name: string) => sends.get(name) === 'acknowledged';
     const instructions = (template: (role: Role) => Template) =>
       withEditsOnce(distinct([...instructionContexts].map(([{ role }, one]) => instructionOf(template(role), one))));
+    const memberValues = Array.from(instructionContexts.values(), ({ values }) => values);
     if (!this.#passes.has(place)) this.#passes.set(place, number);
     const step = {
       number,
@@ -188,6 +190,7 @@ export class ScriptBuilder {
       warnings,
       isInserted: written.do.verb === 'configure',
       unrehearsed: { place: written.place, programs: unrehearsedPrograms(written, members[0]!.role) },
+      unknownPlaceholders: { place: written.place, found: unknownPlaceholdersOf(written, memberValues) },
     };
     return { step, place: written.place, context, instructionContexts, forward: checkpoint(after), back };
   }

@@ -1,5 +1,6 @@
 import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
+import type { UnknownPlaceholder } from './instructions/unknown-placeholders.ts';
 import type { Instruction } from './instructions/instruction.ts';
 import type { PlanHarm } from './plan.ts';
 import type { ScriptRollback } from './rollback-task.ts';
@@ -41,6 +42,8 @@ export interface ScriptStep {
   readonly warnings?: readonly PlanWarning[];
   /** The plan's own commands in the instruction or its rollback, which a rehearsal does not run. */
   readonly unrehearsed?: { readonly place: () => string; readonly programs: readonly string[] };
+  /** The names in braces that the instruction or its rollback prints as they are. */
+  readonly unknownPlaceholders?: { readonly place: () => string; readonly found: readonly UnknownPlaceholder[] };
 }
 
 /**

@@ -130,6 +130,8 @@ function actionIn(
 /** Whichever verb a command has, it is rehearsed exactly if Switchlab's mqadmin can run it. */
 function asCommand(action: PlanAction, mistake: (text: string) => SetupError): PlanAction {
   if (action.verb !== 'mqadmin' && action.verb !== 'run') return action;
+  const isScript = typeof action.of === 'string' && action.of.includes('\n');
+  if (isScript) return action;
   const words = wordsOf(action.of);
   const args = words.slice(
     words.slice(0, words[0] === 'sh' ? 2 : 1).findIndex((word) => /(^|\/)mqadmin$/.test(word)) + 1,

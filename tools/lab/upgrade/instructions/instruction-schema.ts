@@ -19,7 +19,13 @@ const operation = z.enum([
   'copy accounts',
   'copy log',
 ]);
-const argv = z.array(z.coerce.string()).min(1);
+/** YAML reads a placeholder without quotes as a mapping. */
+export const commandWord = z
+  .union([z.string(), z.number(), z.boolean()], {
+    error: mustBeMessage("a word (put quotes around a placeholder, as in '{address}')"),
+  })
+  .transform(String);
+const argv = z.array(commandWord).min(1);
 const text = z.string().trim().min(1);
 
 const handPart = z.union(

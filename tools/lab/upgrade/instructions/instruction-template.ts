@@ -67,6 +67,11 @@ function onHost(
     'master.conf': `<configuration of ${values['master.name']}>`,
     'master.host': `<host of ${values['master.name']}>`,
   };
+  if ('shell' in part && part.shell.includes('\n'))
+    return [
+      manualWork('copy', t`Fill in the paths as they are on the host (see "Open decisions"), and run:`, values.store),
+      { kind: 'shell', line: fillCommandLine(part.shell, { ...values, ...gaps }) },
+    ];
   const words =
     'shell' in part
       ? [part.shell]

@@ -87,7 +87,7 @@ export const instructionPartSchema = z.discriminatedUnion('kind', [
     task: z.enum(['write', 'check']),
     of: z.discriminatedUnion('kind', [editPart, settingsPart]),
   }),
-  /** A command line that is already quoted. Only legacy instructions produce these. */
+  /** A command that is already quoted, from a legacy instruction or a `run` step. It can have several lines. */
   z.strictObject({ kind: z.literal('shell'), line: z.string() }),
 ]);
 

@@ -86,10 +86,10 @@ function asSentence(text: string): string[] {
 
 /**
  * Fills the placeholders of a legacy command line. Each value is quoted, replacing any quotes that the plan put around
- * it.
+ * it. `${name}` belongs to the shell.
  */
 export function fillCommandLine(line: string, values: PlaceholderValues): string {
-  const filled = line.replaceAll(/(['"]?)\{([\w.]+)\}\1/g, (whole, _, name: string) => {
+  const filled = line.replaceAll(/(['"]?)(?<!\$)\{([\w.]+)\}\1/g, (whole, _, name: string) => {
     const value = values[name];
     if (value === undefined) return whole;
     return value === '$ROCKETMQ_HOME' ? value : shellQuotedPath(value);

@@ -11,7 +11,7 @@ import {
   isFileChange,
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import { displayText } from './pages/display-text.ts';
-import { printable } from '../../../base/text/printable.ts';
+import { printable, printableLines } from '../../../base/text/printable.ts';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';
 import { besideOf, fileCommands } from './file-commands.ts';
@@ -19,9 +19,9 @@ import { hidesFailure, mqadminIndex, successLineOf } from './checks/mqadmin-outc
 
 type Runnable = Extract<InstructionPart, { kind: 'command' | 'shell' }>;
 
-/** A command as one line for a POSIX shell. */
+/** A command for a POSIX shell. Only a plan's own script can have several lines. */
 export function commandLine(part: Runnable): string {
-  if (part.kind === 'shell') return printable(part.line);
+  if (part.kind === 'shell') return printableLines(part.line);
   const { argv, folder, env = {}, inherits = [], output, followedBy = [] } = part;
   const variables = [
     ...Object.entries(env).map(([name, value]) => `${name}=${shellQuoted(value)}`),
@@ -139,7 +139,8 @@ export function instructionLines(
     return [
       ...(isCommand ? [] : [sentence(fileCommandCaption(part))]),
       ...(hint === null || hint === before ? [] : [sentence(hint)]),
-      verbatim(line),
+      ...line.split('\n').map(verbatim),
+      ...indentationHints(line).map(sentence),
       ...outputHints(part).map(sentence),
     ];
   });
@@ -148,7 +149,13 @@ export function instructionLines(
   return items.flatMap(({ text, isProse }) => (isProse ? wrapLines(text, width) : [indented(text)]));
 }
 
-/** Formats an instruction on one line, with its commands inline, for JSON output and records. */
+/** A terminal indents a script, which changes a here document, or a word that continues on the next line. */
+function indentationHints(script: string): string[] {
+  const dependsOnIndentation = script.includes('\n') && /<<|['"\\]/.test(script);
+  return dependsOnIndentation ? [t`Copy these lines from the runbook, where they are not indented.`] : [];
+}
+
+/** Formats an instruction as one text, with its commands inline, for JSON output and records. */
 export function instructionText({ host, parts }: Instruction): string {
   const text = parts.reduce((before, part) => {
     const own = partText(part);

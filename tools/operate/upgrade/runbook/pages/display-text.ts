@@ -16,6 +16,7 @@ export function displayText(text: string): string {
   return printable(decoded);
 }
 
+/** Line breaks and tabs stay, so that a script can be pasted. */
 export function displayTextLines(text: string): string {
-  return text.split('\n').map(displayText).join('\n');
+  return text.replaceAll(/[^\n\t]+/g, displayText);
 }

@@ -123,9 +123,9 @@ function blockHtml(block: RunbookBlock): string {
 /** A long command wraps between its arguments, not at a hyphen or slash within one. */
 function commandHtml(line: string): string {
   return line
-    .split(' ')
+    .split(/([ \t\n])/)
     .map((word) => (/[-/]/.test(word) ? `<span class="word">${escape(word)}</span>` : escape(word)))
-    .join(' ');
+    .join('');
 }
 
 function withSmallPrefix(line: string, length: number): string {

@@ -1,0 +1,16 @@
+import { t } from '../../../../base/text/language.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+
+const braced = (name: string) => `{${name}}`;
+
+/** Warns about each name in braces that has no value. It can be a typing error, or meant for a program such as awk. */
+export function unknownPlaceholderDecisions(script: readonly ScriptStep[]): string[] {
+  const texts = script.flatMap(({ unknownPlaceholders: unknown }) => {
+    if (unknown === undefined) return [];
+    return unknown.found.map(({ name, nearest }) => {
+      const suggestion = nearest === null ? '' : t` Did you mean ${braced(nearest)}?`;
+      return t`${unknown.place()} ${braced(name)} is not a placeholder of this step, so the runbook has it as typed. docs/plans.md lists the placeholders.${suggestion}`;
+    });
+  });
+  return [...new Set(texts)];
+}
