@@ -1,5 +1,6 @@
 import { compare, satisfies } from 'semver';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
+import { inControllerMode } from '../../../model/deployment/deployment.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { SetupError } from '../../../base/errors.ts';
@@ -15,12 +16,16 @@ export interface RunningRelease {
 
 /**
  * Returns Switchlab's own server standing in for the release in the brokers' image tags, start commands or saved files. If they
- * differ, the oldest is used.
+ * differ, the oldest is used. If none names a release, 4.x is assumed, unless a file enables controller mode, which
+ * 4.x lacks.
  */
 export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
   const known = brokers.filter(({ facts }) => facts.versionGiven);
   const [oldest] = known.toSorted((a, b) => compare(a.version, b.version));
-  if (oldest === undefined) return { target: parseOneTarget('reference:old'), origin: null };
+  if (oldest === undefined) {
+    const assumed = brokers.some(inControllerMode) ? 'reference:new' : 'reference:old';
+    return { target: parseOneTarget(assumed), origin: null };
+  }
   const { version, release, facts } = oldest;
   const own = parseOneTarget(`reference:${release}`);
   const target = own.rocketmq === version ? own : { ...own, name: `${own.name} as ${version}`, rocketmq: version };
