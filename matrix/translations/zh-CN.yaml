@@ -37,8 +37,6 @@
   "暂勿开始：{0}"
 "Do not go ahead: the rehearsal failed.":
   "不要执行：演练失败。"
-"Do not go ahead with this release: see the release advice.":
-  "不要以此版本执行：见版本建议。"
 "Resolve each warning about your files or the plan.":
   "解决每一条关于你的文件或方案的警告。"
 "Fix the errors that your files already have.":
@@ -91,10 +89,6 @@
   "{0}除非 Master 等待 Slave，否则主备切换可能丢消息：加上 --configure allAckInSyncStateSet=true，操作手册就会设置它。"
 "Switchlab has no data on the known issues of {0}.":
   "Switchlab 没有 {0} 的已知问题数据。"
-"This advice does not cover brokers, which can need another release. Add their files.":
-  "此建议不涵盖 Broker，它们可能需要其他版本。请补充 Broker 的配置文件。"
-"Switchlab has no published results for it.":
-  "Switchlab 没有发布该版本的测试结果。"
 "Move the accounts to users and rules in the upgrade, which disables aclEnable.":
   "升级后 aclEnable 不再生效，请在升级时把账号迁移为用户和规则。"
 "Every client has access today, despite aclEnable: move the accounts now (docs/rehearse.md).":
@@ -103,8 +97,6 @@
   "请设置 inSyncReplicas = 2 和 totalReplicas，否则 SYNC_MASTER 不再等待 Slave。"
 "Set {0}.":
   "请设置 {0}。"
-"If a master has a slave, add its file: this advice assumes none.":
-  "如果 Master 有 Slave，请加上它的文件：此建议假定没有。"
 "First set {0}, or the data may be lost: see doctor --from {1} --version {2}.":
   "请先设置 {0}，否则数据可能丢失：参见 doctor --from {1} --version {2}。"
 "{0} has a security issue: {1}":
@@ -131,10 +123,6 @@
   "rehearse 没有在此次升级中迁移账号的方案。"
 "{0} {1}":
   "{0}{1}"
-" {0}, which you run now, has this issue too.":
-  "你现在运行的 {0} 也有此问题。"
-"Do not upgrade to {0} with these files: {1}{2} {3}":
-  "不要用这些文件升级到 {0}：{1}{2}{3}"
 "{0} still loses data when {1}: {2}":
   "{1}时，{0} 仍会丢数据：{2}"
 "Compared with {0}, {1} adds {2} and removes {3}.":
@@ -165,24 +153,6 @@
   "{0}见 {1}。"
 "Outage not measured.":
   "停写时间未实测。"
-"Writes stopped for {0} s.":
-  "实测停写 {0} 秒。"
-"You need":
-  "你的需求"
-"Run":
-  "部署"
-"It costs":
-  "代价"
-"What can still go wrong":
-  "仍可能出现的问题"
-"row {0} from {1}":
-  "第 {0} 行与 {1}"
-"The advice is provisional: the sample is short of {0} simulated events of each kind.":
-  "建议是暂定的：样本尚未达到每种事件模拟 {0} 次。"
-"The evidence cannot separate {0}.":
-  "现有证据无法区分{0}。"
-"Rows without an independent trial: {0}.":
-  "尚未经独立试验的行：{0}。"
 "{0} with SYNC_FLUSH and {1}: {2}":
   "{0} 采用 SYNC_FLUSH 和{1}：{2}"
 "{0} (only {1} topics)":
@@ -199,8 +169,6 @@
   "{0}有丢失，其中 {1} 次涉及普通消息{2}。"
 " (up to {0})":
   "（单次最多 {0} 条）"
-"The two best choices are not yet confirmed on real processes.":
-  "最好的两个方案尚未在真实进程上得到确认。"
 "No recovery in {0}.":
   "{0} 次未能恢复。"
 "not measured":
@@ -217,8 +185,6 @@
   "该磁盘一次刷盘（毫秒）"
 "{0} to {1}":
   "{0} 至 {1}"
-"Avoid {0} if {1}: {2}.":
-  "如果{1}，请避免使用 {0}：{2}。"
 "A slave that acts as master drops the timer messages that become due while no other master is reachable.":
   "代理 Master 的 Slave 在访问不到其他 Master 时，会丢弃此时到期的定时消息。"
 "From 5.3.2 on, set timerEnableRetryUntilSuccess=true on every broker.":
@@ -2097,18 +2063,12 @@
   "（作为 {0}）"
 "This rehearsal runs Switchlab's own server{0}, not Apache RocketMQ. To rehearse with Apache RocketMQ{1}, run:":
   "本次演练运行的是 Switchlab 自带的服务端{0}，不是 Apache RocketMQ。如需用 Apache RocketMQ 演练{1}，请执行："
-"Switchlab's own server imitates {0}{1}. Rehearse the advised release, Apache RocketMQ {2}{3}:":
-  "Switchlab 自带的服务端模拟的是 {0}{1}。请演练建议的版本 Apache RocketMQ {2}{3}："
 " (replace YOUR_RELEASE with the release that you run)":
   "（请把 YOUR_RELEASE 换成当前运行的版本）"
-", which you should not upgrade to":
-  "，不应升级到该版本"
 "{0} runs {1}, not {2}":
   "{0} 运行的是 {1}，而不是 {2}"
 "; and {0} more":
   "；以及另外 {0} 个"
-"Which release do you run now? No image tag or start command names it, so the plan, its settings and the advice assume {0}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.":
-  "你现在运行的是哪个版本？镜像标签和启动命令都没有写明，因此方案、配置和建议均假定为 {0}。mqadmin clusterList 会显示实际版本。请加上 --from RELEASE 重新演练。"
 "Do your servers run the releases that this plan starts from? By your files, {0}{1}. Correct --from, choose another --goal, or bring these servers to that release first.":
   "你的服务运行的是本方案的起始版本吗？根据你的文件，{0}{1}。请更正 --from、另选 --goal，或先把这些服务升到该版本。"
 "Which release do you upgrade to? --to names no Apache release, so the steps are written for {0}. Rehearse again with --to RELEASE.":
@@ -2665,22 +2625,104 @@
   "{0}（Master 断连之后）"
 "Check that you have a backup of store/config. After both brokers have crashed, start the last master first.":
   "备份 store/config。两个 Broker 都崩溃后，先启动最后的 Master。"
+"Copy these lines from the runbook, where they are not indented.":
+  "请从操作手册中复制这几行，那里没有缩进。"
+"This upgrade adds a known issue of {0}. {1}":
+  "本次升级会引入 {0} 的一个已知问题。{1}"
+"These lines keep data in a folder that is named after {0}: {1}. Do not change them, or their servers start without their data. Do not delete that folder with the old release.":
+  "这些行把数据放在以 {0} 命名的目录中：{1}。不要修改它们，否则服务启动后找不到数据。删除旧版本时，不要删除该目录。"
+"These lines name {0}, and no command of the runbook changes them: {1}. Make sure that each still works afterwards, or change it together with its server. Never change a path that leads to a store.":
+  "这些行提到了 {0}，而操作手册中没有命令会修改它们：{1}。请确认每一行在升级后仍然有效，或随其服务一起修改。切勿修改指向存储目录的路径。"
+" Did you mean {0}?":
+  "是否应为 {0}？"
+"{0} {1} is not a placeholder of this step, so the runbook has it as typed. docs/plans.md lists the placeholders.{2}":
+  "{0} {1} 不是本步骤的占位符，因此操作手册原样保留了它。占位符列表见 docs/plans.md。{2}"
+"Switchlab's own server only imitates {0}. To rehearse with Apache RocketMQ, name both releases{1}, for example:":
+  "Switchlab 自带的服务端只是模仿 {0}。要用 Apache RocketMQ 演练，请指定前后两个版本{1}，例如："
+"Which release do you run now? No image tag or start command names it, so the plan, its settings and its risks assume {0}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.":
+  "你现在运行的是哪个版本？镜像标签和启动命令都没有指明，因此方案、配置和风险均假定为 {0}。mqadmin clusterList 可以显示你的版本。请加上 --from RELEASE 重新演练。"
+"{0} that this upgrade adds, which the runbook lists under \"Verification\".":
+  "本次升级引入的 {0}，列在操作手册的“验证”一节。"
+"Compared with {0}, {1} adds {2}.":
+  "与 {0} 相比，{1} 引入 {2}。"
+"It removes {0}.":
+  "它消除 {0}。"
+"The gravest: {0}":
+  "其中最严重的是：{0}"
+"Also: {0}":
+  "此外：{0}"
+"controller mode on {0}":
+  "Controller 模式下的 {0}"
+"Switchlab knows no release after {0}.":
+  "Switchlab 不知道比 {0} 更新的版本。"
+"Switchlab has no published results for {0}.":
+  "Switchlab 没有发布过 {0} 的测试结果。"
+"The comparison assumes that.":
+  "上述比较假定已这样设置。"
+"The comparison assumes only {0}, as rehearse does.":
+  "上述比较与 rehearse 一致，只假定已设置 {0}。"
+"This comparison does not cover brokers. Add their files.":
+  "此比较不涉及 Broker。请加入它们的文件。"
+"Your files show no release, so nothing is compared. Name the running release with --from.":
+  "你的文件没有指明版本，因此不作比较。请用 --from 指定当前运行的版本。"
+"If a master has a slave, add its file: this comparison assumes none.":
+  "如果 Master 有 Slave，请加入它的文件：此比较假定没有 Slave。"
+"{0} has a hazard if {1}: {2}.":
+  "如果{1}，{0} 就有风险：{2}。"
+"a SYNC_MASTER with inSyncReplicas = 2":
+  "设置了 inSyncReplicas = 2 的 SYNC_MASTER"
+"Fill in the paths as they are on the host (see \"Open decisions\"), and run:":
+  "填入宿主机上的实际路径（见“待决事项”），然后运行："
+"Remedy":
+  "应对方法"
+"Reproduction":
+  "复现"
+"Bug":
+  "缺陷"
+"Trigger":
+  "触发条件"
+"Releases":
+  "版本"
+"a single broker":
+  "单个 Broker"
+"no failure is needed":
+  "无需故障"
+"any mode":
+  "任何模式"
+"{0} ({1})":
+  "{0}（{1}）"
+"No workaround is known.":
+  "没有已知的规避方法。"
+"No release has a fix.":
+  "尚无版本修复。"
+"{0} has the fix.":
+  "{0} 已修复。"
+"no scenario ({0})":
+  "没有场景（{0}）"
+"Among them: {0}":
+  "其中包括：{0}"
+"Leave one account without permissions in the file, or restart the broker after you remove the last account.":
+  "在文件中保留一个没有任何权限的账号，或在删除最后一个账号后重启 Broker。"
+"Before the upgrade, or at once if it is done, set authenticationEnabled and authorizationEnabled with their metadata providers, and set migrateAuthFromV1Enabled=true to import the accounts.":
+  "在升级之前（如果已经升级则立即）设置 authenticationEnabled、authorizationEnabled 及其元数据提供者，并设置 migrateAuthFromV1Enabled=true 以导入账号。"
+"Set autoCreateTopicEnable=false.":
+  "请设置 autoCreateTopicEnable=false。"
+"Allow only trusted hosts to reach the ports.":
+  "只允许受信任的主机访问这些端口。"
+"Allow only trusted hosts to reach the port.":
+  "只允许受信任的主机访问该端口。"
+"Call updateAndGetGroupReadForbidden on every broker of the group, or use access control.":
+  "在该组的每个 Broker 上调用 updateAndGetGroupReadForbidden，或使用访问控制。"
+"Forbid the other topics again afterwards.":
+  "之后请重新禁止其他 Topic。"
+"Write rules that do not overlap. Before an upgrade, review users whose overlapping rules have different decisions, because their permissions will change.":
+  "请编写互不重叠的规则。升级之前，请检查规则重叠且决策不同的用户，因为他们的权限会改变。"
+"The advice on {0} comes from the source code.":
+  "关于 {0} 的建议来自源码。"
 "No release is known to be safe.":
   "目前没有已知安全的版本。"
-"No plan takes these files to {0} yet.":
-  "目前没有方案能把这些文件迁到 {0}。"
-"You can rehearse controller mode on {0}.":
-  "可以演练在 {0} 上启用 Controller 模式。"
-"Stay on {0} for now: no upgrade is known to be better.":
-  "暂时保持在 {0}：没有已知更好的升级目标。"
 "{0} still loses data when {1}.":
   "{1}时，{0} 仍会丢数据。"
-"You can rehearse a move to {0}.":
-  "可以演练升级到 {0}。"
-"Your files show no release, so no move is advised. Name the running release with --from.":
-  "你的文件没有表明版本，因此不给出升级建议。请用 --from 指定当前版本。"
-"{0} has other issues than {1}: the releases command lists them.":
-  "{0} 的问题与 {1} 不同，可用 releases 命令查看。"
 "rehearse needs the files of controllers on NameServers' hosts.":
   "Controller 与 NameServer 同机时，rehearse 需要其配置文件。"
 "failed after":
@@ -3189,8 +3231,6 @@
   "方案中的这些命令没有演练，请自行确认它们的效果与所在步骤的假设一致：{0}。"
 "Writes to {0} can pause, usually for less than a minute.":
   "{0} 的写入可能暂停，通常不超过一分钟。"
-"These lines name {0}, and no command of the runbook changes them: {1}. Change each together with its server, or make sure that it still works afterwards.":
-  "这些行提到了 {0}，而操作手册中没有命令修改它们：{1}。请随对应的服务一起修改，或确认升级后它们仍然有效。"
 "If {0} is the master of {1}, writes pause until another replica has taken over. A master that waits for it as a slave pauses too.":
   "如果 {0} 是 {1} 的 Master，写入会暂停，直到另一个副本接管。如果它是 Slave，等待它的 Master 也会暂停。"
 "{0}: sends return SLAVE_NOT_AVAILABLE from step {1} to step {2}. Expect {3}.":
@@ -3473,8 +3513,6 @@
   "重复最后一条命令，直到 java 从 {0}/ 运行。"
 "This must match {0}, without drop-ins that change the start:":
   "输出必须与 {0} 一致，且没有改变启动方式的 drop-in："
-"{0} to lose messages, which the runbook lists under \"Verification\".":
-  "丢失消息的 {0}，操作手册的“验证”一节已列出。"
 "Restore the configuration:":
   "恢复配置文件："
 "Back up the configuration, which updateBrokerConfig rewrites:":

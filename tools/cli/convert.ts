@@ -7,7 +7,7 @@ import { VerificationFailure } from '../operate/convert/proof-failure.ts';
 import { asUserError, assertStoreConvertible } from '../operate/convert/refusals.ts';
 import { choiceText, conversionResult, progressPrinter, verifiedText } from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
-import { adviceAfterDledger } from '../model/comparison/choice-text.ts';
+import { adviceAfterDledger } from '../model/comparison/outcome-text.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import type { ConversionSummary } from '../lab/upgrade/stores/store-conversion.ts';

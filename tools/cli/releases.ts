@@ -1,17 +1,12 @@
 import { major, valid } from 'semver';
-import { advisedChoices } from '../model/comparison/choices.ts';
-import { configurations } from '../model/comparison/configurations.ts';
+import { configurationNotes } from '../model/comparison/notes.ts';
+import { currentEvents } from '../model/comparison/records.ts';
+import { configurationNames, configurations } from '../model/comparison/configurations.ts';
 import { tallyOf } from '../model/comparison/figures.ts';
-import { renderChoices } from '../operate/doctor/output/render-choices.ts';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
 import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../operate/doctor/releases/advice.ts';
-import {
-  adviceText,
-  answerText,
-  canRehearse,
-  changesOf,
-  unknownReleaseText,
-} from '../operate/doctor/releases/advice-text.ts';
+import { adviceText, answerText, canRehearse, unknownReleaseText } from '../operate/doctor/releases/advice-text.ts';
+import { changesOf } from '../operate/doctor/releases/hazard-changes.ts';
 import { hazardsOf } from '../operate/doctor/releases/hazards.ts';
 import { type Layout, measuredChoices } from '../model/known-issues/failovers.ts';
 import { renderIssues } from '../operate/doctor/output/render-issues.ts';
@@ -38,6 +33,9 @@ interface Options {
   readonly json?: boolean;
 }
 
+/** If the running release is unknown, `from` is only the basis of the list of releases. */
+type Answer = Advice & { readonly isFromUnknown: boolean };
+
 function releases(
   given: readonly string[],
   { from: typed, goal, host = [], hostsByFolder, all, json }: Options,
@@ -56,7 +54,7 @@ function releases(
     const from = running ?? defaultVersion;
     const found = adviceFor(cluster, from, goal ?? (standIn && 'controller-mode'));
     if (found === null) throw new SetupError(`Switchlab knows no release from ${from} on.`);
-    const advice = { ...found, isFromUnknown: running === null };
+    const advice: Answer = { ...found, isFromUnknown: running === null };
     const assumed = [standIn?.text ?? [], running === null ? `You run ${from} (--from).` : []].flat();
     return { cluster, advice, assumed, files: cluster.files.map(({ path }) => path) };
   };
@@ -90,15 +88,11 @@ function releases(
       .join('\n')
       .trimStart();
   const isGeneral = standIn !== undefined && named === undefined;
-  const screens = [
-    ...(isGeneral && !all ? [] : answers.map(screenOf)),
-    ...(isGeneral || all ? [renderChoices(columns)] : []),
-  ];
   const input = [...given, ...host.flatMap((one) => ['--host', one]), ...(hostsByFolder ? ['--hosts-by-folder'] : [])];
-  const answer = agree ? verdictOf(whole.advice) : 'These clusters need different advice, which is above.';
+  const answer = agree ? verdictOf(whole.advice) : 'These clusters have different hazards, which are above.';
   const result = {
-    details: [...screens, notCheckedLines(leftOut).join('\n')],
-    verdict: isGeneral ? 'No release is known to be safe. Choose a row above by what you need.' : answer,
+    details: [...answers.map(screenOf), notCheckedLines(leftOut).join('\n')],
+    verdict: isGeneral ? 'No release is known to be safe. docs/analysis.md lists the gravest bugs.' : answer,
     evidence: leftOut.length === 0 ? [] : [incompleteText(leftOut.length)],
     notTested: ['your cluster', 'real power cuts', 'several faults at once'],
     next: nextStep(whole.advice, standIn === undefined && agree ? input.map(shellQuoted).join(' ') : null),
@@ -106,36 +100,42 @@ function releases(
   return resultText(result, process.stdout);
 }
 
-const verdictOf = (advice: Advice) => (advice.isFromUnknown ? unknownReleaseText() : answerText(advice));
+const verdictOf = (advice: Answer) => (advice.isFromUnknown ? unknownReleaseText() : answerText(advice));
 
 /** @param input the arguments that name the user's one cluster */
-function nextStep(advice: Advice, input: string | null): NextStep {
+function nextStep(advice: Answer, input: string | null): NextStep {
   if (input === null || advice.isFromUnknown)
     return [
       'Name the files of one cluster, and its release:',
       switchlabCommand('releases', `${input ?? 'conf/'} --from <version>`),
     ];
   if (!canRehearse(advice))
-    return ['Add --all for every release and issue, or compare the modes:', switchlabCommand('releases')];
+    return ['List every release and issue:', switchlabCommand('releases', `${input} --from ${advice.from} --all`)];
   const goal: Goal = advice.controllerMode === 'entered' ? 'controller-mode' : 'new-release';
   return [
-    'Add --all for every mode, release and issue, or rehearse the move:',
-    switchlabCommand('rehearse', `${input} --from ${advice.from} --to ${advice.best.version} --goal ${goal}`),
+    'Add --all for every release and issue. rehearse tests an upgrade to any release, for example:',
+    switchlabCommand('rehearse', `${input} --from ${advice.from} --to ${advice.target.version} --goal ${goal}`),
   ];
 }
 
+/** The configurations of the comparison that have notes. None is advised, so none is separated from another. */
 function choicesJson() {
-  return advisedChoices().map(({ need, advised: { id, cost, risk, trial, simulated, real }, rivals }) => ({
-    need: need.en,
-    run: id,
-    configuration: configurations[id],
-    cost: cost.en,
-    risk: risk.en,
-    trial: trial?.en ?? null,
-    simulated: tallyOf(simulated),
-    real: tallyOf(real),
-    notSeparatedFrom: rivals.map((one) => one.id),
-  }));
+  const notesById = configurationNotes();
+  const ids = configurationNames.filter((id) => id in notesById);
+  return ids.map((id) => {
+    const { name, cost, risk, trial } = notesById[id]!;
+    return {
+      need: name,
+      run: id,
+      configuration: configurations[id],
+      cost,
+      risk,
+      trial,
+      simulated: tallyOf(currentEvents(id, 'simulated')),
+      real: tallyOf(currentEvents(id, 'namespaces')),
+      notSeparatedFrom: ids.filter((other) => other !== id),
+    };
+  });
 }
 
 /** The samples that stand in for the user's files. */
@@ -144,7 +144,7 @@ const standIns = {
   new: { sample: 'production', text: 'Pairs in controller mode, as in configs/samples/production.' },
 } as const;
 
-function jsonOf(advice: Advice) {
+function jsonOf(advice: Answer) {
   const listed = advice.releases.map((release) => {
     const { version, hits, settings, layout } = release;
     const issues = hits.map(({ issue, isConditional }) => ({
@@ -165,7 +165,7 @@ function jsonOf(advice: Advice) {
       failovers: layout === undefined ? null : (failoversOf(version, layout) ?? null),
     };
   });
-  const { version: take, settings, migrations } = advice.best;
+  const { version: take, settings, migrations } = advice.target;
   return {
     take,
     settings,
@@ -177,7 +177,7 @@ function jsonOf(advice: Advice) {
   };
 }
 
-/** The lab's own failovers, which feed no advice. If the user's layout has not had every kind of event, another stands in. */
+/** The lab's own failovers. If the user's layout has not had every kind of event, another stands in. */
 function failoversOf(version: string, layout: Layout | null) {
   const own = measuredChoices().filter(({ release }) => release === version);
   return own.find((one) => one.layout === layout && one.isLongLived) ?? own[0];
@@ -185,7 +185,7 @@ function failoversOf(version: string, layout: Layout | null) {
 
 await createProgram('releases')
   .description(
-    'Says what to run for each need. With your files, it gives the main hazard of your release, its remedy, and a move to rehearse.',
+    'Says which hazards the newest release adds and removes for your files, the gravest first, with their remedies. It advises no release.',
   )
   .argument('[paths...]', 'configuration files or folders, as for doctor (default with --from: a sample with pairs)')
   .option('--from <version>', "the current release (default: that of the files' image or folder)")
@@ -195,8 +195,8 @@ await createProgram('releases')
   )
   .option(...hostOption)
   .option(...hostsByFolderOption)
-  .option('--all', 'list every choice, release and issue, also those that were only read in the source')
-  .option('--json', 'print the result as JSON; clusters that need different advice are also listed under "clusters"')
+  .option('--all', 'list every release and issue, also those that were only read in the source')
+  .option('--json', 'print the result as JSON; clusters that have different hazards are also listed under "clusters"')
   .addHelpText('after', '\nExit codes: 0 success, 3 usage error.')
   .action((paths: string[], options: Options) =>
     runWithExitCode(() => {

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../docs/schemas/topology.schema.json
-# Three sites with three replicas, of which two must be in sync. The release advice is measured on this layout.
+# Three sites with three replicas, of which two must be in sync. Failovers are measured on this layout.
 # One controller suffices, because only the master and its site fail. Use three in production.
 namesrvs:
   - { release: new, host: east-1 }

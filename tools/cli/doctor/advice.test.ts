@@ -21,7 +21,10 @@ async function findingsOf(...args: string[]): Promise<string> {
 test('rehearse, the doctor and explain name a loss that Apache has fixed and no scenario reproduces', async () => {
   const files = caseNamed('loss-without-a-scenario');
   const { written } = await dryRun([files], { from: '5.1.4', to: '5.2.0' });
-  assert.match(String(written.get('runbook.md')), /Do not upgrade to 5\.2\.0 .* truncated consume queues/);
+  assert.match(
+    String(written.get('runbook.md')),
+    /adds a way to lose messages on 5\.2\.0, .* truncated consume queues/,
+  );
   assert.match(
     await findingsOf(files, '--from', '5.1.4', '--version', '5.2.0'),
     /^warning .* truncated consume queues/m,
@@ -145,14 +148,15 @@ test('two clusters in one folder each get the advice that they get alone', async
   });
   const run = async (...args: string[]) => (await runInProcess('releases.ts', [...args, '--from', '5.1.4'])).stdout;
   const json = async (file: string) =>
-    JSON.parse(await run(file, '--json')) as { take: string; clusters: { take: string }[] };
-  const alone = [(await json(files[0]!)).take, (await json(files[1]!)).take];
+    JSON.parse(await run(file, '--json')) as { advice: string; clusters: { advice: string }[] };
+  const alone = [(await json(files[0]!)).advice, (await json(files[1]!)).advice];
   assert.notEqual(alone[0], alone[1]);
   assert.deepEqual(
-    (await json(folder.path)).clusters.map(({ take }) => take),
+    (await json(folder.path)).clusters.map(({ advice }) => advice),
     alone,
   );
-  assert.match(await run(folder.path), new RegExp(`elected.*\n.* ${alone[0]}[^]*single.*\n.* ${alone[1]}`));
+  const [elected, single] = alone.map((advice) => /adds \d+/.exec(advice)![0]);
+  assert.match(await run(folder.path), new RegExp(`elected.*\n.* ${elected} [^]*single.*\n.* ${single} `));
 });
 
 test('a slave of another cluster is an error', async () => {

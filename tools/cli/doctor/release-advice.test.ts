@@ -4,14 +4,13 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { dryRun } from '../../operate/upgrade/testing/dry-run.fixture.ts';
 import { runInProcess } from '../testing/in-process.fixture.ts';
 
 interface Comparison {
   take: string;
   advice: string;
-  releases: { version: string; issues: { id: string }[] }[];
+  releases: { version: string; adds: string[]; removes: string[] }[];
 }
 
 interface Report {
@@ -21,6 +20,8 @@ interface Report {
 
 const sample = (name: string) => path.join(projectRoot, 'configs/samples', name);
 const caseNamed = (name: string) => path.join(projectRoot, 'tools/operate/doctor/testing/cases', name);
+const dledger = path.join(projectRoot, 'matrix/modes/dledger');
+const asynchronous = path.join(projectRoot, 'tools/operate/upgrade/testing/cases/asynchronous-elected-pair');
 const controllers = [1, 2, 3].map((i) => sample(`production/controller-${i}.conf`));
 
 async function printed(command: string, ...args: readonly string[]): Promise<string> {
@@ -31,9 +32,15 @@ async function printed(command: string, ...args: readonly string[]): Promise<str
 
 const comparison = async (...args: string[]) => JSON.parse(await printed('releases', ...args, '--json')) as Comparison;
 const report = async (...args: string[]) => JSON.parse(await printed('doctor', ...args, '--json')) as Report;
-const answersIn = (text: string) => [
-  ...new Set(text.match(/(?<=(You can rehearse [a-z ]+|Stay on|No plan takes these files to) )\d\.\d\.\d/g)),
-];
+const choice = /\b(Stay on|a move to|advises against|advised release|Do not upgrade to|not upgrade to|What to run)\b/;
+
+/** The distinct comparisons in a text, as numbers of added and removed issues. */
+function countsIn(text: string, to: string): string[] {
+  const comparisons = text
+    .replaceAll(/\s+/g, ' ')
+    .matchAll(new RegExp(`${to} adds (\\d+) confirmed.*? removes (\\d+) confirmed`, 'g'));
+  return [...new Set(Array.from(comparisons, ([, added, removed]) => `+${added} -${removed}`))];
+}
 
 const upgrades: readonly (readonly [paths: string[], from: string, to: string])[] = [
   [[sample('production')], '5.3.3', '5.3.4'],
@@ -44,6 +51,9 @@ const upgrades: readonly (readonly [paths: string[], from: string, to: string])[
   [[caseNamed('stay-on-an-old-release')], '4.9.7', '5.5.1'],
   [[caseNamed('advice-against-the-fix')], '5.3.3', '5.3.4'],
   [[caseNamed('loss-without-a-scenario')], '5.1.4', '5.2.0'],
+  [[dledger], '4.9.7', '5.5.1'],
+  [[asynchronous], '5.4.0', '5.5.1'],
+  [[caseNamed('issues-of-other-layouts'), ...controllers], '4.9.7', '5.5.1'],
 ];
 
 test('the upgrades include every sample', () => {
@@ -56,33 +66,48 @@ test('the upgrades include every sample', () => {
 
 for (const [paths, from, to] of upgrades)
   test(`${path.basename(paths[0]!)} from ${from} to ${to}: all commands and formats agree`, async () => {
-    const { take, advice, releases } = await comparison(...paths, '--from', from);
-    const checked = [...paths, '--from', from, '--version', to];
-    const rehearsal = await dryRun(paths, { from, to });
-    const outputs = [
+    const { take, releases } = await comparison(...paths, '--from', from);
+    const countsOf = (release: string) => {
+      const { adds, removes } = releases.find(({ version }) => version === release)!;
+      return [`+${adds.length} -${removes.length}`];
+    };
+    const withNewest = [
       await printed('releases', ...paths, '--from', from),
       await printed('doctor', ...paths, '--version', from),
-      rehearsal.printed,
+    ];
+    for (const text of withNewest) assert.deepEqual(countsIn(text, take), countsOf(take));
+
+    const rehearsal = await dryRun(paths, { from, to, verbose: false });
+    const withNamed = [
+      rehearsal.printed.slice(0, rehearsal.printed.lastIndexOf('\n{')),
       ...['runbook.md', 'runbook.html'].map((name) => String(rehearsal.written.get(name))),
     ];
-    for (const format of ['text', 'sarif', 'github'])
-      outputs.push(await printed('doctor', ...checked, '--format', format));
-    for (const [i, text] of outputs.entries()) assert.deepEqual(answersIn(text), [take], `output ${i}`);
-    const [ofDoctor] = (await report(...checked)).releaseAdvice;
-    assert.deepEqual([ofDoctor!.take, ofDoctor!.text], [take, advice]);
-
-    const reasons = outputs.join(' ').match(/(advises against|Do not upgrade to) \d[^(]*/g) ?? [];
-    const kept = releases.find(({ version }) => version === take)!.issues.map(({ id }) => id);
-    for (const { id, title } of knownIssues().filter((one) => kept.includes(one.id)))
-      assert.ok(!reasons.some((reason) => reason.includes(title.slice(1, -1))), `${take} has ${id} too`);
+    for (const format of ['text', 'json', 'sarif', 'github'])
+      withNamed.push(await printed('doctor', ...paths, '--from', from, '--version', to, '--format', format));
+    for (const [i, text] of withNamed.entries()) assert.deepEqual(countsIn(text, to), countsOf(to), `output ${i}`);
+    for (const text of [...withNewest, ...withNamed]) assert.doesNotMatch(text, choice);
   });
+
+test('the losses that a runbook adds are counted once, without a setting that no step makes', async () => {
+  const { written } = await dryRun([asynchronous], { from: '5.4.0', to: '5.5.1' });
+  const runbook = String(written.get('runbook.md'));
+  assert.match(runbook, /This upgrade adds 1 way to lose messages/);
+  for (const text of [runbook, await printed('doctor', asynchronous, '--version', '5.4.0')])
+    assert.match(text, /5\.5\.1 adds \d+ confirmed issues? \(1 with data loss\)/);
+});
+
+test('every command first says that DLedger mode on 5.5.1 adds a loss after one crash', async () => {
+  assert.match(await printed('releases', dledger, '--from', '4.9.7'), /^Adds 5\.5\.1: After one crash, a DLedger/);
+  const first = /^Compared with 4\.9\.7, 5\.5\.1 adds [^:]*: after one crash, a DLedger/m;
+  assert.match((await report(dledger, '--version', '4.9.7')).releaseAdvice[0]!.text, first);
+  const rehearsal = await dryRun([dledger], { from: '4.9.7', to: '5.5.1', verbose: false });
+  assert.match(rehearsal.printed, first);
+  assert.match(rehearsal.printed, /"go ahead":\n- This upgrade adds a way to lose messages .*After one crash/);
+});
 
 test('an issue of every release is no reason against one, and no release is offered for it', async () => {
   const text = await printed('doctor', caseNamed('advice-against-the-fix'), '--version', '5.3.3');
-  assert.doesNotMatch(
-    text,
-    /advises against (?!5\.5\.0 for these files: slaves never copy consumer offsets[^(]*\([^)]*\)\. You)|only another release/,
-  );
+  assert.doesNotMatch(text, /adds this issue: slaves do not copy the offsets of light|only another release/);
   assert.match(text, /enableLmq\. There is no workaround, and no release has a fix\./);
 });
 
@@ -91,8 +116,8 @@ test('accounts keep no cluster on an old release, because the upgrade migrates t
     assert.match(
       await printed('releases', caseNamed('stay-on-an-old-release'), '--from', from),
       from === '5.3.3'
-        ? /^Change Every client has access today.*: move the accounts now.* Result: You can rehearse a move to 5\.5\.1\./
-        : /^Change Move the accounts to users and rules.* Result: You can rehearse a move to 5\.5\.1\./,
+        ? / Change Every client has access today.*: move the accounts now.* rehearse -- .* --to 5\.5\.1/
+        : /^(?!.*accepts all clients).* Change Move the accounts to users and rules.* rehearse -- .* --to 5\.5\.1/,
     );
 });
 
@@ -121,19 +146,18 @@ test('without files, releases answers for pairs in controller mode, and says so'
   }
   assert.match(
     await printed('releases', '--from', '4.9.7', '--goal', 'new-release'),
-    /inSyncReplicas = 2.* Result: You can rehearse a move to 5\.5\.1\./,
+    /inSyncReplicas = 2.* Result: Compared with 4\.9\.7, 5\.5\.1 adds/,
   );
   assert.match(await printed('releases', '--all', '--from', '5.5.1'), /Known issues of /);
 });
 
-test('without arguments, releases prints the choices of its JSON, with their counts', async () => {
-  const { choices } = JSON.parse(await printed('releases', '--json')) as {
-    choices: { simulated: { events: number } }[];
-  };
+test('without arguments, releases prints the main hazard of each release, and its JSON keeps the measurements', async () => {
+  const { choices } = JSON.parse(await printed('releases', '--json')) as { choices: Record<string, unknown>[] };
+  const fields = ['need', 'run', 'configuration', 'cost', 'risk', 'trial', 'simulated', 'real', 'notSeparatedFrom'];
+  assert.deepEqual(Object.keys(choices[0]!), fields);
   const { stdout } = await runInProcess('releases.ts', []);
-  assert.match(stdout, /You need +Run +It costs[^]*\nResult: No release is known to be safe.*\nNot tested: .*\nNext: /);
-  assert.equal(stdout.match(/^\d {2}/gm)!.length, choices.length);
-  assert.match(stdout, new RegExp(`\\s${choices[0]!.simulated.events}\\s`));
+  assert.match(stdout, /\nHazard +5\.5\.1[^]*\nResult: No release is known to be safe.*\nNot tested: .*\nNext: /);
+  assert.doesNotMatch(stdout, /You need|5\.2\.0/);
   assert.ok(stdout.split('\n').length <= 28, stdout);
 });
 
@@ -155,7 +179,7 @@ test('files that are already edited for controller mode get its release, althoug
   const { take, advice } = await comparison(...args);
   assert.equal(take, (await comparison(sample('production'))).take);
   assert.equal(advice, (await report(...args, '--version', take)).releaseAdvice[0]!.text);
-  assert.doesNotMatch(await printed('releases', ...args), /move to \d/);
+  assert.doesNotMatch(await printed('releases', ...args), /rehearse -- /);
 });
 
 test('advice without the file of a broker says that it does not cover brokers', async () => {

@@ -1,4 +1,4 @@
-// If `releases` advises controller mode, `rehearse` must have a plan, or both must say what is missing.
+// If `releases` compares with controller mode, `rehearse` must have a plan, or both must say what is missing.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -27,7 +27,7 @@ for (const name of ['fixed-roles', 'dledger']) {
   const paths = [mode(name), ...controllers];
 
   for (const from of ['5.1.4', '5.3.3', '5.5.0', '5.5.1'])
-    test(`${name} on ${from}: a plan leads to the advised release, and keeps replication synchronous`, async () => {
+    test(`${name} on ${from}: a plan leads to the compared release, and keeps replication synchronous`, async () => {
       const { take, advice } = await adviceOn(paths, from);
       assert.doesNotMatch(advice, /rehearse (needs|has no)|No plan/);
       const steps = await stepsOf(paths, from, take);
@@ -72,18 +72,17 @@ for (const [what, paths, from, ofReleases, ofRehearse] of [
 ] as const)
   test(`both commands say that no plan is for ${what}`, async () => {
     const { take, advice } = await adviceOn(paths, from);
-    assert.match(advice, /^No plan takes/);
     assert.match(advice, ofReleases);
     await assert.rejects(dryRun(paths, { from, to: take, goal }), ofRehearse);
   });
 
-test('both commands ask for the files of running controllers, and with those the advised move has a plan', async () => {
+test('both commands ask for the files of running controllers, and with those the upgrade has a plan', async () => {
   const onSharedHosts = (i: number) =>
     readFileSync(sample(`production/broker-a-${i}.conf`), 'utf8').replaceAll('mq-ns-', 'mq-ctl-');
   await using folder = await folderWith({ 'a.conf': onSharedHosts(0), 'b.conf': onSharedHosts(1) });
   const pair = [folder.base];
   const { take, advice } = await adviceOn(pair, '5.5.0');
-  assert.match(advice, /^You can rehearse a move to 5\.5\.1.*needs the files of controllers/);
+  assert.match(advice, /^Compared with 5\.5\.0, 5\.5\.1 .*needs the files of controllers/);
   await assert.rejects(dryRun(pair, { from: '5.5.0', to: take, goal: 'new-release' }), /--controller <files>(?!, or)/);
   assert.ok((await stepsOf([...pair, ...controllers], '5.5.0', take)).length > 0);
 });

@@ -55,7 +55,9 @@ export const events = [
 ] as const;
 export type EventName = (typeof events)[number];
 
-/** Raise its number when a change of `examples/outages` can change a result. Records of other conditions feed no advice. */
+/**
+ * Raise its number when a change of `examples/outages` can change a result. Records of other conditions are left out.
+ */
 export const conditions = 'production-1';
 
 /** Where events are made, and how many of each kind a full sample has. A fault model is numbered like the conditions. */

@@ -1,4 +1,4 @@
-// matrix/comparison/*.ndjson: the only measurements that feed advice. Both files are append-only.
+// matrix/comparison/*.ndjson: the measurements of the comparison. Both files are append-only.
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';

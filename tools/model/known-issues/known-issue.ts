@@ -98,12 +98,12 @@ const issueFile = z.strictObject({
   always: z.boolean().optional(),
   /**
    * For a loss that needs no coincidence: the one ordinary failure that is enough, as a clause such as "a master is replaced".
-   * Such a loss outweighs all others in the advice on releases.
+   * Such a loss comes before all others when releases are compared.
    */
   trigger: text.optional(),
   /**
    * A way of using the cluster that the issue needs, and that configuration files cannot rule out. `trigger` counts only if the input
-   * shows it. Otherwise the advice says: avoid this release if `condition`, because of `effect`.
+   * shows it. Otherwise a warning says that the release has a hazard if `condition`, and names the `effect`.
    */
   usage: z.strictObject({ id: z.enum(usages), condition: text, effect: text }).optional(),
   /**

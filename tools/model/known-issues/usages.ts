@@ -8,7 +8,7 @@ export function usageIssuesOf(release: string): KnownIssue[] {
   return knownIssues().filter(({ usage, affected }) => usage !== undefined && satisfies(release, affected));
 }
 
-/** The warning that must accompany advice on `release`, unless the usage is known. */
+/** The warning that must accompany a mention of `release`, unless the usage is known. */
 export function usageWarning(release: string, { usage }: KnownIssue): string {
-  return t`Avoid ${release} if ${translated(usage!.condition)}: ${translated(usage!.effect)}.`;
+  return t`${release} has a hazard if ${translated(usage!.condition)}: ${translated(usage!.effect)}.`;
 }

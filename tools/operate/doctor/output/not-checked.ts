@@ -3,7 +3,7 @@ import { oneLine } from '../../../base/text/one-line.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import type { Ignored } from '../../../model/deployment/read/input-files.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
-import { unsavedFolder } from '../releases/better-release.ts';
+import { unsavedFolder } from '../releases/compared-releases.ts';
 import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
 
 export function notCheckedText(item: LeftOut): string {

@@ -2,19 +2,19 @@ import { wrap } from '../../../base/text/wrap.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import type { Advice } from '../releases/advice.ts';
-import { classOf } from '../releases/severity.ts';
+import { bySeverity, classOf } from '../releases/severity.ts';
 import type { ReleaseHits } from '../releases/release-hits.ts';
 
-/** What `releases --all` adds: the issues of the current and the advised release. */
-export function renderIssues({ best }: Advice, columns: number): string {
-  return issueLists(best)
+/** What `releases --all` adds: the issues of the running release and of the target, the gravest first. */
+export function renderIssues({ target }: Advice, columns: number): string {
+  return issueLists(target)
     .map((line) => wrap(line, columns, '  '))
     .join('\n');
 }
 
-function issueLists(best: ReleaseHits): string[] {
-  const issues = best.hits.map(({ issue }) => issue);
-  const before = best.current.hits.map(({ issue }) => issue);
+function issueLists(target: ReleaseHits): string[] {
+  const issues = bySeverity(target);
+  const before = bySeverity(target.current);
   const isUnseen = (issue: KnownIssue) => classOf(issue) === 'unseen';
   const withWorkaround = (issue: KnownIssue) => {
     const isNew = !before.includes(issue);
@@ -27,12 +27,12 @@ function issueLists(best: ReleaseHits): string[] {
     items.length === 0 ? [] : ['', title, ...items.map((item) => `- ${item}`)];
   return [
     ...list(
-      `Issues of ${best.current.version} that the advice removes:`,
+      `Issues of ${target.current.version} that ${target.version} removes:`,
       before.filter((one) => !issues.includes(one)).map(titleWithEvidence),
     ),
-    ...list(`Known issues of ${best.version}:`, issues.filter((one) => !isUnseen(one)).map(withWorkaround)),
+    ...list(`Known issues of ${target.version}:`, issues.filter((one) => !isUnseen(one)).map(withWorkaround)),
     ...list(
-      `Issues of ${best.version} that were only read in the source:`,
+      `Issues of ${target.version} that were only read in the source:`,
       issues.filter(isUnseen).map(withWorkaround),
     ),
   ];

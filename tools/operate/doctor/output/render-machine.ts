@@ -45,7 +45,7 @@ export function renderJson(
       const advice = adviceOn(cluster);
       return advice === null
         ? []
-        : { cluster: i + 1, from: advice.from, take: advice.best.version, text: adviceText(advice) };
+        : { cluster: i + 1, from: advice.from, take: advice.target.version, text: adviceText(advice) };
     }),
     findings: findings.map((finding) => {
       const { rule, caseName, severity, file, line, text, about, follows } = finding;

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { styleText } from 'node:util';
 import { listText } from '../../../base/text/list.ts';
 import { wrap } from '../../../base/text/wrap.ts';
-import { commonFolder, releasesCommand, unsavedFolder } from '../releases/better-release.ts';
+import { commonFolder, releasesCommand, unsavedFolder } from '../releases/compared-releases.ts';
 import { coverageOf } from './coverage.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { type Finding, placesOf } from '../diagnose.ts';
@@ -51,7 +51,7 @@ export function renderText(
   const byCause = Map.groupBy(inReportOrder(findings), ({ follows }) => follows);
   const roots = byCause.get(null) ?? [];
   const { isVerbose = false } = style;
-  // The summary of a release's issues has the release advice.
+  // The summary of a release's issues has the comparison of releases.
   const detailed = roots.filter(
     (one, i) => isVerbose || i < detailedMax || one.severity === 'error' || one.caseName === 'release',
   );
@@ -114,7 +114,7 @@ function briefFinding(finding: Finding, style: TextStyle): string {
   return `${paint(style, colours[severity], severity.padEnd(8))} ${wrap(`${rule.id}: ${text} (${places}).${fix}`, style.columns - indent.length, indent)}`;
 }
 
-/** The release advice and a count of the known issues, which are not findings about the files. */
+/** The comparison of releases and a count of the known issues, which are not findings about the files. */
 function issuesOf(cluster: Deployment, columns: number): string[] {
   const count = issueCount(cluster);
   if (count === null) return [];

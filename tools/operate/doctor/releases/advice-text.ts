@@ -1,35 +1,31 @@
 // The sentences in which every command states an `Advice`.
+import { satisfies } from 'semver';
 import { t, translated, translatedCount } from '../../../base/text/language.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { isConfirmed, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { hasLastingHarm, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { usageWarning } from '../../../model/known-issues/usages.ts';
 import { type Advice, adviceOn } from './advice.ts';
-import { releasesCommand } from './better-release.ts';
+import { releasesCommand } from './compared-releases.ts';
+import { changesOf } from './hazard-changes.ts';
 import { openAccessOf } from './hazards.ts';
 import { hitsWithSlaves } from './known-issues.ts';
-import {
-  bySeverity,
-  classOf,
-  graveIssues,
-  issuesOnlyIn,
-  isTested,
-  isUnsupportedSetting,
-  remainingIssues,
-} from './severity.ts';
+import { graveIssues, isFixedHole, isTested, needsNoCoincidence } from './severity.ts';
 import type { Migration, ReleaseHits } from './release-hits.ts';
 import type { PlanGap } from './plan-gaps.ts';
+import { unprovedKeysOf } from './proved-settings.ts';
+import { advisedSettingsOf } from './upgraded-files.ts';
 
 /**
- * The answer, what to change, and its conditions.
+ * The hazards that the target adds, removes and keeps, what to change, and the limits of the comparison.
  * @param described the issues that the same output describes elsewhere
  */
 export function adviceText(advice: Advice, described: readonly KnownIssue[] = []): string {
   return [
-    answerText(advice, moveText(advice.best)),
+    hazardsText(advice, described),
+    ...limitTexts(advice),
     ...dataTexts(advice),
-    ...changeTexts(advice.best),
-    ...graveTexts(advice.best, described),
+    ...changeTexts(advice.target),
     ...cautionTexts(advice),
   ].reduce(followedBy);
 }
@@ -39,48 +35,115 @@ export function adviceWithCommand(deployment: Deployment, described: readonly Kn
   const advice = adviceOn(deployment);
   if (advice === null) return null;
   const otherMode =
-    advice.controllerMode === 'unused' ? ' Controller mode can need another release: add --goal controller-mode.' : '';
+    advice.controllerMode === 'unused' ? ' Controller mode has other hazards: add --goal controller-mode.' : '';
   return `${adviceText(advice, described)} ${releasesCommand(deployment, advice.from)} compares the releases.${otherMode}`;
 }
 
-/** Names no winner: every measured release has lost data, so a move exchanges one set of issues for another. */
-export function answerText(advice: Advice, comparison: string | null = null): string {
-  const { best } = advice;
+/** The hazards that the target adds, removes and keeps, the gravest of each by name. */
+export function hazardsText(advice: Advice, described: readonly KnownIssue[] = []): string {
+  const { target } = advice;
+  const { added, removed, kept } = changesOf(target);
+  const remaining = keptTexts(target, kept, described);
+  if (!isChange(advice)) return [nothingLaterText(advice), ...remaining].reduce(followedBy);
   return [
-    nextMoveText(advice),
-    comparison ?? [],
-    isTested(best) ? [] : t`Switchlab has no published results for it.`,
-    t`No release is known to be safe.`,
-  ]
-    .flat()
-    .reduce(followedBy);
+    t`Compared with ${advice.from}, ${targetText(advice)} adds ${countText(added)}.`,
+    ...gravestTexts(added),
+    t`It removes ${countText(removed)}.`,
+    ...gravestRemovedOf(target).map((issue) => t`Among them: ${issueClause(issue)}`),
+    ...remaining,
+  ].reduce(followedBy);
 }
 
-const stays = ({ best, from, isFromUnknown, hasOlderServers, controllerMode }: Advice) =>
-  best.version === from && !isFromUnknown && !hasOlderServers && controllerMode !== 'entered';
+/** The counts of `hazardsText`, for an output that lists the issues itself. */
+export function answerText(advice: Advice): string {
+  const { added, removed } = changesOf(advice.target);
+  const counts = isChange(advice)
+    ? t`Compared with ${advice.from}, ${targetText(advice)} adds ${countText(added)} and removes ${countText(removed)}.`
+    : nothingLaterText(advice);
+  return [counts, ...limitTexts(advice)].reduce(followedBy);
+}
+
+/** Whether the target has another release or mode than the brokers have now. */
+export const isChange = ({ target, from, controllerMode }: Advice): boolean =>
+  target.version !== from || controllerMode === 'entered';
 
 /** Missing controllers take only an option of `rehearse`. */
 export const canRehearse = (advice: Advice): boolean =>
-  !stays(advice) && advice.planGaps.every((gap) => gap === 'controllers' || gap === 'controller files');
+  (isChange(advice) || advice.hasOlderServers) &&
+  advice.planGaps.every((gap) => gap === 'controllers' || gap === 'controller files');
 
-function nextMoveText(advice: Advice): string {
-  const {
-    best: { version },
-    controllerMode,
-  } = advice;
-  if (stays(advice)) return t`Stay on ${version} for now: no upgrade is known to be better.`;
-  if (!canRehearse(advice)) return t`No plan takes these files to ${version} yet.`;
-  if (controllerMode === 'entered') return t`You can rehearse controller mode on ${version}.`;
-  return t`You can rehearse a move to ${version}.`;
+/** The issues of a list that are named: all that need no coincidence, or else the first. */
+export function gravestOf(issues: readonly KnownIssue[]): KnownIssue[] {
+  return issues.filter((issue, i) => i === 0 || needsNoCoincidence(issue));
 }
 
-export function dataTexts({ dataKeys, best: { version }, from }: Advice): string[] {
+/**
+ * The removed issue that is named. If a release still has an issue, only a setting or the mode removes it, which is no
+ * fix.
+ */
+export function gravestRemovedOf(release: ReleaseHits): KnownIssue[] {
+  const { removed } = changesOf(release);
+  const fixed = removed.filter(({ affected }) => !satisfies(release.version, affected));
+  return (fixed.length > 0 ? fixed : removed).slice(0, 1);
+}
+
+function gravestTexts(issues: readonly KnownIssue[]): string[] {
+  return gravestOf(issues).map((issue, i) =>
+    i === 0 ? t`The gravest: ${issueClause(issue)}` : t`Also: ${issueClause(issue)}`,
+  );
+}
+
+const targetText = ({ target: { version }, controllerMode }: Advice) =>
+  controllerMode === 'entered' ? t`controller mode on ${version}` : version;
+
+const nothingLaterText = ({ from }: Advice) => t`Switchlab knows no release after ${from}.`;
+
+function countText(issues: readonly KnownIssue[]): string {
+  const losing = issues.filter(({ harm }) => harm === 'lost').length;
+  return `${translatedCount(issues.length, 'confirmed issue')}${losing === 0 ? '' : t` (${losing} with data loss)`}`;
+}
+
+/** The gravest issue that both releases have, and their security holes that a later release fixes. */
+function keptTexts(release: ReleaseHits, kept: readonly KnownIssue[], described: readonly KnownIssue[]): string[] {
+  const grave = graveIssues(release).filter((issue) => kept.includes(issue));
+  const holes = kept.filter((issue) => isFixedHole(issue) && issue !== grave[0]);
+  return [
+    ...graveTexts(release.version, grave.slice(0, 1), described),
+    ...holes.map((issue) => t`${release.version} has a security issue: ${issueClause(issue)}`),
+  ];
+}
+
+/** One sentence for each issue that needs at most one failure. */
+export function graveTexts(
+  version: string,
+  issues: readonly KnownIssue[],
+  described: readonly KnownIssue[] = [],
+): string[] {
+  return issues
+    .filter(({ always, avoid }) => always !== true || avoid?.settings === undefined)
+    .map((issue) =>
+      issue.trigger === undefined
+        ? titleWithEvidence(issue)
+        : described.includes(issue)
+          ? t`${version} still loses data when ${translated(issue.trigger)}.`
+          : t`${version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
+    );
+}
+
+/** The counts mostly show how much each release was tested, so they must not read as a ranking. */
+function limitTexts({ target: { version } }: Advice): string[] {
+  const untested = isTested(version) ? [] : [t`Switchlab has no published results for ${version}.`];
+  return [...untested, t`No release is known to be safe.`];
+}
+
+export function dataTexts({ dataKeys, target: { version }, from }: Advice): string[] {
   return dataKeys.map(
     (key) => t`First set ${key}, or the data may be lost: see doctor --from ${from} --version ${version}.`,
   );
 }
 
-export function changeTexts({ settings, migrations, current, lacksSyncFlush }: ReleaseHits): string[] {
+export function changeTexts(release: ReleaseHits): string[] {
+  const { migrations, current } = release;
   const texts: Record<Migration, string> = {
     accounts:
       openAccessOf(current) === undefined
@@ -88,52 +151,46 @@ export function changeTexts({ settings, migrations, current, lacksSyncFlush }: R
         : t`Every client has access today, despite aclEnable: move the accounts now (docs/rehearse.md).`,
     'synchronous-master': t`Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.`,
   };
-  const advised = { ...settings, ...(lacksSyncFlush === true && { flushDiskType: 'SYNC_FLUSH' }) };
-  const set = Object.entries(advised).map(([key, value]) => `${key} = ${value}`);
-  return [...migrations.map((name) => texts[name]), ...(set.length === 0 ? [] : [t`Set ${set.join(t` and `)}.`])];
+  return [...migrations.map((name) => texts[name]), ...settingTexts(release)];
 }
 
-/** The worst issue that remains in a release, if it needs at most one failure. */
-export function graveTexts(release: ReleaseHits, described: readonly KnownIssue[] = []): string[] {
-  return graveIssues(release)
-    .filter(({ always, avoid }) => always !== true || avoid?.settings === undefined)
-    .slice(0, 1)
-    .map((issue) =>
-      issue.trigger === undefined
-        ? titleWithEvidence(issue)
-        : described.includes(issue)
-          ? t`${release.version} still loses data when ${translated(issue.trigger)}.`
-          : t`${release.version} still loses data when ${translated(issue.trigger)}: ${issueClause(issue)}`,
-    );
+function settingTexts(release: ReleaseHits): string[] {
+  const settings = advisedSettingsOf(release);
+  const advised = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);
+  if (advised.length === 0) return [];
+  const assumed = Object.keys(release.assumed);
+  const assumption =
+    assumed.length === advised.length
+      ? t`The comparison assumes that.`
+      : t`The comparison assumes only ${assumed.join(t` and `)}, as rehearse does.`;
+  const unproved = unprovedKeysOf(settings);
+  return [
+    t`Set ${advised.join(t` and `)}.`,
+    ...(assumed.length === 0 ? [] : [assumption]),
+    ...(unproved.length === 0 ? [] : [t`The advice on ${unproved.join(t` and `)} comes from the source code.`]),
+  ];
 }
 
-/** What the advice does not cover, and what `rehearse` lacks to follow it. */
+/** What the comparison does not cover, and what `rehearse` lacks for this upgrade. */
 export function cautionTexts(advice: Advice): string[] {
   return [
-    ...(advice.hasBrokers
-      ? []
-      : [t`This advice does not cover brokers, which can need another release. Add their files.`]),
+    ...(advice.hasBrokers ? [] : [t`This comparison does not cover brokers. Add their files.`]),
     ...advice.planGaps.map(gapText),
     ...loneMasterTexts(advice),
   ];
 }
 
 export const unknownReleaseText = (): string =>
-  t`Your files show no release, so no move is advised. Name the running release with --from.`;
+  t`Your files show no release, so nothing is compared. Name the running release with --from.`;
 
-function loneMasterTexts(advice: Advice): string[] {
-  const { loneMasters, from, isFromUnknown } = advice;
+function loneMasterTexts({ loneMasters, from, target }: Advice): string[] {
   if (loneMasters.length === 0) return [];
-  return [
-    t`If a master has a slave, add its file: this advice assumes none.`,
-    ...(isFromUnknown ? [] : slaveWarnings(advice, from)),
-  ];
-}
-
-function slaveWarnings({ loneMasters }: Advice, version: string): string[] {
-  return graveIssues({ version, hits: hitsWithSlaves(loneMasters, version) }).map(
-    (issue) => t`With a slave, ${version} has this issue: ${issueClause(issue)}`,
+  const warnings = [...new Set([target.version, from])].flatMap((version) =>
+    graveIssues({ hits: hitsWithSlaves(loneMasters, version) }).map(
+      (issue) => t`With a slave, ${version} has this issue: ${issueClause(issue)}`,
+    ),
   );
+  return [t`If a master has a slave, add its file: this comparison assumes none.`, ...warnings];
 }
 
 function gapText(gap: PlanGap): string {
@@ -150,101 +207,20 @@ function gapText(gap: PlanGap): string {
   return texts[gap];
 }
 
-/** The confirmed issues that a move from the user's release adds and removes, the most serious first. */
-export function changesOf(release: ReleaseHits): Record<'added' | 'removed', KnownIssue[]> {
-  const onlyIn = (one: ReleaseHits['current'], other: ReleaseHits['current']) =>
-    bySeverity(one).filter((issue) => classOf(issue) !== 'unseen' && !other.hits.some((hit) => hit.issue === issue));
-  return { added: onlyIn(release, release.current), removed: onlyIn(release.current, release) };
-}
-
-/** Compares a release with the user's own; null if it is that one. */
-function moveText(release: ReleaseHits): string | null {
-  const { version, current } = release;
-  if (version === current.version) return null;
-  const { added, removed } = changesOf(release);
-  return t`Compared with ${current.version}, ${version} adds ${countText(added)} and removes ${countText(removed)}.`;
-}
-
-function countText(issues: readonly KnownIssue[]): string {
-  const losing = issues.filter(({ harm }) => harm === 'lost').length;
-  return `${translatedCount(issues.length, 'confirmed issue')}${losing === 0 ? '' : t` (${losing} with data loss)`}`;
-}
-
-/** The sentences that must follow the statement that `version` fixes an issue. */
-export function cautionsAbout(version: string, advice: Advice): string[] {
-  const release = advice.releases.find((one) => one.version === version);
-  const usages = release === undefined ? [] : usageWarningsOf(release);
-  if (release === advice.best) return usages;
-  const reasons =
-    release === undefined ? [] : objectionsTo(release, advice).filter((issue) => !isPresent(issue, release));
-  const instead = nextMoveText(advice);
-  if (reasons.length === 0) return [...usages, instead];
-  return [`Switchlab advises against ${version} for these files: ${reasons.map(issueClause).join(' Also, ')}`, instead];
-}
-
-export interface UpgradeVerdict {
-  readonly text: string;
-  readonly isAdvisedAgainst: boolean;
-}
-
-/**
- * Judges an upgrade to `version`, and states the advice. It advises against if the recommended release avoids a grave issue, or a
- * new confirmed one that loses messages, grants unauthorized access, or does lasting harm in the upgrade itself.
- */
-export function upgradeVerdict(advice: Advice | null, version: string): UpgradeVerdict {
-  const unknown = t`Switchlab has no data on the known issues of ${version}.`;
-  if (advice === null) return noObjection(unknown);
-  const { best, from } = advice;
-  const answer = adviceText(advice);
-  const wanted = advice.releases.find((one) => one.version === version);
-  if (wanted === undefined) return noObjection(`${unknown} ${answer}`);
-  const isNew = (issue: KnownIssue) => advice.isFromUnknown === true || !isPresent(issue, wanted);
-  // No plan removes such a setting, so the files must change first, even for the recommended release.
-  const unsupported = bySeverity(wanted).filter(isUnsupportedSetting).find(isNew);
-  if (wanted === best && unsupported === undefined) return noObjection(answer);
-  const harmful = issuesOnlyIn(wanted, best).filter(
-    (issue) =>
-      ['data loss', 'security'].includes(classOf(issue)) ||
-      (issue.hits.during === 'upgrade' && isConfirmed(issue) && hasLastingHarm(issue)),
-  );
-  const grave = objectionsTo(wanted, advice);
-  const added = harmful.filter(isNew);
-  const worst =
-    grave.find(isNew) ?? unsupported ?? grave[0] ?? added.find(({ hits }) => hits.during === 'upgrade') ?? added[0];
-  // A security hole needs no accident, so it is named even if the user has it already, or another reason comes first.
-  const holes = harmful
-    .filter((issue) => issue !== worst && issue.harm === 'exposed')
-    .map((issue) => t`${version} has a security issue: ${issueClause(issue)}`);
-  const ending = [...holes, answer].reduce(followedBy);
-  if (worst === undefined) {
-    const other = t`${version} has other issues than ${best.version}: the releases command lists them.`;
-    return noObjection(
-      [other, moveText(wanted) ?? [], graveTexts(wanted), slaveWarnings(advice, version), ending]
-        .flat()
-        .reduce(followedBy),
-    );
-  }
-  const already = isNew(worst) ? '' : t` ${from}, which you run now, has this issue too.`;
-  return {
-    text: t`Do not upgrade to ${version} with these files: ${issueClause(worst)}${already} ${ending}`,
-    isAdvisedAgainst: true,
-  };
-}
-
-/** The grave issues of a release that the recommended one lacks. An issue of both is no reason against either. */
-function objectionsTo(release: ReleaseHits, { best }: Advice): KnownIssue[] {
-  return graveIssues(release).filter((issue) => !remainingIssues(best).includes(issue));
+/** The sentences that must follow the statement that `version` fixes an issue: the grave hazards that it adds. */
+export function cautionsAbout(version: string, { from, releases }: Advice): string[] {
+  const release = releases.find((one) => one.version === version);
+  if (release === undefined) return [];
+  const conditional = release.hits.filter(({ isConditional }) => isConditional).map(({ issue }) => issue);
+  const added = changesOf(release).added.filter((issue) => needsNoCoincidence(issue) && !conditional.includes(issue));
+  return [
+    ...conditional.map((issue) => usageWarning(version, issue)),
+    ...added.map((issue) => `Compared with ${from}, ${version} adds this issue: ${issueClause(issue)}`),
+  ];
 }
 
 /** Chinese has no space between sentences. */
-const followedBy = (text: string, sentence: string) => t`${text} ${sentence}`;
-
-const noObjection = (text: string): UpgradeVerdict => ({ text, isAdvisedAgainst: false });
-
-const isPresent = (issue: KnownIssue, { current }: ReleaseHits) => current.hits.some((hit) => hit.issue === issue);
-
-const usageWarningsOf = ({ version, hits }: ReleaseHits) =>
-  hits.filter(({ isConditional }) => isConditional).map(({ issue }) => usageWarning(version, issue));
+export const followedBy = (text: string, sentence: string): string => t`${text} ${sentence}`;
 
 /** The title of an issue, for use after a colon. */
 const issueClause = (issue: KnownIssue) =>

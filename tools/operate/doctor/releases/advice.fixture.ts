@@ -1,6 +1,6 @@
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { renderReleases } from '../output/render-releases.ts';
-import { adviceText, answerText, upgradeVerdict } from './advice-text.ts';
+import { adviceText, answerText } from './advice-text.ts';
 import { adviceFor } from './advice.ts';
 
 export const releaseAdvice = (cluster: Deployment, from: string) => adviceText(adviceFor(cluster, from)!);
@@ -11,5 +11,5 @@ export function screenOf(cluster: Deployment, from: string): string {
   return `${answerText(advice)}\n${renderReleases(advice, 10_000)}`;
 }
 
-export const verdictOn = (cluster: Deployment, from: string, to: string) =>
-  upgradeVerdict(adviceFor(cluster, from), to);
+export const comparisonOf = (cluster: Deployment, from: string, to: string) =>
+  adviceText(adviceFor(cluster, from, undefined, to)!);

@@ -10,8 +10,8 @@ import {
   type Keys,
   namesrv,
 } from '../testing/cluster.fixture.ts';
-import { adviceText } from './advice-text.ts';
-import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
+import { adviceText, canRehearse } from './advice-text.ts';
+import { comparisonOf, releaseAdvice, screenOf } from './advice.fixture.ts';
 import { adviceOn } from './advice.ts';
 
 const pair = (version: string, keys: Keys = {}) => [
@@ -22,22 +22,22 @@ const pair = (version: string, keys: Keys = {}) => [
 test('an older controller does not lead to a downgrade of the brokers', () => {
   const brokers = [0, 1].map((i) => broker(i, {}, { version: '5.5.1' }));
   const advice = adviceOn(new Deployment([controller(0, {}, { version: '5.1.4' }), ...brokers]))!;
-  assert.match(adviceText(advice), /^You can rehearse a move to 5\.5\.1\. (?!Compared)/);
+  assert.match(adviceText(advice), /^Switchlab knows no release after 5\.5\.1\./);
+  assert.ok(canRehearse(advice));
 });
 
-test('an older NameServer is not told to stay, and its brokers are not compared with its release', () => {
+test('an older NameServer can be upgraded, and its brokers are not compared with its release', () => {
   const advice = adviceOn(new Deployment([namesrv({}, { version: '4.9.4' }), ...pair('5.5.1')]))!;
-  assert.match(adviceText(advice), /^You can rehearse a move to 5\.5\.1\. (?!Compared)/);
+  assert.match(adviceText(advice), /^Switchlab knows no release after 5\.5\.1\./);
+  assert.ok(canRehearse(advice));
 });
 
-test('a setting that no later release supports is removed, and keeps no cluster on an old release', () => {
-  const cluster = new Deployment(pair('4.9.7', { compressedRegister: true }));
+test('a setting that no later release supports is the gravest added hazard, and is to be removed', () => {
   assert.match(
-    releaseAdvice(cluster, '4.9.7'),
-    /^You can rehearse a move to 5\.5\.1\. .*Set [^.]*compressedRegister = false/,
+    releaseAdvice(new Deployment(pair('4.9.7', { compressedRegister: true })), '4.9.7'),
+    /^Compared with 4\.9\.7, [^:]*: with compressedRegister.*Set [^.]*compressedRegister = false/,
   );
-  assert.ok(verdictOn(cluster, '4.9.7', '5.5.1').isAdvisedAgainst);
-  assert.ok(!verdictOn(new Deployment(pair('4.9.7')), '4.9.7', '5.5.1').isAdvisedAgainst);
+  assert.doesNotMatch(releaseAdvice(new Deployment(pair('4.9.7')), '4.9.7'), /compressedRegister/);
 });
 
 test('lines that 4.x ignores do not hide that a master will stop waiting', () => {
@@ -61,15 +61,15 @@ test('the advice for a lone master states that it assumes no slave, and the grav
   const lone = new Deployment([fixedBroker(0)]);
   const hidden = /With a slave, 5\.5\.0 has this issue: slaves never copy consumer offsets/;
   assert.match(releaseAdvice(lone, '5.5.0'), hidden);
-  assert.match(verdictOn(lone, '5.3.4', '5.5.0').text, hidden);
-  assert.match(releaseAdvice(lone, '5.5.1'), /has a slave, add its file: this advice assumes none\.$/);
-  assert.doesNotMatch(releaseAdvice(new Deployment(pair('5.5.0')), '5.5.0'), /assumes|With a slave/);
+  assert.match(comparisonOf(lone, '5.3.4', '5.5.0'), hidden);
+  assert.match(releaseAdvice(lone, '5.5.1'), /has a slave, add its file: this comparison assumes none\.$/);
+  assert.doesNotMatch(releaseAdvice(new Deployment(pair('5.5.0')), '5.5.0'), /assumes none|With a slave/);
 });
 
-test('a release is not acceptable if the upgrade itself does lasting harm that the recommended one avoids', () => {
-  const verdict = (from: string, to: string) => verdictOn(new Deployment(pair(from)), from, to).text;
-  assert.match(verdict('4.9.8', '5.4.0'), /^Do not upgrade to 5\.4\.0 .*does not start after the upgrade/);
-  assert.match(verdict('5.3.0', '5.3.1'), /^5\.3\.1 has other issues/);
+test('lasting harm in the upgrade itself is named, although it is not the gravest added issue', () => {
+  const comparison = (from: string, to: string) => comparisonOf(new Deployment(pair(from)), from, to);
+  assert.match(comparison('4.9.8', '5.4.0'), /5\.4\.0 adds .*does not start after the upgrade.* It removes/);
+  assert.doesNotMatch(comparison('5.3.0', '5.3.1'), /does not start after the upgrade/);
 });
 
 test('the advice names each key without which the new release would not find the data', () => {
@@ -87,14 +87,20 @@ test('the advice names each key without which the new release would not find the
   assert.deepEqual(keysOf(inDefaultFolder('5.1.4'), ...pair('5.1.4')), []);
 });
 
-test('a verdict names a security hole of the target, even if it is not new or not the first objection', () => {
-  const verdict = (from: string, to: string) => verdictOn(new Deployment(pair(from)), from, to).text;
-  assert.match(verdict('4.9.2', '4.9.4'), /CVE-2023-33246/);
-  assert.match(verdict('4.9.7', '5.1.0'), /^Do not upgrade.*CVE-2023-33246/);
-  assert.doesNotMatch(verdict('4.9.2', '4.9.7'), /CVE/);
+test('a comparison names a security hole of the target, even if it is not new or not the gravest issue', () => {
+  const comparison = (from: string, to: string) => comparisonOf(new Deployment(pair(from)), from, to);
+  assert.match(comparison('4.9.2', '4.9.4'), /CVE-2023-33246/);
+  assert.match(comparison('4.9.7', '5.1.0'), /adds .*CVE-2023-33246.* It removes/);
+  assert.doesNotMatch(comparison('4.9.2', '4.9.7'), /has a security issue/);
 });
 
 test('the setting that keeps timer messages on a full disk is advised in every mode', () => {
   for (const files of [pair('5.3.1'), dledgerGroup(), [fixedBroker(0)]])
-    assert.match(releaseAdvice(new Deployment(files), '5.3.1'), /Set timerEnableRetryUntilSuccess = true/);
+    assert.match(releaseAdvice(new Deployment(files), '5.3.1'), /Set [^.]*timerEnableRetryUntilSuccess = true/);
+});
+
+test('a setting that no run has proved is said to come from the source, and a proved one is not', () => {
+  const advice = releaseAdvice(new Deployment(pair('4.9.7', { compressedRegister: true })), '4.9.7');
+  assert.match(advice, /Set [^.]*timerEnableRetryUntilSuccess = true/);
+  assert.match(advice, /The advice on compressedRegister comes from the source code\./);
 });

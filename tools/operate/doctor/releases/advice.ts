@@ -1,14 +1,14 @@
-// The one place that chooses a release. `releases`, the doctor and `rehearse` only print its result.
+// Compares the running release with another for a user's files. It chooses no release: a test can prove a loss, but
+// not safety.
 import { compare, lt, major } from 'semver';
 import { memoized } from '../../../base/memoized.ts';
-import type { Shape } from '../../../model/comparison/choice-text.ts';
+import type { Shape } from '../../../model/comparison/outcome-text.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { dataKeysOf } from '../analysis/moved-data.ts';
-import { comparedReleases } from './better-release.ts';
-import { asRelease, loneMastersOf } from './known-issues.ts';
+import { comparedReleases, layoutOf } from './compared-releases.ts';
+import { asRelease, issueHitsOf, loneMastersOf } from './known-issues.ts';
 import { type PlanGap, planGapsOf } from './plan-gaps.ts';
-import { releaseToTake } from './severity.ts';
 import type { ReleaseHits } from './release-hits.ts';
 import { asControllerModeDeployment, entersControllerMode, withPreparedMode } from './upgraded-files.ts';
 
@@ -18,9 +18,8 @@ export type Goal = (typeof goals)[number];
 export interface Advice {
   /** The release that runs now. */
   readonly from: string;
-  /** True if the running release is unknown, and `from` is only the basis of the comparison. */
-  readonly isFromUnknown?: boolean;
-  readonly best: ReleaseHits;
+  /** The release that `from` is compared with: the one that the user named, or else the newest. */
+  readonly target: ReleaseHits;
   /** The compared releases, newest first. */
   readonly releases: readonly ReleaseHits[];
   /** Whether the brokers use controller mode now, will after the upgrade, or stay outside it. */
@@ -28,21 +27,23 @@ export interface Advice {
   /** The measured kind of group that the files resemble after the move. */
   readonly shape: Shape | null;
   readonly hasBrokers: boolean;
-  /** True if another server runs an older release than the brokers, so that it cannot stay as it is. */
+  /** True if another server runs an older release than the brokers. */
   readonly hasOlderServers: boolean;
-  /** The keys that the files must set first, or `best` will not find the servers' data. */
+  /** The keys that the files must set first, or `target` will not find the servers' data. */
   readonly dataKeys: readonly string[];
-  /** Why `rehearse` has no plan for the move to `best`. */
+  /** Why `rehearse` has no plan for the move to `target`. */
   readonly planGaps: readonly PlanGap[];
   /** The masters that count as single brokers only because no file of a slave was given. */
   readonly loneMasters: readonly ConfFile[];
 }
 
 /**
- * Recommends a release for the files as the upgrade would leave them. Null if no release from `from` on is known.
+ * Compares the files as they are with the files as an upgrade would leave them. Null if no release from `from` on is
+ * known.
  * @param goal the kind of upgrade or, if it has been planned, the files after it
+ * @param to the release to compare with. The newest takes the place of one that is not known
  */
-export function adviceFor(present: Deployment, from: string, goal?: Goal | Deployment): Advice | null {
+export function adviceFor(present: Deployment, from: string, goal?: Goal | Deployment, to?: string): Advice | null {
   const migrates = goal === undefined ? entersControllerMode(present) : goal === 'controller-mode';
   const planned =
     typeof goal === 'object'
@@ -51,24 +52,32 @@ export function adviceFor(present: Deployment, from: string, goal?: Goal | Deplo
         ? asControllerModeDeployment(asRelease(present, from))
         : withPreparedMode(present);
   const releases = comparedReleases(planned, from, present);
-  if (releases.every(({ isOlder }) => isOlder === true)) return null;
+  const [newest] = releases;
+  if (newest === undefined || newest.isOlder === true) return null;
   const before = present.controllerModeBrokers.some(({ facts }) => major(facts.from ?? facts.version) >= 5);
   const after = planned.controllerModeBrokers.length > 0;
   const controllerMode = after ? (before ? 'kept' : 'entered') : 'unused';
   const oldest = oldestRelease(present.files);
-  const best = releaseToTake(releases)!;
+  const predicted = releases.find(({ version }) => version === to) ?? newest;
+  const target = typeof goal === 'object' ? asPlanned(predicted, present, goal) : predicted;
   return {
     from,
-    best,
+    target,
     releases,
     controllerMode,
-    shape: best.layout === undefined ? shapeWithoutControllers(planned) : best.layout,
+    shape: target.layout === undefined ? shapeWithoutControllers(planned) : target.layout,
     hasBrokers: planned.brokers.length > 0,
     hasOlderServers: oldest !== null && lt(oldest, runningRelease(present) ?? from),
     loneMasters: controllerMode === 'entered' ? [] : loneMastersOf(present),
-    dataKeys: dataKeysFor(present, from, best.version),
-    planGaps: planGapsOf(present, best, migrates && controllerMode === 'entered'),
+    dataKeys: dataKeysFor(present, from, target.version),
+    planGaps: planGapsOf(present, target, migrates && controllerMode === 'entered'),
   };
+}
+
+/** A plan has decided which servers are upgraded and which settings they get, so nothing is predicted. */
+function asPlanned(release: ReleaseHits, before: Deployment, after: Deployment): ReleaseHits {
+  const current = { ...release.current, hits: issueHitsOf(before) };
+  return { ...release, current, hits: issueHitsOf(after), assumed: {}, layout: layoutOf(after) };
 }
 
 function shapeWithoutControllers({ brokers }: Deployment): Shape | null {
@@ -97,8 +106,14 @@ function oldestRelease(files: readonly ConfFile[]): string | null {
   return named.sort(compare)[0] ?? null;
 }
 
-/** `adviceFor` the release that the input names; null if it names none. */
+/** The servers whose files name both a running release and another one, as `doctor --from` does. */
+export function movingServers({ brokers, files }: Deployment): ConfFile[] {
+  const deciding = brokers.length > 0 ? brokers : files;
+  return deciding.filter(({ facts, version }) => (facts.from ?? version) !== version);
+}
+
+/** `adviceFor` the releases that the input names; null if it names no running release. */
 export const adviceOn = memoized((deployment: Deployment): Advice | null => {
   const from = runningRelease(deployment);
-  return from === null ? null : adviceFor(deployment, from);
+  return from === null ? null : adviceFor(deployment, from, undefined, movingServers(deployment)[0]?.version);
 });

@@ -24,18 +24,21 @@ export const dataHazardsOf = (releases: readonly Release[]): Hazard[] => hazards
 function hazardsBy(releases: readonly Release[], issueOf: (release: Release) => KnownIssue | undefined): Hazard[] {
   return [...Map.groupBy(releases, issueOf)].flatMap(([issue, same]) => {
     if (issue === undefined) return [];
-    const workaround =
-      workaroundText(issue) ??
-      `No workaround is known${issue.harm === 'lost' ? ': be ready to resend messages, and to get duplicates' : ''}.`;
-    // The first release with the fix is not named, because it can have a worse hazard.
-    const remedy = issue.fixed === null ? workaround : `${workaround} The newest release has the fix.`;
     return {
       versions: [...new Set(same.map(({ version }) => version))],
       id: issue.id,
       text: titleWithEvidence(issue),
-      remedy,
+      remedy: remedyOf(issue),
     };
   });
+}
+
+export function remedyOf(issue: KnownIssue): string {
+  const workaround =
+    workaroundText(issue) ??
+    `No workaround is known${issue.harm === 'lost' ? ': be ready to resend messages, and to get duplicates' : ''}.`;
+  // The first release with the fix is not named, because it can have a worse hazard.
+  return issue.fixed === null ? workaround : `${workaround} The newest release has the fix.`;
 }
 
 /** The issue by which a server admits everybody. It is listed apart, because it ranks first and would hide the threats to the data. */

@@ -4,16 +4,13 @@ import { compare, satisfies } from 'semver';
 import { knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { releaseAdvice } from './advice.fixture.ts';
-import { laterReleases, releasesCommand } from './better-release.ts';
-import { graveIssues, isTested, releaseToTake } from './severity.ts';
+import { laterReleases, releasesCommand } from './compared-releases.ts';
 import { broker, fixedBroker, type Keys, namesrv } from '../testing/cluster.fixture.ts';
 import { clusterFor } from './affected-cluster.fixture.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { issueHitsOf } from './known-issues.ts';
-import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { rules } from '../rules/index.ts';
-import { projectRoot } from '../../../base/paths/project-root.ts';
 import { diagnose } from '../diagnose.ts';
 
 const releases = listedReleases().toSorted(compare);
@@ -44,7 +41,7 @@ test('a release older than the listed ones has its issues, and is compared with 
   const exposed = issueHitsOf(old).flatMap(({ issue: { id, harm } }) => (harm === 'exposed' ? [id] : []));
   assert.deepEqual(exposed, ['advisory-cve-2019-17572', 'advisory-cve-2023-33246', 'advisory-cve-2023-37582']);
   assert.equal(laterReleases(old, '4.4.0').at(-1)!.version, '4.4.0');
-  assert.match(releaseAdvice(old, '4.4.0'), /^You can rehearse a move /);
+  assert.match(releaseAdvice(old, '4.4.0'), /^Compared with 4\.4\.0, /);
   assert.ok(!laterReleases(old, '4.4.9').some(({ version }) => version === '4.4.9'));
 });
 
@@ -56,23 +53,6 @@ test('an upgrade issue is reported only when upgrading from an unaffected releas
   assert.equal(reported('5.3.3'), true);
   assert.equal(reported('5.3.4'), false);
 });
-
-for (const sample of ['production', 'production-4.9']) {
-  test(`the advice for ${sample} always names the least harmful of the tested releases and the running one`, () => {
-    const base = `${projectRoot}/configs/samples/${sample}`;
-    const { deployment } = readDeployment({ base, paths: ['.'] });
-    for (const from of releases) {
-      const later = laterReleases(deployment, from).filter((one) => isTested(one) || one.version === from);
-      const named = /^\D+([\d.]+\d)/.exec(releaseAdvice(deployment, from))?.[1] ?? from;
-      const taken = later.find(({ version }) => version === named);
-      // Skip releases without controller mode if the files use it.
-      if (taken === undefined) continue;
-      const grave = graveIssues(taken);
-      if (later.some((other) => graveIssues(other).length === 0)) assert.deepEqual(grave, [], `from ${from}`);
-      assert.equal(taken, releaseToTake(later));
-    }
-  });
-}
 
 test('no remedy of a rule recommends a specific release', () => {
   const names = /\b([Uu]se|[Tt]ake|(?<!an )[Uu]pgrade to|[Gg]o to) (release )?\d+\.\d+/;
@@ -115,7 +95,7 @@ test('an issue of three replicas needs three that can be in sync, and a master t
 test('no rule advises removing brokerRole on the releases that need it as a workaround', () => {
   const toRemove = (version: string, keys: Keys) =>
     diagnose(new Deployment([0, 1].map((i) => broker(i, keys, { version }))))
-      .filter(({ about }) => /\bremove\b/i.test(about.remedy))
+      .filter(({ about }) => /\bremove\b(?! all topics)/i.test(about.remedy))
       .map(({ text }) => text);
   const roles: Keys[] = [
     { brokerRole: 'SYNC_MASTER', allAckInSyncStateSet: null },

@@ -9,7 +9,7 @@ import { deploymentsOf } from '../../upgrade/runbook/planned-deployments.ts';
 import { planForServers } from '../../upgrade/testing/planned.fixture.ts';
 import { sampleServers } from '../../upgrade/testing/samples.fixture.ts';
 import { broker, controller, dledgerGroup, fixedBroker, type Keys } from '../testing/cluster.fixture.ts';
-import { laterReleases } from './better-release.ts';
+import { laterReleases } from './compared-releases.ts';
 import { standIn, textOf } from './plan-inputs.fixture.ts';
 import { asControllerModeDeployment, configured, entersControllerMode, upgradedTo } from './upgraded-files.ts';
 

@@ -60,7 +60,7 @@ for (const [name, filesWith] of Object.entries(layouts))
       const servers = sampleServers(['.'], { base: folder.base });
       const wrong = ['4.9.7', '5.1.0', '5.1.4', '5.3.3', '5.5.0'].flatMap((from) => {
         const advice = adviceFor(asRelease(new Deployment(files), from), from)!;
-        const { version, migrations } = advice.best;
+        const { version, migrations } = advice.target;
         const stays = version === from && advice.controllerMode !== 'entered' && migrations.length === 0;
         const upgrade = { servers, from: standIn(from), to: standIn(version) };
         const isPossible = stays || plans.some((plan) => planFitOf(plan, upgrade).reason === null);

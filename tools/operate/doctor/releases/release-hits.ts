@@ -10,12 +10,18 @@ export type Migration = 'accounts' | 'synchronous-master';
 /** The known issues that one release has with the user's files. */
 export interface ReleaseHits {
   readonly version: string;
+  /** For the files as a runbook leaves them, with `migrations` and `assumed`. */
   readonly hits: readonly IssueHit[];
-  /** True if choosing it is not an upgrade. */
+  /** True if it precedes the release that the user runs. */
   readonly isOlder?: boolean;
   /** The settings that the files lack, and that prevent or reduce the harm of some issues. */
   readonly settings: Settings;
-  /** The measured layout that the files have once `settings` are applied. Null if none, and absent outside controller mode. */
+  /** The advised settings that a runbook for this release adds to the files. */
+  readonly assumed: Settings;
+  /**
+   * The measured layout that the files have once `assumed` is applied. Null if none, and absent outside controller
+   * mode.
+   */
   readonly layout?: Layout | null;
   /** What the user runs now. */
   readonly current: Pick<ReleaseHits, 'version' | 'hits'>;

@@ -1,7 +1,7 @@
 // How serious the issues of a release are. Their number decides nothing, because it mostly shows how much a release was tested.
 import { memoized } from '../../../base/memoized.ts';
 import { isConfirmed, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
-import type { HarmLevel, KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { type HarmLevel, hasLastingHarm, isGrave, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import type { IssueHit } from './known-issues.ts';
 
@@ -22,11 +22,7 @@ const classOfHarm: Readonly<Record<HarmLevel, IssueClass>> = {
 };
 
 interface Release {
-  readonly version: string;
   readonly hits: readonly IssueHit[];
-  /** True if the release is not newer than the user's current one, so that choosing it is not an upgrade. */
-  readonly isOlder?: boolean;
-  readonly current?: { readonly version: string };
 }
 
 /**
@@ -39,15 +35,28 @@ export function classOf(issue: KnownIssue): IssueClass {
   return issue.trigger === undefined ? classOfHarm[issue.harm] : '1 fault';
 }
 
-/** The issues of a release, the most serious first. */
+/** The issues of a release, the most serious first. Within a class, those that have a scenario come first. */
 export function bySeverity(release: Release): KnownIssue[] {
-  const issues = release.hits.map(({ issue }) => issue);
+  const issues = release.hits
+    .map(({ issue }) => issue)
+    .toSorted((a, b) => Number(b.proof !== undefined) - Number(a.proof !== undefined));
   const byClass = Map.groupBy(issues, classOf);
   return issueClasses.flatMap((name) => byClass.get(name) ?? []);
 }
 
-/** Whether a setting always fails, and no release will fix that. The answer is to change it, not to stay on an old release for good. */
-export function isUnsupportedSetting({ always, fixed, avoid }: KnownIssue): boolean {
+/**
+ * Whether an issue does lasting harm without a coincidence: in normal operation, through one failure, an attack or an
+ * upgrade.
+ */
+export function needsNoCoincidence(issue: KnownIssue): boolean {
+  return isGrave(issue) || isFixedHole(issue) || (issue.hits.during === 'upgrade' && hasLastingHarm(issue));
+}
+
+/** A security hole that Apache has fixed is public, so an attacker needs no luck. */
+export const isFixedHole = ({ harm, fixed }: KnownIssue): boolean => harm === 'exposed' && fixed !== null;
+
+/** Whether a setting always fails, and no release will fix that. The answer is to change the setting. */
+function isUnsupportedSetting({ always, fixed, avoid }: KnownIssue): boolean {
   return always === true && fixed === null && avoid?.settings !== undefined;
 }
 
@@ -61,32 +70,6 @@ export function graveIssues(release: Release): KnownIssue[] {
   return remainingIssues(release).filter((issue) => graveClasses.some((name) => name === classOf(issue)));
 }
 
-export function isTested({ version }: Release): boolean {
+export function isTested(version: string): boolean {
   return recordedRuns().some((run) => run.purpose === 'suite' && run.release === version);
-}
-
-/**
- * Returns the release to move to, or the user's own. No plan makes a downgrade, and a release without published results may only seem
- * better, so neither is advised.
- * @param releases newest first
- */
-export function releaseToTake<R extends Release>(releases: readonly R[]): R | undefined {
-  const later = releases.filter(({ isOlder }) => isOlder !== true);
-  const candidates = later.filter((one) => isTested(one) || one.version === one.current?.version);
-  if (candidates.length === 0) return later[0];
-  return candidates.reduceRight((taken, newer) => (isSetback(taken, newer) ? taken : newer));
-}
-
-/** Whether a move adds a grave issue and removes none as grave, or adds a loss and removes no confirmed issue. */
-function isSetback(from: Release, to: Release): boolean {
-  const [added = 'unseen'] = issuesOnlyIn(to, from).map(classOf);
-  const [removed = 'unseen'] = issuesOnlyIn(from, to).map(classOf);
-  if (graveClasses.some((name) => name === added)) return issueClasses.indexOf(added) < issueClasses.indexOf(removed);
-  return added === 'data loss' && removed === 'unseen';
-}
-
-/** The issues that remain in one release but not in another, the most serious first. */
-export function issuesOnlyIn(one: Release, other: Release): KnownIssue[] {
-  const ofOther = new Set(remainingIssues(other));
-  return remainingIssues(one).filter((issue) => !ofOther.has(issue));
 }

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { releaseAdvice } from './advice.fixture.ts';
-import { laterReleases } from './better-release.ts';
+import { laterReleases } from './compared-releases.ts';
 import { sampleControllers } from '../../upgrade/testing/samples.fixture.ts';
 import { asControllerModeDeployment, entersControllerMode } from './upgraded-files.ts';
 
@@ -19,7 +19,7 @@ test('controllers that no broker uses yet indicate a migration to controller mod
 
 test('before a migration, the advice is for controller mode', () => {
   const advice = releaseAdvice(read(['production-4.9', ...sampleControllers]), '4.9.7');
-  assert.match(advice, /^You can rehearse controller mode on 5\.5\.1\./);
+  assert.match(advice, /^Compared with 4\.9\.7, controller mode on 5\.5\.1 adds /);
 });
 
 test('later releases are evaluated for the mode that the cluster will have after the migration', () => {

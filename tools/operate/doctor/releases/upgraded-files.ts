@@ -8,7 +8,7 @@ import { type Deployment, inControllerMode, isLearner } from '../../../model/dep
 import { inDLedgerMode } from '../../../model/deployment/dledger-groups.ts';
 import { defaultVersion } from '../../../model/deployment/read/read-deployment.ts';
 import { asRelease } from './known-issues.ts';
-import type { Migration, Settings } from './release-hits.ts';
+import type { Migration, ReleaseHits, Settings } from './release-hits.ts';
 
 interface MigrationRule {
   /** @param broker as the new release reads it */
@@ -48,6 +48,34 @@ export function upgradedTo(deployment: Deployment, version: string, from: string
     migrations.push(name as Migration);
   }
   return { upgraded, migrations };
+}
+
+/** Everything that the files lack for a release. */
+export function advisedSettingsOf({
+  settings,
+  lacksSyncFlush,
+}: Pick<ReleaseHits, 'settings' | 'lacksSyncFlush'>): Settings {
+  return { ...settings, ...(lacksSyncFlush === true && { flushDiskType: 'SYNC_FLUSH' }) };
+}
+
+/** A runbook sets these keys only where a file lacks them, because a value in the file is the user's decision. */
+export const isReplicationKey = (key: string): boolean => key === 'allAckInSyncStateSet' || key === 'minInSyncReplicas';
+
+/** A runbook leaves it to the user to turn a feature off, such as authorization. */
+export const isLeftToUser = (value: Settings[string]): boolean => value === false;
+
+/** The deployment with those of the advised settings that a runbook adds, and these settings. */
+export function withRunbookSettings(deployment: Deployment, advised: Settings) {
+  let changed = deployment;
+  const added: Settings = {};
+  for (const [key, value] of Object.entries(advised)) {
+    const isOpen = (broker: ConfFile) => !isReplicationKey(key) || broker.given(key) === undefined;
+    const brokers = changed.brokers.filter((broker) => broker.keys.has(key) && isOpen(broker));
+    if (isLeftToUser(value) || brokers.length === 0) continue;
+    changed = configured(changed, brokers, { [key]: value });
+    added[key] = value;
+  }
+  return { changed, added };
 }
 
 export function configured(deployment: Deployment, changed: readonly ConfFile[], settings: Settings): Deployment {

@@ -65,7 +65,7 @@ export function acceptedTexts({ accepted }: Settlement): string[] {
     const what =
       partOf === undefined
         ? text
-        : t`${translatedCount(same.length, 'way')} to lose messages, which the runbook lists under "Verification".`;
+        : t`${translatedCount(same.length, 'known issue')} that this upgrade adds, which the runbook lists under "Verification".`;
     return t`Accepted, ${upgradePrefix + (partOf ?? name)} (${reason}): ${what}`;
   });
 }

@@ -7,10 +7,15 @@ import type { PlanStage, PlanStep, UpgradePlan } from '../../../lab/upgrade/plan
 import { replicaKeys, scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
 import { upgradedRoles } from '../../../lab/upgrade/plan-requirements.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { laterReleases } from '../../doctor/releases/better-release.ts';
+import { laterReleases } from '../../doctor/releases/compared-releases.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
 import type { Upgrade } from './fit.ts';
-import { asControllerModeDeployment } from '../../doctor/releases/upgraded-files.ts';
+import {
+  advisedSettingsOf,
+  asControllerModeDeployment,
+  isLeftToUser,
+  isReplicationKey,
+} from '../../doctor/releases/upgraded-files.ts';
 import { hazardTexts, unsafeChangesOf } from './store-changes.ts';
 
 /**
@@ -64,10 +69,7 @@ function placesIn({ for: selector, steps }: PlanStage): PlanStep[] {
   return steps.filter((step) => step.do.verb === 'start' && isOnBrokers(step));
 }
 
-/**
- * The advice on the new release and mode, except for keys that the plan sets itself. Advice that turns a feature off,
- * such as authorization, is left to the user.
- */
+/** The settings that are advised for the new release and mode, except for keys that the plan sets itself. */
 function advisedSettings(
   plan: UpgradePlan,
   { servers, from, to }: Upgrade,
@@ -89,13 +91,12 @@ function advisedSettings(
   );
   const { keys } = confFileOf('broker', to, {});
   const advised = Object.entries({
-    ...advice?.settings,
-    ...(advice?.lacksSyncFlush && { flushDiskType: 'SYNC_FLUSH' }),
+    ...(advice && advisedSettingsOf(advice)),
     // A 4.x slave serves consumers whatever this key says.
     ...(entersMode && start.roles === 'fixed' && from.release === 'old' && { slaveReadEnable: true }),
-  }).filter(([key, value]) => value !== false && keys.has(key) && !Object.hasOwn(own, key));
+  }).filter(([key, value]) => !isLeftToUser(value) && keys.has(key) && !Object.hasOwn(own, key));
   const { replication = [], others = [] } = Object.groupBy(advised, ([key]) =>
-    key === 'allAckInSyncStateSet' || key === 'minInSyncReplicas' ? 'replication' : 'others',
+    isReplicationKey(key) ? 'replication' : 'others',
   );
   return { replication: Object.fromEntries(replication), others: Object.fromEntries(others) };
 }

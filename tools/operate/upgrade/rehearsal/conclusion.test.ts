@@ -21,14 +21,15 @@ test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ah
   assert.equal(conclusionOf({ ...clean, ownServer: { said: '', command: '' } }, 'passed').kind, 'after changes');
 });
 
-test('a verdict begins with its conclusion, and follow gets the advice against a release in every language', async () => {
+test('a verdict begins with its conclusion, and follow gets the grave hazard of a release in every language', async () => {
   const page = String((await dryRunOf(nightSite(), { to: '5.5.1' })).written.get('runbook.md'));
   const verdict = page.split(/^## /m)[1]!;
   assert.match(verdict, /^Verdict\n\*\*Not ready yet\. Before you go ahead:/);
   assert.equal(verdict.match(/^\*\*.*\*\*$/gm)!.length, 1);
   const { written, printed } = await dryRunOf(nightSite(), { to: '5.3.3', language: 'zh-CN' });
-  assert.match(printed, /"conclusion": "do not"/);
-  assert.match(String(written.get('steps.json')), /不要.*升级到 5\.3\.3/);
+  assert.match(printed, /"conclusion": "after changes"/);
+  const { warnings } = JSON.parse(String(written.get('steps.json'))) as { warnings: string[] };
+  assert.match(warnings[0]!, /5\.3\.3.*只要有一个 Topic 设置了消息类型/);
 });
 
 test('the offered entries settle the decisions and risks, each only its own, and stay in the runbook', async () => {

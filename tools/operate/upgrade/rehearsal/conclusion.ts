@@ -15,10 +15,7 @@ export interface Conclusion {
  */
 export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'stalled' | 'deviates' | 'lossy' | 'passed';
 
-type Facts = Pick<
-  Assessment,
-  'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'isAdvisedAgainst' | 'ownServer' | 'settlement'
-> &
+type Facts = Pick<Assessment, 'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'ownServer' | 'settlement'> &
   Partial<Pick<Assessment, 'mistakes'>> & {
     /** The measured outages that the runbook does not announce. */
     readonly surprises?: readonly string[];
@@ -26,21 +23,10 @@ type Facts = Pick<
   };
 
 export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusion {
-  const {
-    dangers,
-    risks,
-    fixFirst,
-    decisions,
-    isAdvisedAgainst,
-    ownServer,
-    settlement,
-    mistakes = [],
-    surprises = [],
-  } = facts;
+  const { dangers, risks, fixFirst, decisions, ownServer, settlement, mistakes = [], surprises = [] } = facts;
   const doNot = (text: string): Conclusion => ({ kind: 'do not', text, changes: [] });
   if (outcome === 'failed') return doNot(t`Do not go ahead: the rehearsal failed.`);
   if (mistakes.length > 0) return doNot(t`Do not go ahead: the order of the steps can do harm.`);
-  if (isAdvisedAgainst) return doNot(t`Do not go ahead with this release: see the release advice.`);
   const isUnproven = outcome === 'not run' || ownServer !== null;
   const changes = [
     ...surprises,

@@ -59,7 +59,7 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
     ...diagnose(after)
       .filter(({ severity, follows }) => follows === null || (severity === 'error' && follows.severity !== 'error'))
       .filter((finding) => finding.severity !== 'note' && !known.has(kindOf(finding)))
-      // The runbook has its own account of lost hosts, and of the choice of release.
+      // The runbook has its own account of lost hosts, and of the hazards that it adds.
       .filter(({ rule, caseName }) => rule.name !== 'host-loss' && caseName !== 'advised-against')
       .map((finding) => noteOf('after', finding)),
   ];

@@ -9,18 +9,15 @@ export interface OwnServerNotice {
   readonly command: string;
 }
 
-/** The release to rehearse instead of the one that Switchlab's own server imitates. */
-interface AdvisedRelease {
-  readonly version: string;
-  readonly isAgainstImitated: boolean;
-}
-
-/** Returns null if neither target is Switchlab's own server. */
+/**
+ * Returns null if neither target is Switchlab's own server.
+ * @param example the new release for the command, in place of the one that Switchlab's own server imitates
+ */
 export function ownServerNoticeOf(
   from: Target,
   to: Target,
   argv: readonly string[],
-  advised?: AdvisedRelease,
+  example?: string,
 ): OwnServerNotice | null {
   const own = [from, to].filter(({ isReference }) => isReference);
   if (own.length === 0) return null;
@@ -29,13 +26,14 @@ export function ownServerNoticeOf(
   // A pasted guess would count as the user's answer, and close the runbook's open decision.
   const running = isReleaseAssumed(from) ? 'YOUR_RELEASE' : real(from);
   const guess = isReleaseAssumed(from) ? t` (replace YOUR_RELEASE with the release that you run)` : '';
-  const objection = advised?.isAgainstImitated ? t`, which you should not upgrade to` : '';
+  const keepsRelease = from.isReference && to.isReference && from.rocketmq === to.rocketmq;
+  const next = keepsRelease ? running : real(to, example);
   return {
     said:
-      advised === undefined || advised.version === to.rocketmq
+      example === undefined || example === to.rocketmq
         ? t`This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ${guess}, run:`
-        : t`Switchlab's own server imitates ${to.rocketmq}${objection}. Rehearse the advised release, Apache RocketMQ ${advised.version}${guess}:`,
-    command: rehearsalCommand([...withoutOwnServer(argv), '--from', running, '--to', real(to, advised?.version)]),
+        : t`Switchlab's own server only imitates ${to.rocketmq}. To rehearse with Apache RocketMQ, name both releases${guess}, for example:`,
+    command: rehearsalCommand([...withoutOwnServer(argv), '--from', running, '--to', next]),
   };
 }
 

@@ -123,7 +123,7 @@ async function runRehearsal(
     if (options.changes) say(`${changesText(rehearsal.changes, folder)}\n`);
     else detail(changesSummary(rehearsal.changes));
     for (const note of assessment.notes) detail(`Note: ${displayText(note)}`);
-    if (advice !== null && !assessment.isAdvisedAgainst) detail(advice);
+    if (advice !== null) say(`${verbose ? advice : assessment.hazards}\n`);
     for (const line of obstacleLines(assessment)) say(line);
   };
   /** Writes the runbook, prints the result, and returns the conclusion. */

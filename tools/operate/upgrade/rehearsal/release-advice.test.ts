@@ -16,29 +16,31 @@ async function adviceFor(plan: string, to: string, more: readonly string[] = [])
   return releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, ['conf/']);
 }
 
-test('if no release is named, one is recommended for the upgraded cluster, with the command to rehearse it', async () => {
+test('if no release is named, the imitated one is compared, and the command for Apache RocketMQ is an example', async () => {
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
   assert.match(
     advice!,
-    /^You can rehearse controller mode on 5\.5\.1\. Compared with 4\.9\.7, .*timerEnableRetryUntilSuccess = true.* losses in \d+ of \d+ simulated.* docs\/reference\/comparison\.md/,
+    /^Compared with 4\.9\.7, controller mode on 5\.3\.3 adds .*timerEnableRetryUntilSuccess = true.* docs\/reference\/comparison\.md/,
   );
-  assert.match(ownServer!.said, /imitates 5\.3\.3, which you should not upgrade to\. .*advised release.* 5\.5\.1:$/);
+  assert.match(ownServer!.said, /only imitates 5\.3\.3\. .*name both releases, for example:$/);
   assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.5\.1$/);
 });
 
 test('a named release is assessed for its known issues', async () => {
-  assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^Do not upgrade to 5\.3\.3 .*message type/);
+  assert.match(
+    (await adviceFor('fixed-roles', '5.3.3')).advice!,
+    /^Compared with 4\.9\.7, 5\.3\.3 adds .*message type.* It removes/,
+  );
   const migration = await adviceFor('cluster-to-controller-mode', '5.5.0', sampleControllers);
-  assert.match(migration.advice!, /^Do not upgrade to 5\.5\.0 .*consumer offsets.* on 5\.5\.1/);
+  assert.match(migration.advice!, /on 5\.5\.0 adds .*never copy consumer offsets.* It removes/);
 });
 
 test('a release is also assessed if only the mode changes', async () => {
   const [servers, plan] = [sampleServers(['production-4.9', ...sampleControllers]), 'cluster-to-controller-mode'];
   const release = withoutLaunching(parseOneTarget('5.3.3'));
   const files = await planForServers(servers, plan, release, release);
-  const { advice, isAdvisedAgainst } = releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, []);
+  const { advice } = releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, []);
   assert.match(advice!, /message type/);
-  assert.equal(isAdvisedAgainst, true);
 });
 
 test('a group in controller mode that does not wait for its slaves is told the option that makes it wait', async () => {

@@ -1,73 +1,77 @@
 import { t } from '../../../base/text/language.ts';
-import { comparisonPagePath, measuredOutcome } from '../../../model/comparison/choice-text.ts';
-import { adviceText, graveTexts, unknownReleaseText, upgradeVerdict } from '../../doctor/releases/advice-text.ts';
+import { comparisonPagePath, measuredOutcome } from '../../../model/comparison/outcome-text.ts';
+import {
+  adviceText,
+  followedBy,
+  graveTexts,
+  hazardsText,
+  unknownReleaseText,
+} from '../../doctor/releases/advice-text.ts';
 import { type Advice, adviceFor } from '../../doctor/releases/advice.ts';
+import { graveIssues } from '../../doctor/releases/severity.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { planFitOf, type Upgrade } from '../plan/fit.ts';
 import { comparedDeploymentsOf, deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 import { type OwnServerNotice, ownServerNoticeOf } from './own-server.ts';
 
 export interface ReleaseAdvice {
-  /** Advice on which release to upgrade to; null if the release is unknown, or if release and mode stay the same. */
+  /**
+   * The hazards that the upgrade adds, removes and keeps. Null if the release is unknown, or if release and mode stay
+   * the same.
+   */
+  readonly hazards: string | null;
+  /** `hazards`, followed by the settings to change and the measurements. */
   readonly advice: string | null;
-  /** True if the advice is not to upgrade to the release that the user named. */
-  readonly isAdvisedAgainst?: boolean;
   /** Null when only real releases take part. */
   readonly ownServer: OwnServerNotice | null;
 }
 
+type PlannedUpgrade = Upgrade & { readonly plan: UpgradePlan };
+
 /**
- * Assesses the target release that the user named. If the target is Switchlab's own server, recommends a release
- * instead.
+ * Compares the hazards of the files before the first step and after the last.
  * @param argv the rehearsal's command-line arguments
  */
-export function releaseAdviceFor(
-  files: UserFiles,
-  upgrade: Upgrade & { readonly plan: UpgradePlan },
-  argv: readonly string[],
-): ReleaseAdvice {
-  const { plan, from, to } = upgrade;
-  const ownServer = ownServerNoticeOf(from, to, argv);
+export function releaseAdviceFor(files: UserFiles, upgrade: PlannedUpgrade, argv: readonly string[]): ReleaseAdvice {
+  const { from, to } = upgrade;
   const { before, after } = comparedDeploymentsOf(files);
   // Automatic failovers can trigger a release's issues that fixed roles never met.
   const entersMode = after.controllerModeBrokers.length > 0 && before.controllerModeBrokers.length === 0;
-  if (to.rocketmq === null || (from.rocketmq === to.rocketmq && (to.isReference || !entersMode)))
-    return { advice: null, isAdvisedAgainst: false, ownServer };
-  const found = adviceFor(before, from.rocketmq ?? to.rocketmq, after);
-  const advice = found && { ...found, isFromUnknown: from.rocketmq === null };
-  const noticeFor = ({ best: { version } }: Advice) => {
-    if (planFitOf(plan, { ...upgrade, to: { ...to, rocketmq: version } }).reason !== null) return ownServer;
-    const isAgainstImitated = upgradeVerdict(advice, to.rocketmq!).isAdvisedAgainst;
-    return ownServerNoticeOf(from, to, argv, { version, isAgainstImitated });
-  };
-  if (isReleaseAssumed(from)) {
-    // A grave issue of the target does not depend on the guess.
-    const hazards =
-      advice?.releases.filter(({ version }) => version === to.rocketmq).flatMap((one) => graveTexts(one)) ?? [];
-    return {
-      advice: withAckHint([unknownReleaseText(), ...hazards].join(' '), files),
-      isAdvisedAgainst: !to.isReference && upgradeVerdict(advice, to.rocketmq).isAdvisedAgainst,
-      ownServer: to.isReference && advice !== null ? noticeFor(advice) : ownServer,
-    };
+  const mayDiffer = !to.isReference && (entersMode || isReleaseAssumed(from));
+  if (to.rocketmq === null || (from.rocketmq === to.rocketmq && !mayDiffer))
+    return { hazards: null, advice: null, ownServer: ownServerNoticeOf(from, to, argv) };
+  const ownServer = ownServerNoticeOf(from, to, argv, exampleReleaseOf(upgrade));
+  const compared = adviceFor(before, from.rocketmq ?? to.rocketmq, after, to.rocketmq);
+  if (compared?.target.version !== to.rocketmq) {
+    const unknown = t`Switchlab has no data on the known issues of ${to.rocketmq}.`;
+    return { hazards: unknown, advice: withAckHint(unknown, files), ownServer };
   }
-  if (advice === null || !to.isReference) {
-    const { text, isAdvisedAgainst } = upgradeVerdict(advice, to.rocketmq);
-    return { advice: withAckHint(withMeasurement(text, advice), files), isAdvisedAgainst, ownServer };
+  if (from.rocketmq === null || isReleaseAssumed(from)) {
+    // A grave issue of the target does not depend on the running release.
+    const hazards = [unknownReleaseText(), ...graveTexts(to.rocketmq, graveIssues(compared.target))].reduce(followedBy);
+    return { hazards, advice: withAckHint(hazards, files), ownServer };
   }
-  const instead =
-    advice.best.version === to.rocketmq
-      ? ''
-      : t` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
+  const imitated = to.isReference ? t` These steps are for ${to.rocketmq}, because --to names no Apache release.` : '';
   return {
-    advice: withAckHint(withMeasurement(adviceText(advice), advice) + instead, files),
-    ownServer: noticeFor(advice),
+    hazards: hazardsText(compared),
+    advice: withAckHint(withMeasurement(adviceText(compared), compared) + imitated, files),
+    ownServer,
   };
 }
 
-function withMeasurement(text: string, advice: Advice | null): string {
-  if (advice?.best.layout === undefined) return text;
-  return t`${[text, measuredOutcome(advice.best.version, advice.best.layout)].join(' ')} See ${comparisonPagePath}.`;
+/** If the user named no new release, the command for Apache RocketMQ has the newest, as `releases` does. */
+function exampleReleaseOf(upgrade: PlannedUpgrade): string | undefined {
+  const { plan, to } = upgrade;
+  const [newest] = listedReleases();
+  if (!to.isReference || newest === undefined) return undefined;
+  return planFitOf(plan, { ...upgrade, to: { ...to, rocketmq: newest } }).reason === null ? newest : undefined;
+}
+
+function withMeasurement(text: string, { target: { version, layout } }: Advice): string {
+  if (layout === undefined) return text;
+  return t`${[text, measuredOutcome(version, layout)].join(' ')} See ${comparisonPagePath}.`;
 }
 
 /** Waiting for slaves costs latency, so a plan leaves an asynchronous group asynchronous unless the user asks. */

@@ -19,7 +19,7 @@ export function releaseQuestionsOf({ start }: UpgradePlan, { servers, from, to }
   const more = others.length > namedMost ? t`; and ${others.length - namedMost} more` : '';
   return [
     isReleaseAssumed(from) &&
-      t`Which release do you run now? No image tag or start command names it, so the plan, its settings and the advice assume ${from.rocketmq}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.`,
+      t`Which release do you run now? No image tag or start command names it, so the plan, its settings and its risks assume ${from.rocketmq}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.`,
     others.length > 0 &&
       t`Do your servers run the releases that this plan starts from? By your files, ${others.slice(0, namedMost).join('; ')}${more}. Correct --from, choose another --goal, or bring these servers to that release first.`,
     to.isReference &&

@@ -18,14 +18,8 @@ import { dryRunScope, type rehearsedParts } from './scope.ts';
 
 /** Everything that prevents "go ahead" whatever the rehearsal shows, with the entries that would accept it. */
 export function obstacleLines(assessment: Assessment): string[] {
-  const { dangers, fixFirst, decisions, risks, advice, isAdvisedAgainst, settlement } = assessment;
-  const texts = [
-    ...dangers,
-    ...risks,
-    ...(isAdvisedAgainst ? [advice!] : []),
-    ...fixFirst.map((note) => t`Fix first: ${note}`),
-    ...decisions,
-  ];
+  const { dangers, fixFirst, decisions, risks, settlement } = assessment;
+  const texts = [...dangers, ...risks, ...fixFirst.map((note) => t`Fix first: ${note}`), ...decisions];
   if (texts.length === 0) return [];
   return [
     t`Known before any server starts, and in the way of "go ahead":`,

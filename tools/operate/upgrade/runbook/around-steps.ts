@@ -8,7 +8,7 @@ import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instr
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type TaskSection, platformIn, type PlatformTask, taskTitles } from '../platforms/platform.ts';
 import type { Upgrade } from '../plan/fit.ts';
-import { addedIssuesOf, addedIssueTexts, addedLossDangers } from './warnings/added-issues.ts';
+import { addedIssuesOf, addedIssueTexts, isRisk, riskTexts } from './warnings/added-issues.ts';
 import { applicationRequirements } from './applications.ts';
 import { backupInstructions, dataLossDangers, storeQuestions } from './warnings/kept-data.ts';
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
@@ -17,6 +17,7 @@ import { spareReplicaDecisions } from '../guarantees/spare-replicas.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { unprotectedProxyDangers } from './warnings/unprotected-proxies.ts';
+import { unknownPlaceholderDecisions } from './warnings/unknown-placeholders.ts';
 import { portCheckInstructions } from './warnings/open-ports.ts';
 import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
 import { type PlannedChange, plannedChanges } from '../guarantees/planned-changes.ts';
@@ -36,7 +37,7 @@ export interface RunbookSections {
   readonly mistakes: readonly string[];
   /** The reasons not to begin: data or guarantees that the upgrade would lose with the current files. */
   readonly dangers: readonly string[];
-  /** The ways to lose messages that the new release or mode adds. */
+  /** The ways to lose messages, and the other grave hazards, that the new release or mode adds. */
   readonly risks: readonly string[];
   /** What the user has to decide or answer before the first step. */
   readonly decisions: readonly string[];
@@ -115,16 +116,17 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...named('early-switch', earlySwitchDecisions(files)),
     ...named('stores', storeQuestions(files)),
     ...named('old-release', oldReleaseDecisions(files)),
+    ...named('placeholders', unknownPlaceholderDecisions(script)),
     ...named('not-rehearsed', unrehearsedCommands(script)),
     ...once(unread.flatMap(({ name, question }) => (name === undefined ? [] : { name, text: question }))),
   ];
-  const losses = issues
-    .filter(({ harm }) => harm === 'lost')
+  const risks = issues
+    .filter(isRisk)
     .map(({ id, title }) => ({ name: id, text: translated(title), partOf: `risks-of-${files.to.rocketmq}` }));
-  const settlement = settle([...decisions, ...losses], files.acceptances ?? []);
+  const settlement = settle([...decisions, ...risks], files.acceptances ?? []);
   return {
     mistakes: warningsOf(script).map(warningText),
-    risks: addedLossDangers(
+    risks: riskTexts(
       issues.filter(({ id }) => settlement.open.includes(id)),
       files.to.rocketmq,
     ),

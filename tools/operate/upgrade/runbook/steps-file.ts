@@ -127,7 +127,7 @@ const content = z.strictObject({
   cleanup: instructions.optional(),
   /** The guarantees that the plan changes, with their new values. Absent in version 1. */
   changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })).optional(),
-  /** Reasons not to begin: the dangers, any advice against the target release, and what `--accept` has settled. */
+  /** Reasons not to begin: the dangers, the risks that the upgrade adds, and what `--accept` has settled. */
   warnings: z.array(z.string()).optional(),
   /** What the operator has to decide, and the errors to fix in the files, before the first step. */
   decisions: z.array(z.string()).optional(),
@@ -162,10 +162,7 @@ interface Upgrade {
   readonly to: Target;
 }
 
-/** `advice` is the verdict on the release. */
 type Assessed = RunbookSections & {
-  readonly advice?: string | null;
-  readonly isAdvisedAgainst?: boolean;
   readonly fixFirst?: readonly string[];
   readonly outages?: readonly Outage[];
 };
@@ -242,13 +239,9 @@ export function stepsOf(
       preparation: around.preparation.flatMap(({ hand }) => hand.map(stored)),
       beforeRollback: around.beforeRollback.map(stored),
       cleanup: around.cleanup.map(stored),
-      warnings: [
-        ...around.mistakes,
-        ...around.dangers,
-        ...around.risks,
-        ...(around.isAdvisedAgainst ? [around.advice!] : []),
-        ...acceptedTexts(around.settlement),
-      ].map(displayText),
+      warnings: [...around.mistakes, ...around.dangers, ...around.risks, ...acceptedTexts(around.settlement)].map(
+        displayText,
+      ),
       decisions: around.decisions.map(displayText),
       fixFirst: (around.fixFirst ?? []).map(displayText),
       rollbackWarnings: around.backWarnings.map(({ instruction, steps }) => ({

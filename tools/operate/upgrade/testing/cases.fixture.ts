@@ -44,7 +44,14 @@ export async function runbookFor({
   });
   const servers = withNewImages(sampleServers(paths, { base }), new Map(Object.entries(images)));
   const files = await planForServers(servers, name, { ...release(to), patches }, release(from));
-  const assessment = { ...runbookSectionsOf(files), advice: null, ownServer: null, fixFirst: [], notes: [] };
+  const assessment = {
+    ...runbookSectionsOf(files),
+    hazards: null,
+    advice: null,
+    ownServer: null,
+    fixFirst: [],
+    notes: [],
+  };
   const input = { plan: readPlan(name), files, masters: files.masters, assessment, rehearsed: null };
   const stepOf = (verb: PlanVerb, server: string) =>
     files.script.find(

@@ -54,11 +54,14 @@ const ofPlans = inLanguage('zh-CN', () => [
 ])
   .flat(4)
   .filter(isUntranslated);
-/** A runbook can name any issue, and gives the details of those that lose messages, stop a group or affect a rollback. */
+/**
+ * A runbook can name any issue, and gives the details of those that lose messages, grant access, stop a group or
+ * affect a rollback.
+ */
 const ofIssues = knownIssues()
   .flatMap(({ title, usage, trigger, harm, avoid, hits }) => {
     const details =
-      harm === 'lost' || harm === 'stopped' || hits.during === 'way-back'
+      harm === 'lost' || harm === 'exposed' || harm === 'stopped' || hits.during === 'way-back'
         ? [avoid?.text, ...Object.values(avoid?.procedures ?? {})]
         : [];
     return [title, trigger, usage?.condition, usage?.effect].concat(details);
@@ -122,6 +125,6 @@ test('Chinese advice on a release names its settings as settings, and has no Eng
     configure: ['flushDiskType=ASYNC_FLUSH'],
   });
   const advice = /^- \*\*版本.*/m.exec(String(written.get('runbook.md')))![0];
-  assert.match(advice, /在 5\.5\.1 上启用 Controller 模式。\S.*请设置 /);
+  assert.match(advice, /与 4\.9\.7 相比，Controller 模式下的 5\.3\.3 引入 [^。]*。\S.*请设置 /);
   assert.doesNotMatch(advice, /See /);
 });

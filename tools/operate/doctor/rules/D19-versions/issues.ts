@@ -104,11 +104,11 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
   );
   if (reported.length === 0) return [];
   const advice = adviceOn(deployment);
-  const ofBest = new Set(advice?.best.hits.map(({ issue }) => issue));
+  const ofNewest = new Set(advice?.releases[0]?.hits.map(({ issue }) => issue));
   const diagnostics = reported.map(({ issue, files }) => {
     const { remedy, procedures } = cases[caseOf(issue)]!;
     const cautions = issue.fixed === null || advice === null ? [] : cautionsAbout(issue.fixed, advice);
-    const isUnavoidable = !standsAlone(issue) && !isTriggered(issue) && ofBest.has(issue);
+    const isUnavoidable = !standsAlone(issue) && !isTriggered(issue) && ofNewest.has(issue);
     return Object.assign(observationOf(issue, files), {
       remedy: [remedy, ...cautions].join(' '),
       procedures,

@@ -1,7 +1,9 @@
 import { gte } from 'semver';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { adviceOn } from '../../releases/advice.ts';
-import { upgradeVerdict } from '../../releases/advice-text.ts';
+import { adviceFor, movingServers, runningRelease } from '../../releases/advice.ts';
+import { adviceText } from '../../releases/advice-text.ts';
+import { changesOf } from '../../releases/hazard-changes.ts';
+import { needsNoCoincidence } from '../../releases/severity.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { issueCases, knownIssueDiagnostics } from './issues.ts';
 
@@ -53,16 +55,15 @@ function missingPrograms({ files }: Deployment): Diagnostic[] {
     );
 }
 
-/** Reports the targets of an upgrade that `rehearse` advises against. */
-function rejectedTargets(deployment: Deployment): Diagnostic[] {
-  const { brokers, files } = deployment;
-  const moving = (brokers.length > 0 ? brokers : files).filter(
-    ({ facts, version }) => (facts.from ?? version) !== version,
-  );
-  return [...Map.groupBy(moving, ({ version }) => version)].flatMap(([version, [file]]) => {
-    const { text: remedy, isAdvisedAgainst } = upgradeVerdict(adviceOn(deployment), version);
-    const text = `Switchlab advises against the move from ${file!.facts.from} to ${version}`;
-    return isAdvisedAgainst ? [{ ...diagnosticAt('advised-against', file!, '', text), remedy }] : [];
+/** Reports each named upgrade that adds a hazard which needs no coincidence. */
+function hazardousUpgrades(deployment: Deployment): Diagnostic[] {
+  const from = runningRelease(deployment);
+  if (from === null) return [];
+  return [...Map.groupBy(movingServers(deployment), ({ version }) => version)].flatMap(([version, [file]]) => {
+    const advice = adviceFor(deployment, from, undefined, version);
+    if (advice?.target.version !== version || !changesOf(advice.target).added.some(needsNoCoincidence)) return [];
+    const text = `the change from ${from} to ${version} adds a grave hazard`;
+    return [{ ...diagnosticAt('advised-against', file!, '', text), remedy: adviceText(advice) }];
   });
 }
 
@@ -130,10 +131,10 @@ export const rule: Rule = {
     'advised-against': {
       severity: 'warning',
       harm: 'release',
-      finds: 'an upgrade that Switchlab advises against',
-      consequence: 'The target has a serious issue that you can avoid.',
+      finds: 'an upgrade that adds a grave hazard',
+      consequence: 'The new release has an issue that yours lacks, and that needs no coincidence.',
       remedy: 'Compare the hazards of the releases with the releases command.',
-      reason: 'The rehearse command gives the same verdict.',
+      reason: 'The rehearse command names the same hazards.',
       proof: 'each issue names its own scenario',
     },
     ...issueCases,
@@ -142,7 +143,7 @@ export const rule: Rule = {
     ...missingPrograms(deployment),
     ...pairs(deployment),
     ...mixedControllers(deployment),
-    ...rejectedTargets(deployment),
+    ...hazardousUpgrades(deployment),
     ...knownIssueDiagnostics(deployment),
   ],
 };

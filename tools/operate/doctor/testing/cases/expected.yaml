@@ -84,7 +84,7 @@
   at: ['broker-a.conf:6']
   cause: 'storePathCommitLog.*~/store/commitlog'
   do: 'storePathCommitLog ='
-51-sizes-of-4.5: { arguments: [--version, 4.5.1], at: ['broker-a.conf:1'], cause: known issues, do: '^You can rehearse a move ', also: [CVE-2023-33246], never: ['^D(?!19 )'] }
+51-sizes-of-4.5: { arguments: [--version, 4.5.1], at: ['broker-a.conf:1'], cause: known issues, do: '^Compared with 4.5.1, ', also: [CVE-2023-33246], never: ['^D(?!19 )'] }
 52-misspelt-folder: { at: ['broker-a.conf:6'], cause: storePathRootDir, do: '^Check the store first.*~/store' }
 53-misspelt-delays: { at: ['broker-a.conf:7'], cause: messageDelayLevel, do: '^Check the store first.*pending' }
 54-newest-key: { arguments: [--version, 5.5.1], never: ['D6 '] }

@@ -28,6 +28,7 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   about: '',
   from: '',
   to: '',
+  hazards: null,
   advice: null,
   ownServer: null,
   hasOneGroup: true,

@@ -37,7 +37,7 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay on 5\.3\.4.*comparison\.md\.$/,
+      /^Compared with 5\.3\.4, 5\.5\.1 adds [^:]*: a master that loses its last slave .*comparison\.md\.$/,
     );
   }
 });
@@ -51,9 +51,9 @@ test('a move into controller mode is warned of the losses of either release', as
   assert.deepEqual(older.match(/(?<=^- This upgrade adds a way to lose messages on 5\.3\.3, )[^.]*/gm), [
     'when a master is replaced',
   ]);
-  assert.match(older, /^- Do not upgrade to 5\.3\.3 .*message type/m);
+  assert.match(older, /^Compared with 4\.9\.7, [^:]*: as soon as one topic has a message type/m);
   assert.ok(newer.includes(warning));
-  assert.match(newer, /^You can rehearse .* 5\.5\.1 still loses data.*comparison\.md\.$/m);
+  assert.match(newer, /^Compared with .* loses its last slave .* losses in \d+ of \d+ simulated.*comparison\.md\.$/m);
 });
 
 test('the runbook lists every loss that its verdict counts, and the outages that have a workaround', async () => {
@@ -71,11 +71,18 @@ test('the runbook lists every loss that its verdict counts, and the outages that
 test('an upgrade that keeps a loss adds none, and names it without advising a downgrade', async () => {
   const { printed } = await dryRunOf(elected('flushDiskType=SYNC_FLUSH\n'), { from: '5.5.0', to: '5.5.1' });
   assert.doesNotMatch(printed, /Do not upgrade|This upgrade adds/);
-  assert.match(printed, /^You can rehearse a move to 5\.5\.1\. .* still loses data when a master is cut off/m);
+  assert.match(printed, /^Compared with 5\.5\.0, .* still loses data when a master is cut off/m);
 });
 
-test('a Proxy among the files turns the advice against a release that loses typed topics', async () => {
+test('with a Proxy among the files, the loss of typed topics is the first risk', async () => {
   const files = { ...elected(''), 'rmq-proxy.json': '{"rocketMQClusterName": "DefaultCluster"}' };
   const { printed } = await dryRunOf(files, { from: '5.2.0', to: '5.3.3' });
-  assert.match(printed, /^- Do not upgrade to 5\.3\.3 with these files: as soon as one topic has a message type/m);
+  assert.match(printed, /"go ahead":\n- This upgrade adds a way to lose messages on 5\.3\.3, .* has a message type/);
+});
+
+test('an added security hole, and lasting harm in the upgrade itself, are risks to accept', async () => {
+  const pair = { 'm.conf': fixed['m.conf'], 's.conf': fixed['s.conf'] };
+  const printedFor = async (to: string) => (await dryRunOf(pair, { from: '4.9.7', to, goal: 'new-release' })).printed;
+  assert.match(await printedFor('5.1.0'), /^- This upgrade adds a known issue of 5\.1\.0\. .*CVE-2023-33246/m);
+  assert.match(await printedFor('5.4.0'), /^- This upgrade adds a known issue .*does not start after the upgrade/m);
 });

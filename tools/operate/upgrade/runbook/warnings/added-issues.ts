@@ -1,34 +1,45 @@
 import { t, translated, translatedCount } from '../../../../base/text/language.ts';
-import { isConfirmed, titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
+import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
 import { isGrave, type KnownIssue, workaroundText } from '../../../../model/known-issues/known-issue.ts';
+import { hazardChangesOf } from '../../../doctor/releases/hazard-changes.ts';
+import { needsNoCoincidence } from '../../../doctor/releases/severity.ts';
 import { issueHitsOf } from '../../../doctor/releases/known-issues.ts';
 import { comparedDeploymentsOf, type UserFiles } from '../planned-deployments.ts';
 
-/** The confirmed known issues that can affect the cluster after the upgrade but not before it. */
-export function addedIssuesOf(files: UserFiles): KnownIssue[] {
+/** The confirmed known issues that can affect the cluster after the upgrade but not before it, the gravest first. */
+export function addedIssuesOf(files: UserFiles): readonly KnownIssue[] {
   if (files.to.rocketmq === null || files.from.rocketmq === null) return [];
   const { before, after } = comparedDeploymentsOf(files);
-  const present = new Set(issueHitsOf(before).map(({ issue }) => issue));
-  return issueHitsOf(after)
-    .map(({ issue }) => issue)
-    .filter((issue) => !present.has(issue) && isConfirmed(issue));
+  return hazardChangesOf(issueHitsOf(before), issueHitsOf(after)).added;
 }
 
-/** One item for each issue that loses messages, and for each outage that an operator can avoid or end. Those that need no coincidence come first. */
+/**
+ * Whether an added issue must be accepted before the upgrade. One that always occurs is an error of the doctor
+ * instead.
+ */
+export const isRisk = (issue: KnownIssue): boolean =>
+  issue.harm === 'lost' || (needsNoCoincidence(issue) && issue.always !== true);
+
+/** One item for each risk, and for each outage that an operator can avoid or end. */
 export function addedIssueTexts(issues: readonly KnownIssue[]): string[] {
-  return [
-    ...issues.filter(({ harm }) => harm === 'lost'),
-    ...issues.filter(({ harm, avoid }) => harm === 'stopped' && avoid !== null),
-  ]
-    .sort((a, b) => Number(isGrave(b)) - Number(isGrave(a)))
+  return issues
+    .filter((issue) => isRisk(issue) || (issue.harm === 'stopped' && issue.avoid !== null))
     .map(withWorkaround);
 }
 
 const withWorkaround = (issue: KnownIssue) =>
   `${titleWithEvidence(issue)} ${workaroundText(issue) ?? t`There is no workaround.`}`;
 
-/** Warns about the issues that lose messages. A rehearsal triggers few of them, so passing it does not rule them out. */
-export function addedLossDangers(issues: readonly KnownIssue[], rocketmq: string | null): string[] {
+/** Warns about the added risks. A rehearsal triggers few of them, so passing it does not rule them out. */
+export function riskTexts(risks: readonly KnownIssue[], rocketmq: string | null): string[] {
+  const others = risks.filter(({ harm }) => harm !== 'lost');
+  return [
+    ...lossTexts(risks, rocketmq),
+    ...others.map((issue) => t`This upgrade adds a known issue of ${rocketmq}. ${withWorkaround(issue)}`),
+  ];
+}
+
+function lossTexts(issues: readonly KnownIssue[], rocketmq: string | null): string[] {
   const added = issues.filter(({ harm }) => harm === 'lost');
   const rare = added.filter((issue) => !isGrave(issue));
   const easy = added.filter(isGrave).map((issue) => {

@@ -1,4 +1,5 @@
-// Stopping a slave while it replicates can hide a message. The release advice does not cover that, because the cluster already has the issue.
+// Stopping a slave while it replicates can hide a message. It is not among the added issues, because the cluster
+// already has the issue.
 import { t } from '../../../../base/text/language.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';

@@ -1,5 +1,5 @@
 // A plan that restarts a group's replicas in turn causes a failover itself, and so does its rollback. An issue that needs
-// nothing more is then part of the plan. The release advice does not cover it, because the cluster already has it.
+// nothing more is then part of the plan. It is not among the added issues, because the cluster already has it.
 import { t, translated } from '../../../../base/text/language.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
 import { roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';

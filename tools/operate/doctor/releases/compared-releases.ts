@@ -8,7 +8,7 @@ import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { isServerAddress } from '../place-text.ts';
 import { asRelease, hasWorkaround, issueHitsOf } from './known-issues.ts';
-import { configured, upgradedTo } from './upgraded-files.ts';
+import { advisedSettingsOf, upgradedTo, withRunbookSettings } from './upgraded-files.ts';
 import type { ReleaseHits, Settings } from './release-hits.ts';
 
 /**
@@ -18,7 +18,7 @@ import type { ReleaseHits, Settings } from './release-hits.ts';
  */
 export function laterReleases(deployment: Deployment, from: string, present = deployment): ReleaseHits[] {
   const listed = listedReleases().filter((version) => gte(version, from));
-  // The list omits old releases that are no longer recommended, but the user may still run one.
+  // The list omits some old releases, but the user may still run one.
   const later = listed.includes(from) || !tabledReleases.includes(from) ? listed : [...listed, from];
   return hitsOfReleases(deployment, later, from, present);
 }
@@ -50,6 +50,7 @@ function hitsOfReleases(
 ): ReleaseHits[] {
   const current = { version: from, hits: issueHitsOf(asRelease(present, from)) };
   const switches = deployment.controllerModeBrokers.length > 0;
+  const entersMode = switches && asRelease(present, from).controllerModeBrokers.length === 0;
   const fewestReplicas = fewestReplicasOf(deployment);
   return versions.flatMap((version) => {
     const { upgraded: read, migrations } = upgradedTo(deployment, version, from);
@@ -61,22 +62,23 @@ function hitsOfReleases(
       .map(({ issue }) => issue.avoid?.settings)
       .filter((one) => Number(one?.minInSyncReplicas ?? 0) < fewestReplicas);
     const settings = Object.assign({}, ...affordable) as Settings;
-    const layout = switches ? layoutOf(read, settings, fewestReplicas) : undefined;
-    // A master that is told to wait for its slaves gets the issues of that setting.
-    const hits =
-      settings.allAckInSyncStateSet === true
-        ? issueHitsOf(configured(read, read.controllerModeBrokers, { allAckInSyncStateSet: true }))
-        : found;
     const lacksSyncFlush = read.controllerModeBrokers.some((one) => one.text('flushDiskType') !== 'SYNC_FLUSH');
-    return [{ version, hits, settings, layout, current, migrations, lacksSyncFlush }];
+    const hasRunbook = version !== from || entersMode;
+    const advised = hasRunbook ? advisedSettingsOf({ settings, lacksSyncFlush }) : {};
+    const { changed, added: assumed } = withRunbookSettings(read, advised);
+    const hits = changed === read ? found : issueHitsOf(changed);
+    const layout = layoutOf(changed);
+    return [{ version, hits, settings, assumed, layout, current, migrations, lacksSyncFlush }];
   });
 }
 
-function layoutOf({ controllerModeBrokers }: Deployment, advised: Settings, replicas: number): Layout | null {
-  const brokers = controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner'));
+/** The measured layout that the files have. Null if none, and undefined outside controller mode. */
+export function layoutOf(deployment: Deployment): Layout | null | undefined {
+  if (deployment.controllerModeBrokers.length === 0) return undefined;
+  const brokers = deployment.controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner'));
   if (!brokers.every((broker) => broker.flag('allAckInSyncStateSet'))) return null;
-  const requires = (count: number) =>
-    brokers.every((broker) => (advised.minInSyncReplicas ?? broker.number('minInSyncReplicas')) === count);
+  const replicas = fewestReplicasOf(deployment);
+  const requires = (count: number) => brokers.every((broker) => broker.number('minInSyncReplicas') === count);
   if (requires(2)) return replicas >= 3 ? 'three' : null;
   return requires(1) && replicas === 2 ? 'pair' : null;
 }

@@ -6,12 +6,11 @@ import { wrap } from '../../../base/text/wrap.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
 import { broker, dledgerGroup, file, fixedBroker } from '../testing/cluster.fixture.ts';
-import { classOf, releaseToTake } from './severity.ts';
-import { releaseAdvice, screenOf, verdictOn } from './advice.fixture.ts';
+import { releaseAdvice, screenOf } from './advice.fixture.ts';
 import { adviceFor } from './advice.ts';
 import { adviceWithCommand, answerText, changeTexts } from './advice-text.ts';
 import { renderIssues } from '../output/render-issues.ts';
-import { laterReleases } from './better-release.ts';
+import { laterReleases } from './compared-releases.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
 const cost = /refuses writes after a failover until its second replica is back/;
@@ -55,8 +54,10 @@ test('the answer fits on a screen of 80 by 24, and states the risk', () => {
       const advice = adviceFor(cluster, from, goal)!;
       const text = `${wrap(answerText(advice), 80, '')}\n${renderReleases(advice, 80, ['One line.'])}`;
       const lines = text.split('\n');
-      assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80), text);
-      assert.match(text, /known\sto\sbe\ssafe[^]*\nHazard[^]*\nRemedy/);
+      // The workaround for the lost topics of 5.3.3 takes three more lines.
+      const linesMax = from === '5.3.3' ? 27 : 24;
+      assert.ok(lines.length <= linesMax && lines.every(({ length }) => length <= 80), text);
+      assert.match(text, /known\sto\sbe\ssafe[^]*\n(Adds|Keeps)[^]*\nRemedy/);
     }
 });
 
@@ -64,17 +65,11 @@ test('the answer does not compare the modes', () => {
   assert.doesNotMatch(screenOf(withAccounts, '4.9.7'), /controller mode|DLedger|%/);
 });
 
-test('following the advice does not change it', () => {
-  for (const from of ['5.1.4', '5.4.0', '5.5.1']) {
-    const { version, settings } = adviceFor(groupOf(2, 0, { allAckInSyncStateSet: false }), from)!.best;
-    assert.equal(adviceFor(groupOf(2, 0, settings), version)!.best.version, version);
-  }
-});
-
-test('the evidence is that of the advised release in the layout of the files', () => {
+test('the evidence is that of the compared release in the layout of the files', () => {
   assert.match(screenOf(groupOf(2), '5.3.3'), /^Evidence 5\.5\.1 .* two replicas: losses in \d+ of \d+ simulated/m);
   assert.match(screenOf(new Deployment(dledgerGroup()), '5.5.1'), /^Evidence .* DLedger: losses in/m);
-  assert.match(screenOf(groupOf(2), '5.3.1'), /^Evidence .*5\.3\.1 were not measured/m);
+  assert.match(screenOf(groupOf(3), '5.3.1'), /^Evidence 5\.5\.1 .* three replicas and minInSyncReplicas = 2/m);
+  assert.match(screenOf(groupOf(3), '5.5.1'), /^Evidence .*5\.5\.1 were not measured/m);
 });
 
 test('issues that were only read in the source are listed only on request', () => {
@@ -87,31 +82,21 @@ test('advice for fixed roles says that it does not hold for controller mode', ()
   assert.doesNotMatch(adviceWithCommand(groupOf(2))!, /--goal/);
 });
 
-test('the number of issues does not decide a move', () => {
-  const newest = laterReleases(groupOf(2), '5.5.1')[0]!;
-  const [first, ...others] = newest.hits.filter(({ issue }) => classOf(issue) === 'outage');
-  const older = { ...newest, version: '5.3.3', hits: [first!] };
-  assert.ok(others.length > 1);
-  assert.equal(releaseToTake([{ ...newest, hits: others }, older])!.version, '5.5.1');
+test('a loss through one failure comes before rarer ones, even with a workaround that reduces it', () => {
+  for (const cluster of [groupOf(2), groupOf(3, 0, { minInSyncReplicas: 2 })])
+    assert.match(screenOf(cluster, '5.3.1'), /^.*\nAdds +5\.5\.1: A master that loses its last slave/);
 });
 
-test('a loss through one failure outweighs rarer ones, even with a workaround that reduces it', () => {
-  for (const cluster of [groupOf(2), groupOf(3, 0, { minInSyncReplicas: 2 })]) {
-    assert.match(
-      screenOf(cluster, '5.3.1'),
-      /^Stay on 5\.3\.1 [^]*\nHazard +5\.5\.1: A master that loses its last slave/,
-    );
-    assert.ok(verdictOn(cluster, '5.3.1', '5.5.1').isAdvisedAgainst);
-  }
-});
-
-test('a grave issue that only a downgrade avoids is stated, and no move is advised', () => {
-  assert.match(releaseAdvice(groupOf(2), '5.5.1'), /^Stay on 5\.5\.1 .*still loses data when a master is cut off/);
+test('a grave issue that the newest release has is stated', () => {
+  assert.match(
+    releaseAdvice(groupOf(2), '5.5.1'),
+    /^Switchlab knows no release after 5\.5\.1\. .*still loses data when a master is cut off/,
+  );
 });
 
 test('the answer names a grave issue of the running release', () => {
   assert.match(
     screenOf(new Deployment(dledgerGroup()), '5.2.0'),
-    /^Hazard +5\.2\.0 \(yours\): .* truncated consume queues/m,
+    /^Removes +5\.2\.0 \(yours\): .* truncated consume queues/m,
   );
 });
