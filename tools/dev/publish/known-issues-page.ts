@@ -33,16 +33,15 @@ export function knownIssuesPage(): string {
 
 These issues were seen on a real release, or are confirmed upstream. Those that were only read in the source are
 [listed apart](suspected-issues.md). Sections are ordered by harm. In each, the issues that occur always or through one ordinary failure
-come first, and open issues precede fixed ones. To find those that affect your files, and the release to run:
+come first, and open issues precede fixed ones. To find those that affect your files:
 
 \`\`\`sh
 npm run releases -- configs/samples/production --from 5.3.3
 \`\`\`
 
-The command judges your files as the upgrade would leave them. Issues that always occur weigh most, and then a loss through one
-ordinary failure, whatever its timing. No move is advised that adds such an issue and removes none as serious, nor one to an older release, or to one without
-[published results](apache-results.md). The number of issues decides nothing; \`--all\` lists them. A workaround counts only if a recorded run shows
-that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` give the same advice.
+The command says which issues the newest release adds and removes, for your files as the upgrade would leave them. Issues that always occur come
+first, and then a loss through one ordinary failure, whatever its timing. \`--all\` lists them all. A workaround counts only if a recorded run shows
+that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` make the same comparison.
 
 "Releases" lists the releases whose code has the issue. Unless "Upstream" has a report or a fix, we know of none. Where the evidence is Apache's
 fix or the source code, we have not reproduced the issue. Its file has its cause and its location in the source. The

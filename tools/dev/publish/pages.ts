@@ -3,7 +3,7 @@ import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { inLanguage } from '../../base/text/language.ts';
-import { comparisonPagePath } from '../../model/comparison/choice-text.ts';
+import { comparisonPagePath } from '../../model/comparison/outcome-text.ts';
 import { recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from './known-issues-page.ts';
 import { allRecordedRuns, referenceRuns } from '../../model/known-issues/recorded-results.ts';
@@ -12,9 +12,10 @@ import { recordedSimulations } from '../../model/known-issues/simulations.ts';
 import { trackRecordFile, trackRecordPage } from './track-record-page.ts';
 import { proceduresFile, proceduresPage } from './procedures-page.ts';
 import { causePages } from './cause-pages.ts';
-import { choicesTable, comparisonPage, costsTable, outagesTable } from './comparison-page.ts';
+import { comparisonPage, costsTable, outagesTable } from './comparison-page.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
+import { bugsSummaryTable, bugsTable } from './gravest-bugs.ts';
 import { dledgerResults, dledgerTable, findingsTable, type PageLanguage } from './analysis-tables.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from '../../suite/published/standing.ts';
@@ -43,9 +44,9 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [statementsPageFile, statementsPage(columns)],
     [runsPageFile, runsPage(columns)],
     [featuresPageFile, featuresPage()],
+    ...writtenPages(['README.md', 'docs/analysis.md', 'docs/patches.md'], 'en', hashes),
+    ...writtenPages(['README.zh-CN.md', 'docs/analysis.zh-CN.md'], 'zh', hashes),
     [conceptsFile, withTables(readFileSync(conceptsFile, 'utf8'), recommendedTables())],
-    ...writtenPages(['docs/analysis.md', 'docs/patches.md'], 'en', hashes),
-    ...writtenPages(['docs/analysis.zh-CN.md'], 'zh', hashes),
   ]);
 }
 
@@ -53,7 +54,8 @@ function writtenPages(pages: readonly string[], language: PageLanguage, hashes: 
   const tables = {
     failovers: findingsTable(recordedFailovers(), language),
     ...inLanguage(language === 'en' ? 'en' : 'zh-CN', () => ({
-      choices: choicesTable(),
+      bugs: bugsTable(),
+      'bugs in short': bugsSummaryTable(),
       outages: outagesTable(),
       costs: costsTable(),
     })),

@@ -1,0 +1,92 @@
+// The table of the gravest bugs, for the analysis and the README. Its facts come from the known issues.
+import { gte, satisfies } from 'semver';
+import { t, translated } from '../../base/text/language.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { basisSentence } from '../../model/known-issues/advice-basis.ts';
+import { listedReleases } from '../../model/known-issues/apache-releases.ts';
+import { evidenceOf, evidenceText, isConfirmed } from '../../model/known-issues/evidence.ts';
+import {
+  isGrave,
+  type KnownIssue,
+  knownIssues,
+  type Mode,
+  modes,
+  rangeText,
+  workaroundBasis,
+  workaroundText,
+} from '../../model/known-issues/known-issue.ts';
+
+/** The oldest release that the analysis is about. */
+const oldestRelease = '5.3.3';
+
+/**
+ * The confirmed bugs that lose data or admit every client, and need at most one failure. Those with a page come first.
+ */
+function gravestBugs(): KnownIssue[] {
+  const releases = listedReleases().filter((release) => gte(release, oldestRelease));
+  const settingsNeeded = ({ hits }: KnownIssue) => Object.keys(hits.settings).length;
+  return knownIssues()
+    .filter((issue) => isGrave(issue) && isConfirmed(issue) && (issue.harm === 'lost' || issue.harm === 'exposed'))
+    .filter(({ affected }) => releases.some((release) => satisfies(release, affected)))
+    .toSorted(
+      (a, b) =>
+        Number(b.analysis !== undefined) - Number(a.analysis !== undefined) || settingsNeeded(a) - settingsNeeded(b),
+    );
+}
+
+/** For a page in `docs`. */
+export function bugsTable(): string {
+  const rows = gravestBugs().map((issue) =>
+    summaryCells(issue, '../').concat(remedyCell(issue), reproductionCell(issue)),
+  );
+  return markdownTable([...summaryHeadings(), t`Remedy`, t`Reproduction`], rows).join('\n');
+}
+
+/** The first columns of `bugsTable`, for a README. */
+export function bugsSummaryTable(): string {
+  const rows = gravestBugs().map((issue) => summaryCells(issue, ''));
+  return markdownTable(summaryHeadings(), rows).join('\n');
+}
+
+const summaryHeadings = () => [t`Bug`, t`Trigger`, t`Releases`];
+
+/** @param root the path from the page to the project's root */
+function summaryCells(issue: KnownIssue, root: string): string[] {
+  const { id, title, analysis, affected } = issue;
+  const file = analysis === undefined ? `matrix/known-issues/${id}.yaml` : `docs/causes/${id}.md`;
+  const link = (root + file).replace('../docs/', '');
+  return [`[${translated(title)}](${link})`, triggerCell(issue), rangeText(affected)];
+}
+
+function triggerCell({ trigger, hits }: KnownIssue): string {
+  const modeNames: Record<Mode, string> = {
+    controller: t`controller mode`,
+    'fixed-roles': t`fixed roles`,
+    dledger: t`DLedger mode`,
+    single: t`a single broker`,
+  };
+  const event = trigger === undefined ? t`no failure is needed` : translated(trigger);
+  const inModes =
+    hits.modes.length === modes.length ? t`any mode` : hits.modes.map((mode) => modeNames[mode]).join(', ');
+  const settings = Object.entries(hits.settings).map(([key, value]) => `\`${key}=${value}\``);
+  return t`${event} (${[inModes, ...settings].join('; ')})`;
+}
+
+function remedyCell(issue: KnownIssue): string {
+  const { avoid, fixed } = issue;
+  const workaround = workaroundText(issue)?.replaceAll(/\w+=\w+/g, '`$&`') ?? t`No workaround is known.`;
+  // Only a workaround that names a setting states its own basis. No run has proved any other.
+  const basis = avoid !== null && workaroundBasis(avoid) === null ? [basisSentence('source')] : [];
+  const fix = fixed === null ? t`No release has a fix.` : t`${fixed} has the fix.`;
+  return [workaround, ...basis, fix].reduce((text, sentence) => t`${text} ${sentence}`);
+}
+
+function reproductionCell(issue: KnownIssue): string {
+  const { proof, affected } = issue;
+  const evidence = evidenceOf(issue);
+  if (proof === undefined) return t`no scenario (${evidenceText(evidence)})`;
+  const release =
+    evidence.releases.at(-1) ?? proof.on ?? listedReleases().find((listed) => satisfies(listed, affected));
+  const command = `\`npm run conformance -- ${proof.scenario} --target ${release} --no-endings\``;
+  return t`${command} (${evidenceText(evidence)})`;
+}
