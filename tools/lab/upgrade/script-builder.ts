@@ -7,6 +7,7 @@ import { localCallOf } from './commands/admin-call.ts';
 import { localSettings } from './commands/local-values.ts';
 import { assertNamedMqadminRuns } from './commands/named-mqadmin.ts';
 import { unrehearsedPrograms } from './commands/unrehearsed.ts';
+import { unknownPlaceholdersOf } from './instructions/unknown-placeholders.ts';
 import type { Condition } from './conditions/condition.ts';
 import { type ConditionsAfterStep, withDeferredAcknowledgements } from './deferred-acknowledgements.ts';
 import { type StepContexts, withDeliveredSettings } from './instructions/delivered-settings.ts';
@@ -162,6 +163,7 @@ export class ScriptBuilder {
     const isOpen = (name: string) => sends.get(name) === 'acknowledged';
     const instructions = (template: (role: Role) => Template) =>
       withEditsOnce(distinct([...instructionContexts].map(([{ role }, one]) => instructionOf(template(role), one))));
+    const memberValues = Array.from(instructionContexts.values(), ({ values }) => values);
     if (!this.#passes.has(place)) this.#passes.set(place, number);
     const step = {
       number,
@@ -189,6 +191,7 @@ export class ScriptBuilder {
       warnings,
       isInserted: written.do.verb === 'configure',
       unrehearsed: { place: written.place, programs: unrehearsedPrograms(written, members[0]!.role) },
+      unknownPlaceholders: { place: written.place, found: unknownPlaceholdersOf(written, memberValues) },
     };
     return { step, place: written.place, context, instructionContexts, forward: checkpoint(after), back };
   }

@@ -14,7 +14,7 @@ import { renderMarkdown } from './view.ts';
 import { resultText } from '../../base/text/result.ts';
 import { tableResult } from '../report/outputs/console-failure-table.ts';
 
-const { topology } = readInputCluster(
+const { topology } = await readInputCluster(
   { path: `${projectRoot}/configs/samples/production-4.9`, sites: {}, hosts: [] },
   '4.9.7',
 );
@@ -46,6 +46,13 @@ test('a fixed master is never moved, and runs beside the master of one other gro
   ]);
 });
 
+test('a neighbour that waits for slaves that it does not have keeps its settings', () => {
+  const [tested, other] = topology.brokers;
+  const waiting = { ...other!, configs: [{ brokerRole: 'SYNC_MASTER', inSyncReplicas: 3 }, {}] };
+  const brokers = [tested!, waiting];
+  assert.deepEqual(topologyOfGroup({ ...topology, brokers }, killed.group).brokers, brokers);
+});
+
 test('a host of a DLedger group is lost with the leader and without it', () => {
   const hosts = failureCases(readTopology('nameservers/old', 'brokers/old-dledger')).filter(
     ({ area, failed }) => area !== null && failed.replicas > 0,
@@ -64,7 +71,7 @@ test('an asynchronous fixed master can lose messages only with its machine', () 
     ['no', 'possible'],
   );
   assert.deepEqual(rows[0]!.remedies, []);
-  assert.match(rows[1]!.remedies.join(), /Set brokerRole = SYNC_MASTER\.$/);
+  assert.match(rows[1]!.remedies.join(), /Set brokerRole = SYNC_MASTER\. This advice comes from the source code\.$/);
 });
 
 test('the clients follow from the release, the Proxy and --without', () => {

@@ -7,6 +7,7 @@ import {
   type KnownIssue,
   knownIssues,
   rangeText,
+  textWithBasis,
 } from '../../../../model/known-issues/known-issue.ts';
 import { evidenceOf, evidenceText, isConfirmed } from '../../../../model/known-issues/evidence.ts';
 import { adviceOn } from '../../releases/advice.ts';
@@ -103,11 +104,11 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
   );
   if (reported.length === 0) return [];
   const advice = adviceOn(deployment);
-  const ofBest = new Set(advice?.best.hits.map(({ issue }) => issue));
+  const ofNewest = new Set(advice?.releases[0]?.hits.map(({ issue }) => issue));
   const diagnostics = reported.map(({ issue, files }) => {
     const { remedy, procedures } = cases[caseOf(issue)]!;
     const cautions = issue.fixed === null || advice === null ? [] : cautionsAbout(issue.fixed, advice);
-    const isUnavoidable = !standsAlone(issue) && !isTriggered(issue) && ofBest.has(issue);
+    const isUnavoidable = !standsAlone(issue) && !isTriggered(issue) && ofNewest.has(issue);
     return Object.assign(observationOf(issue, files), {
       remedy: [remedy, ...cautions].join(' '),
       procedures,
@@ -175,7 +176,7 @@ function affectsDefaults(issue: KnownIssue): boolean {
 function remedyOf(issue: KnownIssue): string {
   const { always, avoid, fixed } = issue;
   const workaround =
-    avoid?.text ??
+    (avoid && textWithBasis(avoid)) ??
     `There is no workaround, ${fixed === null ? 'and no release has a fix' : `but ${fixed} has the fix`}.`;
   const key = always || avoid?.settings !== undefined ? undefined : enablingKey(issue);
   return key === undefined ? workaround : `Check whether this applies to your use of ${key}. ${workaround}`;
