@@ -107,7 +107,10 @@ test('no step has two ids, and a statement names every id', () => {
   for (const { text } of builtInScenarios().flatMap(({ steps }) => steps))
     assert.ok(idsOfStep({ text, isOutcome: true }).length <= 1, text);
   const statements = statementSections().flatMap((section) => section.statements);
-  const named = new Set([...statements.flatMap(({ checks }) => checks.flat()), ...Object.values(stepsAssertingIt).flat()]);
+  const named = new Set([
+    ...statements.flatMap(({ checks }) => checks.flat()),
+    ...Object.values(stepsAssertingIt).flat(),
+  ]);
   assert.deepEqual([...named].sort(), stepIds().sort());
 });
 
@@ -119,7 +122,11 @@ test('a statement is not proven if no scenario that passed detects a violation o
   assert.deepEqual(judged('CTL-CMP-01', resultOf('table-old-brokers/old-namesrv')), ['holds', 2, 2]);
   assert.deepEqual(judged('CTL-DEP-09', resultOf('controller-as-namesrv')), ['holds', 1, 2]);
   assert.deepEqual(judged('CTL-CMP-14', resultOf('old-and-new-namesrv-routes')), ['holds', 1, 2]);
-  assert.deepEqual(judged('CTL-DEP-03', resultOf('controllers-form-group/new-namesrv-three-standalone')), ['not proven', 0, 2]);
+  assert.deepEqual(judged('CTL-DEP-03', resultOf('controllers-form-group/new-namesrv-three-standalone')), [
+    'not proven',
+    0,
+    2,
+  ]);
   assert.deepEqual(judged('CTL-BRK-04', resultOf('next-leader-knows-replicas')), ['not proven', 0, 0]);
 });
 

@@ -20,7 +20,7 @@ export async function electBroker(site: Site, member: SiteMember): Promise<void>
   const record = await site.observer.record(member.group!);
   const own = record?.inSyncReplicas.find(({ brokerAddress }) => brokerAddress === member.address);
   if (own === undefined)
-    throw new ConditionFailure(`${member.name} is not in the SyncStateSet, so it cannot be elected.`);
+    throw new ConditionFailure(`${member.name} is not in the SyncStateSet, so it cannot be elected.`, { isLate: true });
   await site.operator.electMaster({ ...groupIn(site, member), brokerId: own.brokerId });
 }
 

@@ -121,5 +121,6 @@ export async function runAdminCall({ command, release, options }: AdminCall, sit
     print: () => undefined,
     warn: (thrown) => errors.push(thrown),
   });
-  if (errors.length > 0) throw new ConditionFailure(`mqadmin ${command.name}: ${errorText(errors[0])}`);
+  if (errors.length > 0)
+    throw new ConditionFailure(`mqadmin ${command.name}: ${errorText(errors[0])}`, { isLate: true });
 }
