@@ -7,6 +7,7 @@ import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { brokerAddress } from '../../../reference-impl/client/queues.ts';
+import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { until } from '../../base/waiting/until.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';

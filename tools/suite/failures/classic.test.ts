@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { ClientOutage, Outage } from '../../lab/run/outage.ts';
-import { readTopology } from '../../lab/settings/topology.ts';
+import { readTopology, type TopologyGroup } from '../../lab/settings/topology.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failureCases, topologyOfGroup } from './cases.ts';
 import { featureOf } from './feature.ts';
@@ -48,7 +48,7 @@ test('a fixed master is never moved, and runs beside the master of one other gro
 
 test('a neighbour that waits for slaves that it does not have keeps its settings', () => {
   const [tested, other] = topology.brokers;
-  const waiting = { ...other!, configs: [{ brokerRole: 'SYNC_MASTER', inSyncReplicas: 3 }, {}] };
+  const waiting: TopologyGroup = { ...other!, configs: [{ brokerRole: 'SYNC_MASTER', inSyncReplicas: 3 }, {}] };
   const brokers = [tested!, waiting];
   assert.deepEqual(topologyOfGroup({ ...topology, brokers }, killed.group).brokers, brokers);
 });
