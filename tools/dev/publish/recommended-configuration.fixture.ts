@@ -4,6 +4,7 @@ import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import getPort from 'get-port';
 import { directDial } from '../../../reference-impl/base/address.ts';
+import type { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { brokerAddress } from '../../../reference-impl/client/queues.ts';
@@ -66,7 +67,9 @@ export async function assertPrintedFilesWork(target: Target): Promise<void> {
   await awaitSendOk(masterAddress, 'first');
 
   slave.pause();
-  assert.equal(await send(masterAddress, 'while the slave is paused'), 'FLUSH_SLAVE_TIMEOUT');
+  // The master and the client both give up after 3 s, so either timeout can come first.
+  const stalled = await send(masterAddress, 'while the slave is paused').catch((error: SwitchlabError) => error.code);
+  assert.match(stalled, /^(FLUSH_SLAVE_TIMEOUT|REMOTING_TIMEOUT)$/);
   slave.resume();
   await awaitSendOk(masterAddress, 'after the pause');
   await awaitBothInSync(operator);
