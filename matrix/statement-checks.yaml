@@ -20,7 +20,7 @@ CTL-CFG-02: [controller-stays-out, controllers-form-group, cluster-starts, serve
 CTL-CFG-03: [controller-lacks-peer, controllers-form-group, cluster-starts, server-restarts]
 CTL-CFG-04: [refuses-to-start, controllers-form-group, cluster-starts, server-restarts]
 CTL-CFG-05: [controller-knows-no-broker, controller-has-files, controller-reports-set]
-CTL-CFG-06: [reports-setting, master-not-replaced]
+CTL-CFG-06: [reports-setting, master-not-replaced, clean-election]
 CTL-CFG-07: [master-not-replaced, election-refused, clean-election]
 CTL-CFG-08: [master-replaced, only-unreplicated-lost]
 CTL-CFG-09: [reports-setting, master-replaced, master-not-replaced, notified, not-notified]

@@ -130,14 +130,14 @@ function compatibility(columns: Columns): string {
 
 function sectionText(section: Section, columns: Columns): string {
   const { title, original, statements } = section;
-  const rows = statements.map((one) => [
+  const cellsOf = (one: Section['statements'][number]) => [
     `${markdownText(one.text)} (${isOfGuide(section) ? one.id : withSource(one)})`,
     jointVerdict(columns, one.id),
     ...(isOfGuide(section) ? [detectedText(columns, one.id)] : []),
     scenarioLinks(one, statementsPageFile),
-  ]);
+  ];
   const heading = ['Statement', 'Verdict', ...(isOfGuide(section) ? ['Violations detected'] : []), 'Scenarios'];
-  return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(heading, rows)}`;
+  return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(heading, statements.map(cellsOf))}`;
 }
 
 /** The violations that each build's passed scenarios detect. Builds are named only if they differ. */

@@ -16,11 +16,10 @@ test('a generated and a written violation are detected in one run, and the probe
     changes: halved.changes,
   };
   const violations = [halved, violationNamed('CTL-DEP-09/serves-routes'), harmless];
-  const batches = await Array.fromAsync(runViolations(violations, { seed: 1, parallel: 2, stop: t.signal }));
-  assert.deepEqual(
-    batches.flat().map(({ outcome }) => outcome),
-    ['detected', 'detected', 'missed'],
-  );
+  const outcomes: string[] = [];
+  for await (const batch of runViolations(violations, { seed: 1, parallel: 2, stop: t.signal }))
+    outcomes.push(...batch.map(({ outcome }) => outcome));
+  assert.deepEqual(outcomes, ['detected', 'detected', 'missed']);
 });
 
 test("an error in the audit is its own scenario's, and fails neither the next one nor a statement", async (t) => {
