@@ -6,7 +6,7 @@
 
 CTL-DEP-01: [controllers-form-group, controllers-elect, cluster-starts, server-restarts]
 CTL-DEP-02: [controllers-form-group, same-routes, no-embedded-controller]
-CTL-DEP-03: [[controllers-elect, controllers-form-group, group-online], cluster-starts]
+CTL-DEP-03: [[controllers-elect, controllers-form-group, group-online, cluster-starts]]
 CTL-DEP-04: [[master-replaced, controllers-elect, controllers-form-group, groups-fail-over], [master-not-replaced, controllers-have-no-leader], failover]
 CTL-DEP-05: [controllers-elect, master-replaced, failover]
 CTL-DEP-06: [traffic-works, master-not-replaced, master-replaced]

@@ -3,7 +3,7 @@
 
 # Steps that a statement can require to succeed, whatever their keyword.
 actions:
-  cluster-starts: [a group of 2 * brokers with *, a group of 2 * brokers starts with *, a group under * with traffic]
+  cluster-starts: a group of 2 * brokers starts with *
   server-restarts: [the third controller restarts]
   goes-through-events: the group has been through *
   operator-step: the operator *
