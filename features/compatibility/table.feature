@@ -63,9 +63,9 @@ Feature: Compatibility of old and new releases
       And that client finds the new master and loses no message
 
       Examples:
-        | nameservers                                   | peer       | id                                | tags                    |
-        | an old NameServer and a standalone controller | controller | old-namesrv-standalone-controller | @CTL-CMP-06 @CTL-DEP-03 |
-        | a new NameServer with an embedded controller  | controller | new-namesrv-embedded-controller   | @CTL-CMP-07             |
+        | nameservers                                   | peer       | id                                | tags        |
+        | an old NameServer and a standalone controller | controller | old-namesrv-standalone-controller | @CTL-CMP-06 |
+        | a new NameServer with an embedded controller  | controller | new-namesrv-embedded-controller   | @CTL-CMP-07 |
 
   Rule: New classic master/slave brokers work with every NameServer, without failover
 

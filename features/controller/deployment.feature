@@ -101,6 +101,14 @@ Feature: Controller deployment
       When the master is killed
       Then no other replica becomes master
 
+  @CTL-DEP-03
+  Rule: mqcontroller starts a controller in a process of its own
+
+    @id:standalone-controller-starts @guide
+    Scenario: a standalone controller gives a group its roles
+      When a group of 2 controller-mode brokers starts with a new NameServer and a standalone controller
+      Then the group is online
+
   @CTL-DEP-05 @CTL-RIP-02 @CTL-OPS-04
   Rule: One controller and two replicas are enough for a failover
 
