@@ -2703,8 +2703,8 @@
   "其中包括：{0}"
 "Leave one account without permissions in the file, or restart the broker after you remove the last account.":
   "在文件中保留一个没有任何权限的账号，或在删除最后一个账号后重启 Broker。"
-"Before the upgrade, or at once if it is done, set authenticationEnabled and authorizationEnabled with their metadata providers, and set migrateAuthFromV1Enabled=true to import the accounts.":
-  "在升级之前（如果已经升级则立即）设置 authenticationEnabled、authorizationEnabled 及其元数据提供者，并设置 migrateAuthFromV1Enabled=true 以导入账号。"
+"Before the upgrade, or at once if it is done, give every broker the six ACL 2.0 settings in docs/development/security.md, and set migrateAuthFromV1Enabled=true to import the accounts. Without innerClientAuthenticationCredentials, a failover loses all topics.":
+  "在升级之前（如果已经升级则立即）为每个 Broker 加上 docs/development/security.md 中的六项 ACL 2.0 配置，并设置 migrateAuthFromV1Enabled=true 以导入账号。缺少 innerClientAuthenticationCredentials 时，主备切换会丢失所有 Topic。"
 "Set autoCreateTopicEnable=false.":
   "请设置 autoCreateTopicEnable=false。"
 "Allow only trusted hosts to reach the ports.":

@@ -91,3 +91,10 @@ test('a fix removes its issue, except for the symptoms that it does not cover', 
     [['timers-due-on-full-disk/default'], undefined],
   );
 });
+
+test('a workaround that turns on ACL 2.0 names the credentials without which a failover loses all topics', () => {
+  const workarounds = knownIssues().map(({ avoid }) => avoid?.text ?? '');
+  const enabling = workarounds.filter((text) => text.includes('migrateAuthFromV1Enabled=true'));
+  assert.notEqual(enabling.length, 0);
+  for (const text of enabling) assert.match(text, /innerClientAuthenticationCredentials/);
+});
