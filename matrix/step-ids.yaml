@@ -172,5 +172,5 @@ assertions:
   upgraded-slaves-join: the upgraded slaves join the SyncStateSet
   upgrade-loses-nothing: every acknowledged message is stored and was delivered
   only-lacked-lost: exactly the messages that the slave lacked are lost
-  dledger-log-unread: the old master, once started, exits or has an empty commit log
+  dledger-log-unread: '*, once started, exits or has an empty commit log'
   unused-topic-kept: every replica still has that topic and that consumer group

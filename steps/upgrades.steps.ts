@@ -98,7 +98,15 @@ Then(
   'the old master, once started, exits or has an empty commit log',
   afterAction,
   async function (this: SwitchlabWorld) {
-    await assertLogIsUnread(this.upgrade, { deadlineMs: this.profile.deadlines.online });
+    await assertLogIsUnread(this.upgrade, 'master', { deadlineMs: this.profile.deadlines.online });
+  },
+);
+
+Then(
+  'a former follower, once started, exits or has an empty commit log',
+  afterAction,
+  async function (this: SwitchlabWorld) {
+    await assertLogIsUnread(this.upgrade, 'follower', { deadlineMs: this.profile.deadlines.online });
   },
 );
 

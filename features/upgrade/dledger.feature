@@ -100,3 +100,11 @@ Feature: Upgrade from DLedger to controller mode
       And the operator installs the new release
       And the operator enables controller mode
       Then the old master, once started, exits or has an empty commit log
+
+    @id:dledger-follower-log-unread @guide
+    Scenario: a former DLedger follower in controller mode has none of the messages of its store
+      Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-in-place" with its harmful steps
+      When the operator stops all replicas
+      And the operator installs the new release
+      And the operator enables controller mode
+      Then a former follower, once started, exits or has an empty commit log
