@@ -23,9 +23,13 @@ export function violationsPage(): string {
       .map((result) => [result.name, result]),
   );
   const violations = allViolations();
+  const firstScore = (group: readonly Violation[]) =>
+    violationScore(group.flatMap(({ name }) => first.get(name) ?? []));
+  const independent = violations.filter(({ isIndependent }) => isIndependent);
+  const ours = violations.filter(({ isIndependent }) => !isIndependent);
   const observable = violations.filter(({ unobservable }) => unobservable === undefined);
-  const rows = observable.map(({ name, statement, harm }) => [
-    `\`${name}\``,
+  const rows = observable.map(({ name, statement, harm, isIndependent }) => [
+    `\`${name}\`${isIndependent ? ' (independent)' : ''}`,
     statement,
     markdownText(harm),
     first.get(name)?.outcome ?? 'not run',
@@ -40,10 +44,11 @@ reports the settings that it was given. A violation counts as detected only if a
 does not hold.
 
 - Today: ${violationScore([...latest.values()])}
-- In the first run of each: ${violationScore([...first.values()])}
+- Our own violations, before the scenarios were extended: ${firstScore(ours)}
+- The independent violations, in their first run: ${firstScore(independent)}
 
-The scenarios were extended after those first runs, with the violations in view. Today's score therefore overstates how many unknown
-violations they would detect.
+**The last score is the best estimate for an unknown violation,** because we extended the scenarios with the others in view. A language model
+wrote the independent violations. It had seen only the guide, the list of its statements, and the server's source.
 
 \`\`\`sh
 npm run conformance -- --planted asyncLearner    # the violations of a setting, of a statement, or one by its name

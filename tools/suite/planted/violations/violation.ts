@@ -23,6 +23,8 @@ export interface Violation {
   readonly wrongSetting?: WrongSetting;
   /** Why no correct test could observe it. Such a violation is listed, and not run. */
   readonly unobservable?: string;
+  /** Whether its author had not seen the scenarios, so that its first result estimates what they miss. */
+  readonly isIndependent?: boolean;
 }
 
 const writtenViolation = z.strictObject({
@@ -42,7 +44,12 @@ function read<Schema extends z.ZodType>(file: string, schema: Schema): z.output<
 /** Throws `SetupError` if one names an edit or a setting that does not exist. */
 export function allViolations(): Violation[] {
   const probes = read('probes.yaml', z.array(sourceChange));
-  return [...generatedViolations(probes), ...writtenViolations('statements.yaml', probes)];
+  const independent = writtenViolations('independent.yaml', []);
+  return [
+    ...generatedViolations(probes),
+    ...writtenViolations('statements.yaml', probes),
+    ...independent.map((violation) => Object.assign(violation, { isIndependent: true })),
+  ];
 }
 
 function generatedViolations(probes: readonly SourceChange[]): Violation[] {
