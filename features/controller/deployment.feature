@@ -104,7 +104,7 @@ Feature: Controller deployment
   @CTL-DEP-03
   Rule: mqcontroller starts a controller in a process of its own
 
-    @id:standalone-controller-starts @guide
+    @id:standalone-controller-starts @CTL-BRK-02 @guide
     Scenario: a standalone controller gives a group its roles
       When a group of 2 controller-mode brokers starts with a new NameServer and a standalone controller
       Then the group is online

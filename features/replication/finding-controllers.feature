@@ -15,8 +15,8 @@ Feature: How brokers find the controllers
     Scenario: brokers keep using their controllerAddr after a restart, a failover and a reconnection
       Given 3 replicas under an embedded controller
       When the group has been through a restart, a failover and a reconnection
-      And the SyncStateSet stays the same
-      Then every replica counts as alive
+      Then the SyncStateSet stays the same
+      And every replica counts as alive
 
   @CTL-REG-07
   Rule: A broker without a role stores no message
