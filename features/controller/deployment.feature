@@ -56,6 +56,12 @@ Feature: Controller deployment
   @CTL-DEP-04
   Rule: With three controllers, failover works while one is down, but not while two are
 
+    @id:two-controllers-elect-leader @guide
+    Scenario: the other two controllers elect a leader when theirs is killed
+      Given a group under three controllers
+      When the leading controller is killed
+      Then the controllers form one group with one leader
+
     @id:failover-after-controller-loss
     Scenario Outline: a killed master is replaced after <lost> was killed
       Given a group under three controllers, with traffic
