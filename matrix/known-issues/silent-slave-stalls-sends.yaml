@@ -30,6 +30,12 @@ shows:
     steps: [the slave leaves the SyncStateSet after haMaxTimeSlaveNotCatchup]
     failure:
       - { kind: timeout }
+  # lag-limit/new and check-period/new pass on 5.5.1 if the master no longer records a silent slave as caught up.
+  - scenarios: [lag-limit, lag-limit-default, check-period, check-period-default]
+    settings: {}
+    steps: [ms later, ms apart]
+    failure:
+      - { kind: timeout }
   - scenarios: [slave-pause-limit/300]
     settings: {}
     steps: [the slave left the SyncStateSet]

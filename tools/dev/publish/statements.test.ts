@@ -133,7 +133,8 @@ test('a statement is not proven if no scenario that passed detects a violation o
 test('a failed step counts only against the statements that it checks, and no pass cancels it', () => {
   const lost = resultOf(failover, 'is lost', loss);
   assert.deepEqual(idsThat('does not hold', lost, resultOf(failover)), ['CTL-BRK-14']);
-  assert.ok(idsThat('holds', lost).includes('CTL-DEP-03'));
+  assert.ok(idsThat('not proven', lost).includes('CTL-DEP-03'));
+  assert.ok(idsThat('holds', lost, resultOf(failover)).includes('CTL-DEP-03'));
 });
 
 test('a violation in the final audit counts against the statements that name its check', () => {
@@ -208,7 +209,10 @@ test('a run of the guide has its summary in the terminal, on GitHub and at the t
       text,
       /\d+ hold, 1 does not hold\.[^]*Controller deployment[^]*Upgrade notes[^]*Unlike in 4\.x[^]*sync-master-1/,
     );
-  assert.match(printedRun(report), /1 does not hold\.\nDOES NOT HOLD .*\n .*Unlike in 4\.x/);
+  assert.match(
+    printedRun(report),
+    /1 does not hold\. .* detect \d+ of \d+ planted violations\.\nDOES NOT HOLD .*\n .*Unlike in 4\.x/,
+  );
   assert.match(
     page,
     /class="top deviates".*?"verdict">All \d+ scenarios passed\.[^<]* 1 statement about RocketMQ does not hold/,
