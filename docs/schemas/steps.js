@@ -109,6 +109,7 @@ Then(`a client that uses the controller as its NameServer finds no route`);
 Then(`a consumer that continues at offset {int} gets {int} direct messages`); // after: the master is sent direct messages
 Then(`a direct {messageKind} message to {who} is refused with code {int}`);
 Then(`a direct {messageKind} message to {who} {sendEnd}`);
+Then(`a former follower, once started, exits or has an empty commit log`); // after: the operator …
 Then(`a waiting send of the patient producer is acknowledged`); // after: a patient producer that waits 30 s for each response
 Then(`an operator cannot elect {who}`);
 Then(`an upgraded slave is elected`); // after: the operator …

@@ -9,6 +9,8 @@ import type { Violation } from './violation.ts';
 /** The violations of one batch share their runs. A smaller batch gives results sooner, and leaves threads idle. */
 const batchSize = 40;
 const reasonLengthMax = 200;
+/** The folders of a run mean nothing to readers of its results. */
+const temporaryPath = /\/[^\s']*switchlab-\d+-\w+\//g;
 /** Scenarios that were inconclusive run again at this parallelism, since machine load may have been the cause. */
 const calmParallel = 3;
 
@@ -102,7 +104,7 @@ function resultOf(violation: Violation, results: readonly AttemptResult[]): Viol
     ...identity,
     outcome: detecting.length > 0 ? 'detected' : otherwise,
     detectedBy: Object.fromEntries(detecting.map(({ id, hash }) => [id!, hash!])),
-    reason: decisive === undefined ? null : reasonOf(decisive).slice(0, reasonLengthMax),
+    reason: decisive === undefined ? null : reasonOf(decisive).replaceAll(temporaryPath, '').slice(0, reasonLengthMax),
     commit: scenarios[0]?.commit,
   };
 }
