@@ -29,7 +29,7 @@ CTL-CFG-11: [reports-setting]
 CTL-CFG-18: [controller-reports-set]
 
 CTL-BRK-01: [reports-setting, controller-knows-no-broker, in-set, cluster-starts]
-CTL-BRK-02: [group-offline, no-route, cluster-starts, goes-through-events, set-stays, counts-as-alive]
+CTL-BRK-02: [group-offline, no-route, cluster-starts, group-online, goes-through-events, set-stays, counts-as-alive]
 CTL-BRK-03: [[counts-as-alive, controllers-elect], heartbeats-to-all]
 CTL-BRK-04: [counts-as-alive]
 CTL-BRK-05: [master-replaced]

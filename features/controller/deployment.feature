@@ -57,7 +57,7 @@ Feature: Controller deployment
   Rule: With three controllers, failover works while one is down, but not while two are
 
     @id:two-controllers-elect-leader @guide
-    Scenario: the other two controllers elect a leader when theirs is killed
+    Scenario: two of three controllers elect a new leader when the leader is killed
       Given a group under three controllers
       When the leading controller is killed
       Then the controllers form one group with one leader

@@ -31,9 +31,14 @@ shows:
     failure:
       - { kind: timeout }
   # lag-limit/new and check-period/new pass on 5.5.1 if the master no longer records a silent slave as caught up.
-  - scenarios: [lag-limit, lag-limit-default, check-period, check-period-default]
+  - scenarios: [lag-limit, lag-limit-default]
     settings: {}
-    steps: [ms later, ms apart]
+    steps: [the slave leaves the SyncStateSet]
+    failure:
+      - { kind: timeout }
+  - scenarios: [check-period, check-period-default]
+    settings: {}
+    steps: [two slaves that are paused one after the other leave the SyncStateSet]
     failure:
       - { kind: timeout }
   - scenarios: [slave-pause-limit/300]

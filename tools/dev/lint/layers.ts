@@ -69,6 +69,14 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
 
   'tools/api': belowTrial,
 
+  // The suite runs the doctor on a user's files.
+  'tools/operate/doctor': [
+    ...base,
+    ...server('config access'),
+    ...model('cluster deployment known-issues procedures comparison'),
+    ...lab('access'),
+  ],
+
   'tools/suite/report': wholeLab,
   'tools/suite/bench': wholeLab,
   'tools/suite/matrix': [...wholeLab, ...suite('report')],
@@ -82,12 +90,6 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/campaign': [...wholeLab, ...model('deployment'), ...suite('report matrix conformance published')],
 
   'tools/operate/convert': [...base, ...server('config message raft dledger store ha'), ...lab('machine')],
-  'tools/operate/doctor': [
-    ...base,
-    ...server('config access'),
-    ...model('cluster deployment known-issues procedures comparison'),
-    ...lab('access'),
-  ],
   'tools/operate/explain': [
     ...base,
     ...server('config'),

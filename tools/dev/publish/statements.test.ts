@@ -120,7 +120,7 @@ test('a statement is not proven if no scenario that passed detects a violation o
     return [verdict, violations.detected, violations.planted];
   };
   assert.deepEqual(judged('CTL-CMP-01', resultOf('table-old-brokers/old-namesrv')), ['holds', 2, 2]);
-  assert.deepEqual(judged('CTL-DEP-09', resultOf('controller-as-namesrv')), ['holds', 1, 2]);
+  assert.deepEqual(judged('CTL-DEP-09', resultOf('controller-as-namesrv')), ['holds', 2, 3]);
   assert.deepEqual(judged('CTL-CMP-14', resultOf('old-and-new-namesrv-routes')), ['holds', 1, 2]);
   assert.deepEqual(judged('CTL-DEP-03', resultOf('controllers-form-group/new-namesrv-three-standalone')), [
     'not proven',
