@@ -87,9 +87,10 @@ test('the manual and the samples have the recommended configuration', () => {
   assert.deepEqual(Object.fromEntries(settings), {
     allAckInSyncStateSet: 'true',
     timerEnableRetryUntilSuccess: 'true',
-    minInSyncReplicas: '1',
     flushDiskType: 'SYNC_FLUSH',
   });
+  assert.match(section, /`minInSyncReplicas` keeps its default of 1/);
+  settings.push(['minInSyncReplicas', '1']);
   for (const paths of [['production'], ['two-sites'], ['broker-0.conf', 'broker-1.conf']]) {
     const { groups } = readDeployment({ base: path.join(projectRoot, 'configs/samples'), paths }).deployment;
     assert.ok(

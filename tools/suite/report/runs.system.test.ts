@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
+import { withStatements } from './statements/of-run.ts';
 import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { compareRuns, renderComparison } from '../published/run-differences.ts';
@@ -160,9 +161,9 @@ test("report compare accepts a run's name instead of its path", async () => {
   assert.match(stderr, /schema 1/);
 });
 
-test('a written report reads back unchanged', () => {
+test('a written report reads back unchanged, with the verdicts of its statements', () => {
   const report = fixtureReport(results);
   writeReports(report, [], folder.path);
-  assert.deepEqual(readReport(folder.path).report, JSON.parse(JSON.stringify(report)));
+  assert.deepEqual(readReport(folder.path).report, JSON.parse(JSON.stringify(withStatements(report))));
   for (const file of ['report.html', 'junit.xml', 'report.sarif']) assert.ok(existsSync(path.join(folder.path, file)));
 });

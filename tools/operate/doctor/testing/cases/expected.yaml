@@ -257,7 +257,7 @@
   cause: 'refuses its replicas'
   do: '4\.5\.1 has the fix'
   also: ['fixed in 4\.5\.1']
-  never: [dash]
+  never: ['dash(?!board)']
 
 # Values that other files supply.
 95-configmap-from-files:
