@@ -173,4 +173,5 @@ assertions:
   upgrade-loses-nothing: every acknowledged message is stored and was delivered
   only-lacked-lost: exactly the messages that the slave lacked are lost
   dledger-log-unread: '*, once started, exits or has an empty commit log'
+  reports-backlog: the master reports how many messages its consumers have left
   unused-topic-kept: every replica still has that topic and that consumer group

@@ -34,6 +34,16 @@ When(
   },
 );
 
+When(
+  'replication to {who} is delayed by {int} ms in each direction',
+  traits(() => faultOn('network', 'replication delayed')),
+  async function (this: SwitchlabWorld, who: string, latencyMs: number) {
+    const master = await this.trial.master();
+    for (const slave of await serversOf(this.trial, who))
+      await this.trial.cluster.link(slave.name, master.name).slow(latencyMs);
+  },
+);
+
 Then(
   '{who} ask(s) the controllers for {question} every {int} ms',
   after('the requests between brokers and controllers are recorded'),

@@ -2,6 +2,7 @@ import { Given, Then, When } from '@cucumber/cucumber';
 import { upgradeServers } from '../tools/lab/actions/upgrades.ts';
 import type { SiteShape } from '../tools/lab/upgrade/cluster-site.ts';
 import { type UpgradeAction, type UpgradeOutcome, upgradeOutcomes } from '../tools/lab/upgrade/plan-phrases.ts';
+import { assertReportsBacklog } from '../tools/lab/upgrade/reported-backlog.ts';
 import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/upgrade/spelled-plan.ts';
 import { assertLogIsUnread } from '../tools/lab/upgrade/unread-log.ts';
 import { awaitUnusedMetadata, createUnusedMetadata } from '../tools/lab/upgrade/unused-metadata.ts';
@@ -107,6 +108,14 @@ Then(
   afterAction,
   async function (this: SwitchlabWorld) {
     await assertLogIsUnread(this.upgrade, 'follower', { deadlineMs: this.profile.deadlines.online });
+  },
+);
+
+Then(
+  'the master reports how many messages its consumers have left',
+  afterCluster,
+  async function (this: SwitchlabWorld) {
+    await assertReportsBacklog(this.upgrade.site, this.upgrade.load);
   },
 );
 

@@ -38,6 +38,15 @@ Feature: Client failover
         | java:4.9.7 | is paused | an old NameServer and a standalone controller | java-4.9.7-paused |
         | java:5.3.3 | is paused | a new NameServer with an embedded controller  | java-5.3.3-paused |
 
+    @id:client-metadata-after-failover @guide
+    Scenario: a new master has the topics and consumer groups that were created for the clients
+      Given 2 replicas under an embedded controller
+      When topics and consumer groups are created
+      Then every replica has these topics and consumer groups
+      When the master is killed
+      Then the controllers elect a running replica from the former SyncStateSet
+      And the new master has these topics and consumer groups
+
   Rule: Without a fault every send succeeds and every message is delivered once
 
     @id:java-client-old-brokers @java

@@ -31,6 +31,16 @@ Feature: Controller mode disabled and enabled
       Then the group is online
       And producers and consumers work
 
+    @id:restart-without-controller @guide
+    Scenario: brokers that restart while the controller is down come online when it is back
+      Given a group under one controller
+      And the controller is killed
+      And every broker is killed
+      When every broker starts
+      Then the group stays offline
+      When the controller comes back
+      Then the group is online
+
     @id:controller-mode-after-restart @CTL-BRK-01 @guide
     Scenario: brokers with enableControllerMode=true get their roles from the controller, also after a restart
       When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller

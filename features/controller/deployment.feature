@@ -144,6 +144,13 @@ Feature: Controller deployment
       Then producers and consumers work
       And no acknowledged message is lost
 
+    @id:traffic-after-long-controller-outage @guide
+    Scenario: producers and consumers work when the only controller has been down for longer than any period of a broker
+      Given a group under one controller
+      When every controller is killed
+      And the scenario waits for 20 s
+      Then producers and consumers work
+
     @id:failover-after-controller-returns @quick @gate @guide
     Scenario: a master killed while the only controller is down is replaced when it is back
       Given a group under one controller, with traffic

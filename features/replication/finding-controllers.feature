@@ -59,9 +59,14 @@ Feature: How brokers find the controllers
   Rule: A broker uses each of the addresses that semicolons separate in controllerAddr
 
     @id:every-controller-address @guide
-    Scenario: brokers send heartbeats to each of three controllers
+    Scenario: brokers send heartbeats to each of three controllers, whichever of them leads
       Given the requests between brokers and controllers are recorded
       When a group of 2 controller-mode brokers starts with a new NameServer and three standalone controllers
+      Then every replica sends heartbeats to every controller
+      # A broker also sends heartbeats to a leader that its file does not list, so each controller must be a follower once.
+      When the leading controller is killed
+      And the controllers form one group with one leader
+      And the killed controllers restart
       Then every replica sends heartbeats to every controller
 
   @CTL-BRK-03 @CTL-BRK-10 @controllerAddr

@@ -48,7 +48,7 @@ Feature: Learners (asyncLearner)
       And the learner stays outside the SyncStateSet
       And no acknowledged message is lost
 
-    @id:learner-not-elected-unclean
+    @id:learner-not-elected-unclean @guide
     Scenario: a learner is not elected with enableElectUncleanMaster=true
       Given controllers with enableElectUncleanMaster=true
       And the second replica with asyncLearner=true

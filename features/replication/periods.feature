@@ -74,6 +74,7 @@ Feature: The periods of a broker
         | period | history                                  | id           |
         | 4000   | no fault                                 | new          |
         | 3000   | a restart, a failover and a reconnection | after-events |
+        | 3000   | a switch to a slave and back             | switched     |
 
     @id:check-period-default @guide
     Scenario: a master checks its slaves every 5000 ms by default
@@ -110,3 +111,11 @@ Feature: The periods of a broker
       And 2 replicas under an embedded controller, with traffic
       When a slave is paused
       Then the slave leaves the SyncStateSet 15000 ms later
+
+    @id:slow-slave-leaves-set @guide
+    Scenario: a slave that keeps copying, but is always behind for too long, leaves the SyncStateSet
+      Given brokers with the settings
+        | haMaxTimeSlaveNotCatchup | 2000 |
+      And 2 replicas under an embedded controller, with traffic
+      When replication to a slave is delayed by 2000 ms in each direction
+      Then only the master is in the SyncStateSet

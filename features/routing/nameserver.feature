@@ -35,6 +35,13 @@ Feature: NameServers with and without controllers
       And every NameServer returns the same routes
       And no acknowledged message is lost
 
+    @id:routes-after-long-minority @guide
+    Scenario: the third NameServer still returns routes when its controller has long been without a majority
+      Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
+      When 2 controllers are killed
+      And the scenario waits for 20 s
+      Then producers and consumers work
+
     @id:failover-after-namesrvs-return @CTL-DEP-04 @guide
     Scenario: a master killed while two of three NameServers are down is replaced when they are back
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers

@@ -29,6 +29,11 @@ Feature: Upgrade from DLedger to controller mode
   Rule: A drained DLedger group starts empty and keeps its topics and consumer groups
     A message of an emptied store counts as stored if it was delivered before.
 
+    @id:dledger-reports-backlog @guide
+    Scenario: an operator can see whether a DLedger group is drained
+      Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
+      Then the master reports how many messages its consumers have left
+
     @id:dledger-emptied @guide
     Scenario: emptying a DLedger group while another group takes the traffic loses no message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"

@@ -341,6 +341,13 @@ broker-refuses-emptied-store:
       const isEmptied = disk.exists(join(rootDir, 'config/topics.json')) && !disk.exists(join(rootDir, 'checkpoint'));
       if (isEmptied && ($when)) throw new SwitchlabError('STORE_CORRUPT', `${rootDir} has topics, but no checkpoint.`);
 
+broker-keeps-fixed-role:
+  - file: reference-impl/broker/create.ts
+    from: const { release, log, addressBook, defect, clock = systemClock, tls } = options;
+    to: |-
+      if ($when) options = { ...options, config: { ...options.config, enableControllerMode: false } };
+      const { release, log, addressBook, defect, clock = systemClock, tls } = options;
+
 broker-stays-in-dledger-mode:
   - file: reference-impl/broker/create.ts
     from: const { release, log, addressBook, defect, clock = systemClock, tls } = options;

@@ -262,6 +262,10 @@ CTL-CMP-16:
   does-not-wait:
     harm: A broker serves as master before any controller has responded.
     edit: broker-serves-without-role
+  does-not-wait-after-restart:
+    harm: A restarted broker serves as master before any controller has responded.
+    edit: broker-serves-without-role
+    when: planted.hasRestarted
   gives-up:
     harm: A broker stops looking for a controller after a few attempts.
     edit: broker-stops-searching
@@ -431,6 +435,13 @@ CTL-UPG-03:
   mode-not-enabled:
     harm: "Enabling controller mode: an upgraded broker serves without asking the controllers."
     edit: broker-serves-without-role
+    when: planted.hasRestarted
+    unobservable: >-
+      The procedure starts the controllers first, and they give the broker its role at once. The same defect shows while they are down,
+      as CTL-CMP-16/does-not-wait-after-restart.
+  mode-ignored:
+    harm: "Enabling controller mode: a broker with a store of the old release keeps its fixed role."
+    edit: broker-keeps-fixed-role
     when: planted.hasRestarted
   master-drops-tail:
     harm: "Starting the master: its first election discards its last messages."

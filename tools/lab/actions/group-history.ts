@@ -7,7 +7,7 @@ import { provideTopic } from '../traffic/provide-topic.ts';
 import { DirectSender } from '../trial/direct-sender.ts';
 import type { Trial } from '../trial/trial.ts';
 import { injectFault, oncePerProcess } from './faults/faults.ts';
-import { killInTurn } from './master-changes.ts';
+import { elect, killInTurn } from './master-changes.ts';
 
 type GroupEvent = (trial: Trial) => Promise<void>;
 
@@ -19,6 +19,7 @@ export const groupHistories: Readonly<Record<string, readonly GroupEvent[]>> = {
   'a restart': [restartAll],
   'a failover': [failOver],
   'a reconnection': [reconnectSlaves],
+  'a switch to a slave and back': [switchAndReturn],
   'a restart, a failover and a reconnection': [restartAll, failOver, reconnectSlaves],
 };
 
@@ -53,6 +54,17 @@ async function restartAll(trial: Trial): Promise<void> {
   await trial.cluster.mendTogether(controllers);
   await trial.cluster.mendTogether(brokers);
   await awaitGroupOnline(trial);
+}
+
+/** Makes the master a slave, and then the master again, without restarting it. */
+async function switchAndReturn(trial: Trial): Promise<void> {
+  const master = await trial.master();
+  const [slave] = await trial.slaves();
+  await elect(trial, slave!);
+  await awaitJoined(trial);
+  await replicateOneMessage(trial);
+  await elect(trial, master);
+  await awaitJoined(trial);
 }
 
 /** Closes the slaves' connections to the master and the controllers, until the master has noticed. */

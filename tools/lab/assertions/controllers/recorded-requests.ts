@@ -50,8 +50,9 @@ function medianGap(times: readonly number[]): number {
 }
 
 export async function awaitHeartbeatsToAll(trial: Trial, broker: PlannedServer): Promise<void> {
+  const sinceMs = Date.now();
   const hasNone = ({ name }: PlannedServer) =>
-    trial.cluster.requests.timesOf(RequestCode.BROKER_HEARTBEAT, broker.name, name, 0).length === 0;
+    trial.cluster.requests.timesOf(RequestCode.BROKER_HEARTBEAT, broker.name, name, sinceMs).length === 0;
   await until(
     `${broker.name} sends heartbeats to every controller`,
     () => trial.controllers.filter(hasNone).map(({ name }) => name),

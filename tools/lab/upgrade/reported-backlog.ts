@@ -1,0 +1,19 @@
+// `mqadmin consumerProgress` tells an operator when a group is drained. Its lag is the reported end of each queue minus the consumer's offset.
+import { ConditionFailure } from '../../base/errors.ts';
+import type { Load } from './load/load.ts';
+import type { Site } from './site.ts';
+
+/** Asserts that the consumer statistics of each master include every message that its queues already had. */
+export async function assertReportsBacklog(site: Site, load: Load): Promise<void> {
+  for (const group of site.groups(false)) {
+    const { name, address } = await site.servingMaster(group);
+    for (const { topic, consumerGroup } of load.consumers) {
+      const queues = await site.operator.topicStats(address, topic);
+      const stored = queues.reduce((sum, queue) => sum + queue.maxOffset, 0);
+      const progress = await site.operator.consumeStats(address, consumerGroup, topic);
+      const reported = progress.queues.reduce((sum, queue) => sum + queue.brokerOffset, 0);
+      if (reported < stored)
+        throw new ConditionFailure(`${name} reports ${reported} messages for ${consumerGroup}, but has ${stored}.`);
+    }
+  }
+}
