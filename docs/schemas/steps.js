@@ -14,7 +14,7 @@ defineParameterType({ name: 'crossing', regexp: /while it shuts down|during an e
 defineParameterType({ name: 'moment', regexp: /it learns that its id is assigned|it hears that its id is its own|it is in the SyncStateSet|it reaches a controller|any controller hears it|its id is assigned|it has registered|its id is granted/ });
 defineParameterType({ name: 'event', regexp: /a replica leaves the SyncStateSet|a replica joins the SyncStateSet|NameServers list another master|NameServers list another slave|another replica is elected|a slave is nearly in sync|an election begins/ });
 defineParameterType({ name: 'shape', regexp: /form two halves with one controller between them|form a ring and reach only their neighbours/ });
-defineParameterType({ name: 'history', regexp: /a restart, a failover and a reconnection|a reconnection|a failover|a restart|no fault/ });
+defineParameterType({ name: 'history', regexp: /a restart, a failover and a reconnection|a switch to a slave and back|a reconnection|a failover|a restart|no fault/ });
 defineParameterType({ name: 'question', regexp: /their leader|its role/ });
 defineParameterType({ name: 'group', regexp: /brokers of the implementation under test with NameServer and controller of the second implementation|brokers of the second implementation with NameServer and controller of the implementation under test|a DLedger group of two brokers of the implementation under test and one of the second|a group whose slave can act as master, and a second group|2 replicas under an embedded controller|3 replicas under an embedded controller|two groups under an embedded controller|a group under three jRaft controllers|three old brokers in a DLedger group|three new brokers in a DLedger group|3 replicas under three controllers|a group under three controllers|a group under one controller|a group with RocksDB stores/ });
 defineParameterType({ name: 'traffic', regexp: /, with traffic|/ });
@@ -185,6 +185,7 @@ Then(`the log of the master is longer than that of its slave`);
 Then(`the master answers with its log end, its epoch and its epoch list`); // after: a learner introduces itself with the documented handshake
 Then(`the master is alone in a new epoch, or reaches that failpoint and delivers none of the latest direct messages for {int} s`); // after: from now on …
 Then(`the master lists the learner with that log end`); // after: a learner copies the log in the documented frames
+Then(`the master reports how many messages its consumers have left`); // after: a cluster of …, with traffic, before the upgrade plan "…"
 Then(`the master still has the messages that {who} lacks`); // after: a fault of a broker
 Then(`the messages of each stock client are counted`); // after: the outage of each stock client is measured, and the recovery
 Then(`the new master has the committed offsets of the consumer group`); // after: a consumer group whose committed offsets the slaves had time to copy
@@ -245,6 +246,7 @@ When(`more topics and consumer groups are created`); // after: topics … and co
 When(`producers start again`); // after: producers stop
 When(`producers stop`); // after: producers and consumers work
 When(`replication to {who} is cut`);
+When(`replication to {who} is delayed by {int} ms in each direction`);
 When(`sends wait for a slave that receives nothing`); // after: producers and consumers work
 When(`servers start with the default settings`);
 When(`that broker stops, and a broker of the {party} starts with its store`); // after: a DLedger broker of the …, with traffic

@@ -146,7 +146,7 @@ Feature: Controller deployment
 
     @id:traffic-after-long-controller-outage @guide
     Scenario: producers and consumers work when the only controller has been down for longer than any period of a broker
-      Given a group under one controller
+      Given a group under one controller, with traffic
       When every controller is killed
       And the scenario waits for 20 s
       Then producers and consumers work

@@ -38,6 +38,7 @@ Feature: NameServers with and without controllers
     @id:routes-after-long-minority @guide
     Scenario: the third NameServer still returns routes when its controller has long been without a majority
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
+      And producers and consumers work
       When 2 controllers are killed
       And the scenario waits for 20 s
       Then producers and consumers work
