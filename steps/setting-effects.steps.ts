@@ -35,12 +35,12 @@ When(
 );
 
 When(
-  'replication to {who} is delayed by {int} ms in each direction',
-  traits(() => faultOn('network', 'replication delayed')),
-  async function (this: SwitchlabWorld, who: string, latencyMs: number) {
+  'replication to {who} is limited to {int} KB per second',
+  traits(() => faultOn('network', 'replication limited')),
+  async function (this: SwitchlabWorld, who: string, rate: number) {
     const master = await this.trial.master();
     for (const slave of await serversOf(this.trial, who))
-      await this.trial.cluster.link(slave.name, master.name).slow(latencyMs);
+      await this.trial.cluster.link(slave.name, master.name).throttle(rate);
   },
 );
 

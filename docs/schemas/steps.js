@@ -246,7 +246,7 @@ When(`more topics and consumer groups are created`); // after: topics … and co
 When(`producers start again`); // after: producers stop
 When(`producers stop`); // after: producers and consumers work
 When(`replication to {who} is cut`);
-When(`replication to {who} is delayed by {int} ms in each direction`);
+When(`replication to {who} is limited to {int} KB per second`);
 When(`sends wait for a slave that receives nothing`); // after: producers and consumers work
 When(`servers start with the default settings`);
 When(`that broker stops, and a broker of the {party} starts with its store`); // after: a DLedger broker of the …, with traffic

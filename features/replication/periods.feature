@@ -117,5 +117,6 @@ Feature: The periods of a broker
       Given brokers with the settings
         | haMaxTimeSlaveNotCatchup | 2000 |
       And 2 replicas under an embedded controller, with traffic
-      When replication to a slave is delayed by 2000 ms in each direction
+      When replication to a slave is limited to 100 KB per second
+      And the master writes 1024 KiB
       Then only the master is in the SyncStateSet

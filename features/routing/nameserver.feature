@@ -42,6 +42,7 @@ Feature: NameServers with and without controllers
       When 2 controllers are killed
       And the scenario waits for 20 s
       Then producers and consumers work
+      And every NameServer returns the same routes
 
     @id:failover-after-namesrvs-return @CTL-DEP-04 @guide
     Scenario: a master killed while two of three NameServers are down is replaced when they are back

@@ -67,7 +67,11 @@ export class SimulatedProxies {
   #effectOf(type: ToxicType, attributes: ToxicAttributeTypes): LinkEffect {
     if (type === 'timeout') return { dropsData: true };
     if (type === 'slow_close') return { holdsClose: true };
-    if (type === 'bandwidth' && (attributes as Bandwidth).rate === 0) return { holdsData: true };
+    if (type === 'bandwidth') {
+      const bytesPerSecond = 1000 * (attributes as Bandwidth).rate;
+      // Toxiproxy forwards the bytes of a tenth of a second at a time.
+      return bytesPerSecond === 0 ? { holdsData: true } : { pieceBytesMax: bytesPerSecond / 10, bytesPerSecond };
+    }
     if (type === 'latency') {
       const { latency, jitter } = attributes as Latency;
       return { delayMs: latency - jitter, jitterMs: 2 * jitter };
