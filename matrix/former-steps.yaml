@@ -607,6 +607,7 @@ steps:
   topics with a message type and consumer groups are made: topics with a message type and consumer groups are created
   two of the three controllers are killed: 2 controllers are killed
   what ended with {word} is delivered: messages that ended with {word} are delivered
+  the workload loses no message that the settings protect: no message is lost that the settings protect
   what only the old master had is lost, and counted: only messages that the new master lacked are lost, and they are counted
   what the controllers send does not reach the master: the network from the controllers to the master is cut
   what the leading controller sends does not reach one of the others: the network from the leading controller to a following controller is cut

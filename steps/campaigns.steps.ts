@@ -2,7 +2,8 @@ import { Then, When } from '@cucumber/cucumber';
 import { healEverything } from '../tools/lab/actions/faults/heal-everything.ts';
 import { awaitAcknowledgements, awaitEvent } from '../tools/lab/actions/awaited-events.ts';
 import { measureSpeed } from '../tools/lab/actions/clients/sending-speed.ts';
-import { assertProtectedMessagesKept } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
+import { bySettings } from '../tools/lab/assertions/messages/message-evidence.ts';
+import { assertNothingLost } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
 import { afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 import { GroupCheck } from '../tools/lab/assertions/group/group-check.ts';
@@ -29,7 +30,7 @@ Then('the cluster recovers once all faults are cleared', afterTraffic, async fun
 });
 
 Then('no message is lost that the settings protect', afterTraffic, async function (this: SwitchlabWorld) {
-  await assertProtectedMessagesKept(this.trial);
+  await assertNothingLost(this.trial, bySettings, this.laterSentences.length === 0);
 });
 
 Then('the speed of sending is measured', async function (this: SwitchlabWorld) {

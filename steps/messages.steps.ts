@@ -8,11 +8,12 @@ import { PinnedProducer } from '../tools/lab/actions/clients/pinned-producer.ts'
 import { sendInPieces } from '../tools/lab/actions/clients/sliced-producer.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import {
-  assertMessagesKept,
+  assertNothingLost,
   assertOnlyFirstMasterLoses,
   assertOnlyTailLost,
   assertOnlyUnreplicatedLost,
 } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
+import { noLoss } from '../tools/lab/assertions/messages/message-evidence.ts';
 import * as answers from '../tools/lab/assertions/messages/send-outcomes.ts';
 import {
   assertNoRoute,
@@ -163,7 +164,7 @@ Then('its commit log has every message that it gave to a consumer', afterLostMas
 });
 
 Then('no acknowledged message is lost', afterTraffic, async function (this: SwitchlabWorld) {
-  await assertMessagesKept(this.trial);
+  await assertNothingLost(this.trial, noLoss, this.laterSentences.length === 0);
 });
 
 Then('only messages of the first master are lost', afterLostMaster, async function (this: SwitchlabWorld) {

@@ -85,7 +85,3 @@ When(
 Then(recoveryCheckStep, afterWorkload, async function (this: SwitchlabWorld) {
   await this.trial.with(RecoveryCheck).run();
 });
-
-Then('the workload loses no message that the settings protect', afterWorkload, async function (this: SwitchlabWorld) {
-  await this.trial.with(WorkloadCheck).assertAllKept();
-});

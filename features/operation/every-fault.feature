@@ -64,7 +64,7 @@ Feature: Every kind of fault on every role
       Then the group recovers with equal replicas and every protected message
       When the master is killed
       Then the group recovers with equal replicas and every protected message
-      And the workload loses no message that the settings protect
+      And no message is lost that the settings protect
 
   Rule: A group recovers from each short fault of its master
 

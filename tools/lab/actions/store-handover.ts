@@ -6,6 +6,7 @@ import { LedgerCheck } from '../assertions/messages/ledger-check.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
+import { arrivalsOf } from '../judge/history/messages-reading.ts';
 
 export class StoreHandover {
   readonly #trial: Trial;
@@ -44,13 +45,7 @@ export class StoreHandover {
       consumer: 'verdict',
     };
     const served = await drainBroker(operator, from);
-    const { violations } = this.#trial.history.record({
-      type: 'presence',
-      kind: 'message',
-      sent: traffic.ledger.attempts,
-      served,
-      wait: 'full',
-    });
+    const { violations } = this.#trial.history.record({ ...arrivalsOf(traffic.ledger.attempts, served), wait: 'full' });
     this.#trial.with(LedgerCheck).markChecked();
     assertNoViolations(violations, options.evidenceFolder);
   }

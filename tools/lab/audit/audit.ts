@@ -83,7 +83,7 @@ export class Audit {
   }
 
   async begin(): Promise<void> {
-    this.#trial.cluster.afterFault = (server, fault) => this.#trial.with(SurvivingCopies).record(server, fault);
+    this.#trial.cluster.afterFault.add((server, fault) => this.#trial.with(SurvivingCopies).record(server, fault));
     this.#logs.record(this.#logOwners);
     await this.#changes.begin();
   }

@@ -1,12 +1,13 @@
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { LedgerCheck, type LedgerResult } from '../assertions/messages/ledger-check.ts';
 import { newestMaster, readMaster, storedKeys } from '../assertions/messages/master-read.ts';
-import { groupEvidence, ledgerEvidence } from '../assertions/messages/message-evidence.ts';
+import { groupEvidence, ledgerReading } from '../assertions/messages/message-evidence.ts';
 import { logEnds, logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import type { Trial } from '../trial/trial.ts';
 import { isMissingMessage } from '../judge/checks.ts';
 import type { Tolerance } from '../judge/history/reading.ts';
-import { keyRows } from '../judge/presence.ts';
+import { arrivalsOf } from '../judge/history/messages-reading.ts';
+import { keyRows } from '../judge/history/ledger.ts';
 
 type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 
@@ -52,13 +53,10 @@ export class ScenarioMessages {
       ? await logEnds(this.#trial, cluster.server(master.name))
       : {};
     const evidence = {
-      type: 'stored' as const,
-      group: groupEvidence(this.#trial, this.#tolerance),
-      ledger: ledgerEvidence(this.#trial),
-      master,
+      ...ledgerReading(this.#trial, master, this.#tolerance),
       minOffset,
       skipsReported: true,
-      acceptsUnserved: true,
+      tolerates: ['slow-queues', 'unserved'] as const,
     };
     const missing = this.#trial.history.preview(evidence).violations.filter(isMissingMessage);
     const isOpen =
@@ -80,10 +78,7 @@ export class ScenarioMessages {
     const [sent, group] = [traffic.ledger.attempts, groupEvidence(this.#trial, this.#tolerance)];
     const check = (keys: ReadonlySet<string> | null) =>
       history.record({
-        type: 'presence',
-        kind: 'message',
-        sent,
-        served: keys && keyRows(keys),
+        ...arrivalsOf(sent, keys && keyRows(keys)),
         wait: 'full',
         skipsReported: true,
         group,

@@ -1,15 +1,15 @@
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
-import { type Violation, violationsOf, repeatedRows } from '../judge/history/ledger.ts';
+import { type Violation, violationsOf, repeatedRows, keyRows } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 import { noteAcknowledged } from '../run/history-file.ts';
 import { hadClockJump } from './clock-jump.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { canCheck } from './declared-capabilities.ts';
 import { EndingMessages } from './ending-messages.ts';
-import { keyRows } from '../judge/presence.ts';
 import { servedOf } from '../traffic/deliveries.ts';
 import { type Hold, levelHold, timerHold } from '../traffic/sender.ts';
 import { DirectSender } from '../trial/direct-sender.ts';
+import { arrivalsOf } from '../judge/history/messages-reading.ts';
 
 /** No other check sends to this queue. */
 const queueId = 3;
@@ -73,7 +73,7 @@ export class ScheduledMessages {
     );
     if (lost.length > 0) return lost;
     if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
-    return violationsOf('waiting', repeatedRows((await this.#read()).served), 'scheduled messages are delivered twice');
+    return violationsOf('waiting', repeatedRows((await this.#read()).stored), 'scheduled messages are delivered twice');
   }
 
   /** After a failed ending, the group may be unable to deliver, so a missing message is not called lost. */
@@ -96,6 +96,6 @@ export class ScheduledMessages {
     const place = { consumerGroup: TOOLS_CONSUMER, topic: changedTopic, queueId, queueOffset: this.#from! };
     const request = { ...place, maxMsgNums: readMost, suspendTimeoutMillis: 0 };
     const served = (await this.#trial.operator.pull(address, request)).messages.map(servedOf);
-    return { type: 'presence', kind: 'scheduled', sent: keyRows(this.#acknowledged), served } as const;
+    return { ...arrivalsOf(keyRows(this.#acknowledged), served, 'scheduled'), stored: served };
   }
 }

@@ -8,6 +8,7 @@ import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { EndingMessages } from './ending-messages.ts';
 import { DirectSender } from '../trial/direct-sender.ts';
+import { arrivalsOf } from '../judge/history/messages-reading.ts';
 
 /** No other check sends to this queue. */
 const queueId = 2;
@@ -47,10 +48,7 @@ export class SteadyWrites implements Disposable {
       const { name, address } = await newestMaster(trial);
       const served = await this.#served(address);
       return {
-        type: 'presence',
-        kind: 'message',
-        sent,
-        served,
+        ...arrivalsOf(sent, served),
         standing: await standingOf(trial, name),
         group: groupEvidence(trial),
       } as const;

@@ -23,6 +23,33 @@ test('only the judge builds violations of safety checks', () => {
   );
 });
 
+test('each invariant of messages is raised in one file', () => {
+  const names = [
+    'exactly-once',
+    'timer-once',
+    'committed-once',
+    'nothing-invented',
+    'order-within-queue',
+    'timer-not-early',
+    'recalled-never',
+    'rolled-back-never',
+    'chosen-queue',
+    'given-out-stays',
+    'pop-invisible',
+    'pop-acknowledged',
+    'retry-pause',
+    'retry-topic',
+  ];
+  const exclude = ['**/*.{test,fixture}.ts', '**/fixture/**'];
+  const sources = globSync('tools/lab/**/*.ts', { cwd: projectRoot, exclude }).map((file) =>
+    readFileSync(path.join(projectRoot, file), 'utf8'),
+  );
+  for (const name of names) {
+    const raises = new RegExp(`\\b(violation|violationsOf|countedViolation|occurrencesOf|of)\\(\\s*'${name}'`);
+    assert.equal(sources.filter((source) => raises.test(source)).length, 1, name);
+  }
+});
+
 test('evidence of another time does not prove a check that its runner gave up on', () => {
   const judge = new Judge();
   judge.next({ type: 'required', atMs: 1, checks: ['held-pull'] });

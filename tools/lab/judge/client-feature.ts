@@ -1,7 +1,8 @@
 // Judges the test of one feature of Apache's clients, which `clients` runs.
 import { absentKeys } from './account.ts';
 import { keysOf, repeatedRows } from './history/ledger.ts';
-import { judgePresence } from './presence.ts';
+import { arrivalsOf } from './history/messages-reading.ts';
+import { judgeMessages } from './messages/messages.ts';
 
 export interface FeatureEvent {
   /** `withdrawn`: rolled back, recalled or filtered out. `failed`: a send that is tried again. `mistake`: the client saw wrong behaviour. */
@@ -26,7 +27,7 @@ export function judgeFeature(events: readonly FeatureEvent[], mayRepeat: boolean
     delivered = [],
     mistake = [],
   } = Object.groupBy(events, ({ event }) => event);
-  const missing = absentKeys(judgePresence({ kind: 'message', sent: acknowledged, served: delivered, wait: 'full' }));
+  const missing = absentKeys(judgeMessages({ ...arrivalsOf(acknowledged, delivered), wait: 'full' }));
   // A failed send may have been stored, so its retry may cause a duplicate.
   const repeated = keysOf(repeatedRows(delivered)).difference(keysOf(failed));
   const unwanted = keysOf(withdrawn).intersection(keysOf(delivered));

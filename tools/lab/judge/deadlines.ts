@@ -1,5 +1,4 @@
 // When a message that has not arrived counts as lost.
-import type { SendAttempt } from './history/ledger.ts';
 
 /** A message is lost, whatever the load, if one that was due later arrived this long ago. */
 export const overtakenMs = 10_000;
@@ -22,13 +21,4 @@ export function isOverdue(
   allowedMs: number,
 ): boolean {
   return readMs > Math.max(dueMs, endMs) + allowedMs;
-}
-
-type Place = Pick<SendAttempt, 'key'> & Partial<Pick<SendAttempt, 'brokerName' | 'topic' | 'queueId' | 'queueOffset'>>;
-
-/** Returns whether a message's queue was read up to its offset, so that waiting cannot help. @param served in the order of each queue */
-export function passedIn(served: readonly Place[]): (send: Place) => boolean {
-  const queueOf = ({ brokerName, topic, queueId }: Place) => `${brokerName} ${topic} ${queueId}`;
-  const ends = new Map(served.map((row) => [queueOf(row), row.queueOffset]));
-  return (send) => (ends.get(queueOf(send)) ?? -1) >= (send.queueOffset ?? Infinity);
 }

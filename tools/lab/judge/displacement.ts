@@ -3,7 +3,6 @@ import { Allowances } from './allowance.ts';
 import type { Delivery } from './history/ledger.ts';
 import type { GroupEvidence } from './history/reading.ts';
 import type { LossEvent } from './account.ts';
-import type { QueueEntry } from './invariants/replica-differences.ts';
 import { arrivalMs } from './invariants/checker.ts';
 import { placeName } from './invariants/messages.ts';
 
@@ -16,7 +15,7 @@ interface Displacement {
 export function displacementsIn(
   deliveries: readonly Delivery[],
   group?: GroupEvidence,
-): (entry: QueueEntry) => Displacement | undefined {
+): (entry: Delivery) => Displacement | undefined {
   let known: { readonly places: ReadonlyMap<string, Delivery[]>; readonly periods: Allowances['periods'] } | undefined;
   return (entry) => {
     // Most readings have no undelivered message.

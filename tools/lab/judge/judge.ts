@@ -1,31 +1,23 @@
 // The entry to the judge. A running scenario and its report pass the same readings to it, in the same order.
 import { accountOf, type Fate, type Judgement, type MessageAccount } from './account.ts';
-import type { Violation } from './history/ledger.ts';
-import { type PendingEvidence, judgePending } from './pending.ts';
-import { judgePresence, type PresenceEvidence } from './presence.ts';
+import type { Served, Violation } from './history/ledger.ts';
 import type { ProgramEvidence } from './program/evidence.ts';
 import { judgeProgram } from './program/program-verdict.ts';
 import { judgeRecovery, type RecoveryReading } from './recovery.ts';
 import { judgeReplicas, type ReplicasReading } from './replicas.ts';
-import { type StoredEvidence, judgeStored } from './stored.ts';
-import { type WorkloadReading, judgeWorkload } from './workload.ts';
 import type { BaseReading } from './history/reading.ts';
 import { type Check, isLoss } from './checks.ts';
-import { type LedgerReading, judgeLedger } from './ledger.ts';
+import { type MessagesReading, tolerates } from './history/messages-reading.ts';
+import { judgeMessages } from './messages/messages.ts';
 import { type ProbeReading, judgeProbe } from './probes.ts';
-import type { QueueEntry } from './invariants/replica-differences.ts';
 import { type TablesReading, judgeTables } from './tables.ts';
 import { judgeTimeline } from './timeline.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
 
 export type Reading =
-  | StoredEvidence
-  | PresenceEvidence
-  | PendingEvidence
-  | WorkloadReading
+  | MessagesReading
   | ReplicasReading
   | RecoveryReading
-  | LedgerReading
   | TimelineReading
   | TablesReading
   | ProbeReading
@@ -51,7 +43,7 @@ export class Judge {
   /** Those of them that were missing. One that turns up must be reported if it disappears again. */
   readonly #missing = new Set<string>();
   readonly #foundMs = new Map<string, number>();
-  readonly #places = new Map<string, QueueEntry>();
+  readonly #places = new Map<string, Served>();
   readonly #required = new Set<Check>();
   readonly #abandoned = new Set<Check>();
   readonly #checked = new Set<Check>();
@@ -76,16 +68,12 @@ export class Judge {
   preview(reading: Reading): Judgement {
     const reported = reading.skipsReported ? this.#reported : new Set<string>();
     const earlier = { reported, hasLoss: this.#hasLoss, foundMs: this.#foundMs, places: this.#places };
-    if (reading.type === 'stored') return judgeStored(reading, earlier);
-    if (reading.type === 'presence') return judgePresence(reading, earlier);
+    if (reading.type === 'messages') return judgeMessages(reading, earlier);
     if (reading.type === 'required') return { fates: new Map(), violations: [], checked: [] };
     if (reading.type === 'timeline') return judgeTimeline(reading);
-    if (reading.type === 'ledger') return judgeLedger(reading);
     if (reading.type === 'tables') return judgeTables(reading);
     if (reading.type === 'probe') return judgeProbe(reading);
     if (reading.type === 'recovery') return judgeRecovery(reading);
-    if (reading.type === 'pending') return judgePending(reading);
-    if (reading.type === 'workload') return judgeWorkload(reading, earlier);
     return reading.type === 'replicas' ? judgeReplicas(reading) : judgeProgram(reading);
   }
 
@@ -106,7 +94,8 @@ export class Judge {
       this.#reported.add(key);
       if (judgement.fates.get(key)?.class !== 'found') this.#missing.add(key);
     }
-    for (const row of reading.type === 'workload' ? reading.served : [])
+    const continues = reading.type === 'messages' && reading.untilMs !== undefined;
+    for (const row of continues ? (reading.stored ?? []) : [])
       if (!this.#places.has(row.key) && judgement.fates.get(row.key)?.class === 'found') this.#places.set(row.key, row);
     return judgement;
   }
@@ -114,10 +103,9 @@ export class Judge {
 
 /** When a confirmed master was read. Any other log may yet be truncated. */
 function confirmedMsOf(reading: Reading): number | undefined {
-  if (reading.type === 'workload') return reading.readMs;
-  return reading.type === 'stored' && reading.master.standing === 'confirmed' && !reading.acceptsUnserved
-    ? reading.atMs
-    : undefined;
+  if (reading.type !== 'messages' || reading.standing !== 'confirmed' || tolerates(reading, 'unserved'))
+    return undefined;
+  return reading.readMs ?? reading.atMs;
 }
 
 export interface HistoryVerdict {

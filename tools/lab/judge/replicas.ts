@@ -5,13 +5,12 @@ import type { BaseReading } from './history/reading.ts';
 import {
   type ServedQueue,
   type LogComparison,
-  type EpochLists,
-  epochDifferences,
   logDifference,
   queueDifferences,
   queueEndDifferences,
 } from './invariants/replica-differences.ts';
 import { checksIf } from './checks.ts';
+import { epochDifferences, type EpochLists } from './invariants/epochs.ts';
 
 export interface SlaveReading {
   readonly name: string;

@@ -1,8 +1,7 @@
 import type { LossTrait } from '../../base/failure.ts';
 import type { LossKind } from './checks.ts';
-import type { SendReceipt } from './history/ledger.ts';
+import type { SendReceipt, Served } from './history/ledger.ts';
 import type { LossEvent } from './account.ts';
-import type { QueueEntry } from './invariants/replica-differences.ts';
 
 /** How a message reaches its consumer, which decides the check that reports its loss. */
 export type DeliveryKind = Exclude<LossKind, 'queue' | 'unconfirmed'>;
@@ -37,8 +36,8 @@ export interface Earlier {
   readonly hasLoss: boolean;
   /** When a confirmed master last served each message. */
   readonly foundMs: ReadonlyMap<string, number>;
-  /** Where each message of the workload was first found in the commit log, which tells when it may expire. */
-  readonly places: ReadonlyMap<string, QueueEntry>;
+  /** Where each message of continuing traffic was first found in the commit log, which tells when it may expire. */
+  readonly places: ReadonlyMap<string, Served>;
 }
 
 export const nothingEarlier: Earlier = { reported: new Set(), hasLoss: false, foundMs: new Map(), places: new Map() };

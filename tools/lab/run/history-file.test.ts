@@ -24,11 +24,10 @@ async function roundTrip(count: number): Promise<number> {
       tolerance: { of: 'settings', betweenMs: [-Infinity, Infinity] },
     } as const;
     return {
-      type: 'presence',
+      type: 'messages',
       atMs: i,
-      kind: 'message',
-      sent: attempts.slice(0, end),
-      served: log.slice(0, end),
+      sends: attempts.slice(0, end),
+      stored: log.slice(0, end),
       wait: 'full',
       group,
     };
@@ -48,10 +47,9 @@ test('a message that arrives without its tag is not intact', async () => {
   await using folder = await temporaryFolder();
   const read = async () =>
     ({
-      type: 'presence',
-      kind: 'timer',
-      sent: [{ key: 'k' }],
-      served: [{ key: 'k', altered: 'without their tags' }],
+      type: 'messages',
+      sends: [{ key: 'k', kind: 'timer' }],
+      stored: [{ key: 'k', altered: 'without their tags' }],
     }) as const;
   const violations = await new HistoryRecorder(folder.path).awaitMessages('it arrives', read, { deadlineMs: 1_000 });
   assert.deepEqual(

@@ -1,10 +1,10 @@
 // <evidence folder>/history.ndjson.gz: the readings of a scenario, in order. Each is a gzip member with one line of JSON.
 //
-//   {"first":0,"rows":[…],"reading":{"type":"stored",…}}    `rows` continues a table that the lines share, at the index `first`
+//   {"first":0,"rows":[…],"reading":{"type":"messages",…}}    `rows` continues a table that the lines share, at the index `first`
 //   {"$rows":[[first,count],…]}                             an array of objects, as ranges of that table
 //   {"$set":[…]}  {"$map":[[key,value],…]}  {"$number":"Infinity"}  {"$filter":"TAG"}      values that JSON lacks
 //
-// Version 1 is checks.ndjson.gz, whose lines are bare readings without a table.
+// Version 1 is checks.ndjson.gz, whose lines are bare readings without a table. Version 2 has five readings instead of `messages`.
 // Senders record their acknowledgements in *.jsonl files at or below that folder, as rows with `key` and `"outcome":"SEND_OK"`.
 import path from 'node:path';
 import { appendFileSync, existsSync, globSync, readFileSync } from 'node:fs';
@@ -12,6 +12,7 @@ import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import { type Filter, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
 import type { History, Reading } from '../judge/judge.ts';
 import { upgradedReading } from './old-readings.ts';
+import { currentReading } from './old-message-readings.ts';
 
 export const historyFile = 'history.ndjson.gz';
 export const oldHistoryFile = 'checks.ndjson.gz';
@@ -60,13 +61,15 @@ export class HistoryWriter {
 }
 
 export function readHistory(folder: string): History {
-  const old = Array.from(linesOf(path.join(folder, oldHistoryFile)), (line) => upgradedReading(decoded(line, [])));
+  const old = Array.from(linesOf(path.join(folder, oldHistoryFile)), (line) =>
+    currentReading(upgradedReading(decoded(line, []))),
+  );
   const table: unknown[] = [];
   const readings = Array.from(linesOf(path.join(folder, historyFile)), (line) => {
     const { first, rows, reading } = line as { first: number; rows: unknown[]; reading: unknown };
     table.length = first;
     for (const row of rows) table.push(decoded(row, table));
-    return decoded(reading, table) as Reading;
+    return currentReading(decoded(reading, table));
   });
   return { acknowledged: readAcknowledged(folder), readings: [...old, ...readings] };
 }

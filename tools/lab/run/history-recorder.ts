@@ -8,6 +8,7 @@ import { type Reading, Judge } from '../judge/judge.ts';
 import { HistoryWriter } from './history-file.ts';
 import { assertNoViolations } from './violations.ts';
 import { type Probe, probeOf } from '../judge/probes.ts';
+import { Listeners } from '../../base/listeners.ts';
 
 type Without<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never;
 type Untimed = Without<Reading, 'atMs'>;
@@ -27,8 +28,8 @@ const staleMs = 5_000;
 
 /** Writes the history of a running scenario or rehearsal, and has each reading judged as it is added. */
 export class HistoryRecorder {
-  /** Is told the judgement of each recorded reading. */
-  onJudgement?: (judgement: Judgement) => void;
+  /** Are told the judgement of each recorded reading. */
+  readonly onJudgement = new Listeners<[Judgement]>();
   readonly #judge = new Judge();
   readonly #writer: HistoryWriter;
   readonly #folder: string;
@@ -46,7 +47,7 @@ export class HistoryRecorder {
     const reading = { atMs: Date.now(), ...untimed };
     this.#writer.append(reading);
     const judgement = this.#judge.next(reading);
-    this.onJudgement?.(judgement);
+    this.onJudgement.notify(judgement);
     return judgement;
   }
 

@@ -1,7 +1,6 @@
 // Readings of version 1 hold some conclusions. They are kept where the observations behind them were not saved.
 import type { GroupEvidence, Allowance } from '../judge/history/reading.ts';
-import type { Reading } from '../judge/judge.ts';
-import { keyRows } from '../judge/presence.ts';
+import { keyRows } from '../judge/history/ledger.ts';
 
 interface OldReading {
   readonly type: string;
@@ -13,7 +12,8 @@ interface OldReading {
   readonly deleted?: ReadonlySet<string>;
 }
 
-export function upgradedReading(saved: unknown): Reading {
+/** Returns the reading in the form of version 2, which `currentReading` accepts. */
+export function upgradedReading(saved: unknown): unknown {
   const { group, settled, found, late, deleted, ...rest } = saved as OldReading;
   return {
     ...rest,
@@ -25,5 +25,5 @@ export function upgradedReading(saved: unknown): Reading {
       logKeys: late,
       sacrificed: deleted,
     }),
-  } as Reading;
+  };
 }

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { checkTopic } from '../assertions/messages/topic-check.ts';
 import { nothingInvented } from '../judge/invariants/messages.ts';
-import { type SendAttempt, type Violation, keysOf } from '../judge/history/ledger.ts';
+import { type SendAttempt, type Violation, keysOf, keyRows } from '../judge/history/ledger.ts';
 import { faultText, type InjectedFault } from '../cluster/fault-list.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { isStoredElsewhere } from '../assertions/roles/masters.ts';
@@ -11,12 +11,13 @@ import type { MessageSource } from '../trial/message-source.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import { assertNoViolations } from '../run/violations.ts';
-import { keyRows } from '../judge/presence.ts';
 import { ClientPair, type ClientPairOptions } from './client-pair.ts';
 import { checkClientRun, duplicateCount } from '../judge/invariants/stock-clients.ts';
 import { recoveryTimes } from './recovery-times.ts';
 import { prepareStockClient } from './stock-client.ts';
 import { createStockTopic, stockTopic } from './stock-topic.ts';
+import { arrivalsOf } from '../judge/history/messages-reading.ts';
+import type { Tolerance } from '../judge/history/reading.ts';
 
 type Clients = Pick<ClientPairOptions, 'client' | 'endpoint' | 'messages' | 'perSecond'>;
 
@@ -100,11 +101,12 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
     this.#isChecked = true;
     const stored = keysOf(log);
     const lost = [
-      { sent: attempts, served: keyRows(stored) },
-      { sent: attempts.filter(({ key }) => stored.has(key)), served: keyRows(keysOf(deliveries)) },
-    ].flatMap(
-      (read) => this.#trial.history.record({ type: 'presence', kind: 'message', wait: 'full', ...read }).violations,
-    );
+      arrivalsOf(attempts, keyRows(stored)),
+      arrivalsOf(
+        attempts.filter(({ key }) => stored.has(key)),
+        keyRows(keysOf(deliveries)),
+      ),
+    ].flatMap((read) => this.#trial.history.record({ ...read, wait: 'full' }).violations);
     // The Proxy reports no queues or offsets, so only the keys of its messages can be checked.
     const others =
       endpoint === undefined
@@ -117,10 +119,12 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
     return !this.#isChecked && (this.#work?.pair.ledger.tally.count('SEND_OK') ?? 0) > 0;
   }
 
-  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance?: Tolerance): Promise<readonly Violation[]> {
     this.#isChecked = true;
     await this.#running.pair[Symbol.asyncDispose]();
-    return await checkTopic(this.#trial, stockTopic.topicName, this.#running.pair.ledger.attempts, isHealthy);
+    return await checkTopic(this.#trial, stockTopic.topicName, this.#running.pair.ledger.attempts, isHealthy, {
+      tolerance,
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

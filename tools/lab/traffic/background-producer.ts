@@ -53,7 +53,7 @@ interface Pending {
 /** The messages of one send request. */
 interface Shipment {
   readonly pending: readonly Pending[];
-  readonly sentAs?: SendAttempt['sentAs'];
+  readonly kind?: SendAttempt['kind'];
 }
 
 const largeBytes = 100 * 1024;
@@ -101,28 +101,28 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
   function nextShipment(): Shipment {
     const first = next();
     const dice = options.isMixed === true && first.attemptNo === 1 ? random.int(200) : Infinity;
-    if (dice === 0) return { pending: [first], sentAs: 'large' };
+    if (dice === 0) return { pending: [first], kind: 'large' };
     if (dice < 10) {
       const others = Array.from({ length: 1 + random.int(batchMost - 1) }, next);
-      return { pending: [first, ...others], sentAs: 'batch' };
+      return { pending: [first, ...others], kind: 'batch' };
     }
     // An ordered message is sent only after the previous ordered message has a response.
-    return dice < 30 && !isOrderedInFlight ? { pending: [first], sentAs: 'ordered' } : { pending: [first] };
+    return dice < 30 && !isOrderedInFlight ? { pending: [first], kind: 'ordered' } : { pending: [first] };
   }
 
-  async function attempt({ pending, sentAs }: Shipment): Promise<void> {
-    const isOrdered = sentAs === 'ordered';
+  async function attempt({ pending, kind }: Shipment): Promise<void> {
+    const isOrdered = kind === 'ordered';
     if (isOrdered) isOrderedInFlight = true;
     inFlight++;
     const { outcome, rows } = await sender.send({
       to: queues[isOrdered ? options.seed % queues.length : random.int(queues.length)]!,
       keys: pending.map(({ key }) => key),
-      isBatch: sentAs === 'batch',
-      bodyBytes: sentAs === 'large' ? largeBytes : bodyBytes,
+      isBatch: kind === 'batch',
+      bodyBytes: kind === 'large' ? largeBytes : bodyBytes,
     });
     inFlight--;
     if (isOrdered) isOrderedInFlight = false;
-    for (const [i, row] of rows.entries()) ledger.attempted({ ...row, ...pending[i], ...(sentAs && { sentAs }) });
+    for (const [i, row] of rows.entries()) ledger.attempted({ ...row, ...pending[i], ...(kind && { kind }) });
     if (outcome.kind === 'SEND_OK') {
       acknowledged += rows.length;
       pump();

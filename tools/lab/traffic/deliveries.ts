@@ -1,10 +1,8 @@
 import { inflateSync } from 'node:zlib';
 import { type StoredMessage, SysFlag } from '../../../reference-impl/message/types.ts';
 import { alterationOf, keyOf } from '../judge/history/contents.ts';
-import type { Delivery } from '../judge/history/ledger.ts';
+import type { Delivery, Served } from '../judge/history/ledger.ts';
 import type { TimedDelivery } from '../judge/invariants/timers.ts';
-import type { BornDelivery } from '../judge/invariants/early-transaction-checks.ts';
-import type { Served } from '../judge/presence.ts';
 
 export interface ReadFrom {
   readonly consumer: string;
@@ -42,7 +40,7 @@ export function inflated(message: StoredMessage): StoredMessage {
   }
 }
 
-export function bornDeliveryOf(message: StoredMessage, from: ReadFrom): BornDelivery {
+export function bornDeliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
   return { ...timedDeliveryOf(message, from), bornMs: message.bornTimestamp };
 }
 

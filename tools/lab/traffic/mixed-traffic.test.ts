@@ -5,7 +5,7 @@ import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
-import { checkHistory } from '../judge/invariants/checker.ts';
+import { judgeMessages } from '../judge/messages/messages.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { until } from '../../base/waiting/until.ts';
 import { visitBrokers } from './broker-visits.ts';
@@ -28,7 +28,7 @@ test('mixed traffic uses every kind of send and filter without violations, and s
   await using traffic = await Traffic.start({ ...shared, client: () => client, producers: ['new'], pace: rate });
   await traffic.startProducing();
 
-  const kinds = () => [...new Set(traffic.ledger.attempts.map(({ sentAs }) => sentAs ?? 'alone'))].sort();
+  const kinds = () => [...new Set(traffic.ledger.attempts.map(({ kind }) => kind ?? 'alone'))].sort();
   await until('messages leave in every way', kinds, (seen) => seen.length === 4, deadline);
   await until(
     'tags and properties are asked for',
@@ -45,9 +45,15 @@ test('mixed traffic uses every kind of send and filter without violations, and s
 
   const readable = await drain(operator, topic, 'verdict');
   const { attempts, progress } = traffic.ledger;
-  const rest = { replicas: [], mayLose: [], progress, calm: [], givesOutSafely: true };
-  const evidence = { attempts, deliveries: traffic.given, filtered: traffic.filtered, readable, ...rest };
-  assert.deepEqual(checkHistory(evidence), { lost: [], violations: [] });
+  const rest = { progress, givesOutSafely: true };
+  const evidence = {
+    sends: attempts,
+    deliveries: traffic.given,
+    filtered: traffic.filtered,
+    stored: readable,
+    ...rest,
+  };
+  assert.deepEqual(judgeMessages({ ...evidence, wait: 'full' }).violations, []);
   assert.deepEqual(traffic.queueLocks.unexpected, []);
 
   await master.stop();

@@ -13,8 +13,7 @@ import {
 } from '../../../reference-impl/client/transaction-producer.ts';
 import { PropertyName } from '../../../reference-impl/message/properties.ts';
 import { type Contents, keyOf } from '../judge/history/contents.ts';
-import type { SendAttempt } from '../judge/history/ledger.ts';
-import type { TransactionDecision } from '../judge/invariants/transactions.ts';
+import type { SendAttempt, TransactionDecision } from '../judge/history/ledger.ts';
 import { contentsOf } from './lab-messages.ts';
 
 /** One send request. */
@@ -43,7 +42,7 @@ export interface SenderOptions extends Partial<Pick<ProducerOptions, 'sendMsgTim
   readonly name: string;
   /** The answer to a check of a transaction that another client began. Default: none. */
   readonly otherwise?: TransactionDecision;
-  readonly onCheck?: (key: string, decision: TransactionDecision) => void;
+  readonly onCheck?: (key: string) => void;
 }
 
 /** Short intervals, so that the lab's clients find a new master quickly. */
@@ -133,7 +132,7 @@ export class Sender implements AsyncDisposable {
 
   #check(key: string): LocalTransactionState {
     const decision = this.#decisions.get(key);
-    if (decision !== undefined) this.#options.onCheck?.(key, decision);
+    if (decision !== undefined) this.#options.onCheck?.(key);
     return decision ?? this.#options.otherwise ?? 'UNKNOW';
   }
 }

@@ -79,8 +79,8 @@ test('only a non-batch message that lacks its keys is credited as a partial writ
   const count = async (violations: readonly Violation[]) => issuesFor(await thrownBy(() => violate(violations))).length;
   const invented = (key: string) => count(nothingInvented([], [{ key }]));
   assert.deepEqual(await Promise.all(['', 'null with body x', 'stranger-1'].map(invented)), [1, 1, 0]);
-  const altered = (lacksKeys?: true, sentAs?: 'batch') =>
-    count(contentsKept([{ key: 'a', sentAs }], [{ key: 'a', altered: 'changed', lacksKeys }]));
+  const altered = (lacksKeys?: true, kind?: 'batch') =>
+    count(contentsKept([{ key: 'a', kind }], [{ key: 'a', altered: 'changed', lacksKeys }]));
   assert.equal(await altered(true), 1);
   assert.equal(await altered(), 0);
   assert.equal(await altered(true, 'batch'), 0);

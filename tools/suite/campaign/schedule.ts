@@ -73,11 +73,7 @@ export function scenarioOf(schedule: Schedule, title: string, must = assertionsO
 function assertionsOf({ workload, actions }: Schedule): readonly string[] {
   if (workload === undefined) return finalAssertions;
   const check = actions.at(-1)?.kind === 'check' ? [] : [stepText({ kind: 'check' })];
-  return [
-    ...check,
-    ...(workload.isAlone ? [] : finalAssertions.slice(1)),
-    'the workload loses no message that the settings protect',
-  ];
+  return [...check, ...finalAssertions.slice(workload.isAlone ? -1 : 1)];
 }
 
 function steps(keyword: string, texts: readonly string[]): { keyword: string; text: string }[] {

@@ -9,18 +9,18 @@ const notes = Object.fromEntries(
   Array.from({ length: taggedPropertyBytes / 1000 }, (_, i) => [`note${i}`, 'x'.repeat(1000)]),
 );
 
-/** The properties of each kind of direct message, and the check that reports its loss. */
+/** The properties of each kind of direct message, and the kind of its send. */
 export const directKinds = {
-  ordinary: { check: 'message', properties: {} },
-  batch: { check: 'message', properties: {} },
-  ordered: { check: 'message', properties: { __SHARDINGKEY: 'direct' } },
+  ordinary: { sentAs: 'ordinary', properties: {} },
+  batch: { sentAs: 'ordinary', properties: {} },
+  ordered: { sentAs: 'ordinary', properties: { __SHARDINGKEY: 'direct' } },
   /** Read with a subscription to its tag. */
-  tagged: { check: 'message', properties: notes },
-  delayed: { check: 'timer', properties: { [PropertyName.DELAY]: '2' } },
-  timer: { check: 'timer', properties: {} },
-  transactional: { check: 'transaction', properties: half },
+  tagged: { sentAs: 'ordinary', properties: notes },
+  delayed: { sentAs: 'delayed', properties: { [PropertyName.DELAY]: '2' } },
+  timer: { sentAs: 'timer', properties: {} },
+  transactional: { sentAs: 'transactional', properties: half },
   /** Committed only when a broker checks the transaction. */
-  'undecided transactional': { check: 'transaction', properties: half },
+  'undecided transactional': { sentAs: 'transactional', properties: half },
 } as const;
 
 export type DirectKind = keyof typeof directKinds;
@@ -34,12 +34,12 @@ export interface DirectMessage {
 /** The request for one message, or for those of a batch. */
 export function orderOf(messages: readonly DirectMessage[]): Omit<SendOrder, 'to'> {
   const { kind, dueMs } = messages[0]!;
-  const { check, properties } = directKinds[kind];
+  const { sentAs, properties } = directKinds[kind];
   return {
     keys: messages.map(({ key }) => key),
     isBatch: kind === 'batch',
     bodyBytes: 100,
     properties: kind === 'timer' ? timerHold(dueMs!).properties : properties,
-    decision: check === 'transaction' ? 'COMMIT_MESSAGE' : undefined,
+    decision: sentAs === 'transactional' ? 'COMMIT_MESSAGE' : undefined,
   };
 }

@@ -16,13 +16,12 @@ import { groupEvidence, noLoss, bySettings } from '../../assertions/messages/mes
 import { createSingleQueue, sendToSingleQueue, singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
 import { logEnds } from '../../assertions/replication/log-files.ts';
 import { keyOf, tagOf } from '../../judge/history/contents.ts';
-import { type SendAttempt, type Violation, keysOf } from '../../judge/history/ledger.ts';
+import { type SendAttempt, type Violation, keysOf, type Served, type Send } from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
-import type { Served } from '../../judge/presence.ts';
 import { type DirectKind, directKinds, type DirectMessage, orderOf } from './direct-kinds.ts';
 import { levelDelayMs } from './level-delay.ts';
 import type { Tolerance } from '../../judge/history/reading.ts';
@@ -41,7 +40,7 @@ export interface ExpectedOutcome {
   readonly code?: number;
 }
 
-type Acknowledged = DirectMessage & SendAttempt;
+type Acknowledged = DirectMessage & { readonly send: Send };
 
 const singleAndBatch: Readonly<Record<string, MessageBatch>> = {
   'a single message': { count: 1, kind: 'ordinary' },
@@ -189,16 +188,16 @@ export class DirectMessages implements MessageSource {
     );
   }
 
-  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance = bySettings): Promise<readonly Violation[]> {
     if (!isHealthy) return [];
     const { cluster, group } = this.#trial;
     // Other groups have the messages that were sent to them, and those that an acting master forwarded.
     const others = cluster.running('broker').filter(({ member }) => member!.group.group !== group);
-    return await this.#lossesAt([await this.#trial.master(), ...others], bySettings);
+    return await this.#lossesAt([await this.#trial.master(), ...others], tolerance);
   }
 
   #record(messages: readonly DirectMessage[], rows: readonly SendAttempt[]): void {
-    this.#acknowledged.push(...rows.map((row, i) => Object.assign({}, messages[i], row)));
+    this.#acknowledged.push(...messages.map((message, i) => ({ ...message, send: sendOf(message, rows[i]!) })));
     for (const { key } of rows) noteAcknowledged(this.#trial.options.evidenceFolder, key);
     this.hasUnchecked = true;
   }
@@ -220,24 +219,24 @@ export class DirectMessages implements MessageSource {
   async #lossesAt(servers: readonly PlannedServer[], tolerance: Tolerance): Promise<readonly Violation[]> {
     this.hasUnchecked = false;
     await delay(Math.max(0, ...this.#acknowledged.map(({ dueMs }) => (dueMs ?? 0) - Date.now())));
-    const kinds = Map.groupBy(this.#acknowledged, ({ kind }) => directKinds[kind].check);
+    const sends = this.#acknowledged.map(({ send }) => send);
+    const hasTransactions = sends.some(({ kind }) => kind === 'transactional');
     const deadline = this.#trial.within('switch');
     const checkMs = transactionRoundMs(this.#trial);
     const limit = {
       ...deadline,
-      deadlineMs: deadline.deadlineMs + (kinds.has('transaction') ? checkMs : 0),
+      deadlineMs: deadline.deadlineMs + (hasTransactions ? checkMs : 0),
       pollMs: 500,
     };
-    const checks = Array.from(kinds, ([kind, sent]) => {
-      const read = async () => {
-        const served = (await Promise.all(servers.map((one) => this.#served(one, true)))).flat();
-        return { type: 'presence', kind, sent, served, group: groupEvidence(this.#trial, tolerance) } as const;
-      };
-      return this.#trial.history.awaitMessages(`${servers[0]!.name} delivers the direct messages`, read, limit);
-    });
-    // Every kind is recorded before an error ends the step.
-    await Promise.allSettled(checks);
-    return (await Promise.all(checks)).flat();
+    const read = async () =>
+      ({
+        type: 'messages',
+        sends,
+        stored: (await Promise.all(servers.map((server) => this.#served(server, true)))).flat(),
+        group: groupEvidence(this.#trial, tolerance),
+        tolerates: ['unlisted-sends', 'repeats-after-faults'],
+      }) as const;
+    return await this.#trial.history.awaitMessages(`${servers[0]!.name} delivers the direct messages`, read, limit);
   }
 
   async #prepare(
@@ -251,7 +250,9 @@ export class DirectMessages implements MessageSource {
     if (count < 1) throw new ScenarioError('This step must send at least 1 message.');
     if (this.#sent === 0) await createSingleQueue(this.#trial);
     const dueMs =
-      directKinds[kind].check === 'timer' ? Date.now() + (kind === 'timer' ? dueInMs : this.#delayMsAt(server)) : null;
+      kind === 'timer' || kind === 'delayed'
+        ? Date.now() + (kind === 'timer' ? dueInMs : this.#delayMsAt(server))
+        : null;
     this.#lastDueMs = dueMs ?? this.#lastDueMs;
     this.#latest = Array.from({ length: count }, () => ({ key: this.#nextKey(kind), kind, dueMs }));
     return this.#latest;
@@ -286,7 +287,7 @@ export class DirectMessages implements MessageSource {
     const end = await readEnd();
     const served: Served[] = [];
     for (let queueOffset = 0; queueOffset < end; queueOffset++) {
-      const tagged = this.#acknowledged.find((one) => one.kind === 'tagged' && one.queueOffset === queueOffset);
+      const tagged = this.#acknowledged.find((one) => one.kind === 'tagged' && one.send.queueOffset === queueOffset);
       const subscription = tagged === undefined ? '*' : tagOf(tagged.key);
       const request = { ...queue, queueOffset, subscription, maxMsgNums: 1, suspendTimeoutMillis: 0 };
       const { messages } = await operator
@@ -298,10 +299,24 @@ export class DirectMessages implements MessageSource {
           await readEnd();
           return { messages: [] };
         });
-      served.push(...messages.map(servedOf));
+      // The pulls skip damaged entries, so the rows name each record in the log, but no place in the queue.
+      for (const message of messages) {
+        const { physicalOffset, storeTimestamp: storedMs } = message;
+        served.push({ ...servedOf(message), brokerName: server.member!.group.group, physicalOffset, storedMs });
+      }
     }
     return served;
   }
+}
+
+function sendOf({ kind, dueMs }: DirectMessage, row: SendAttempt): Send {
+  const { sentAs } = directKinds[kind];
+  return {
+    ...row,
+    kind: sentAs,
+    dueMs: dueMs ?? undefined,
+    ...(sentAs === 'transactional' && { decision: 'COMMIT_MESSAGE' }),
+  };
 }
 
 function namesOf(messages: readonly DirectMessage[]): string {

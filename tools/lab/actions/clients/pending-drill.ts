@@ -57,8 +57,9 @@ export class PendingDrill implements AsyncDisposable {
     const settling = [...this.#traffic].map(async ([topic, traffic]) => {
       await traffic.stopSending();
       const read = async () => {
-        const [atMs, log] = [Date.now(), await drainAs(bornDeliveryOf, operator, { ...from, topic })];
-        return { type: 'pending', history: traffic.history, read: { atMs, log }, transactionTimeOutMs: 0 } as const;
+        const readMs = Date.now();
+        const stored = await drainAs(bornDeliveryOf, operator, { ...from, topic });
+        return { type: 'messages', ...traffic.rows, stored, readMs } as const;
       };
       return await history.awaitMessages(`no message is pending in ${topic}`, read, {
         deadlineMs: deadlineMs + redeliveryMs,

@@ -1,7 +1,7 @@
 import { checkPendingTraffic } from '../../assertions/messages/pending-check.ts';
 import { logFolder } from '../../assertions/replication/replica-logs.ts';
 import { isGrave } from '../../judge/checks.ts';
-import type { Violation } from '../../judge/history/ledger.ts';
+import type { Violation, FollowUp } from '../../judge/history/ledger.ts';
 import { wantedTimers } from '../../judge/invariants/timers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
@@ -27,6 +27,8 @@ import {
   singleTimerSeconds,
   startForgetfulPopConsumer,
 } from './single-messages.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
+import { isAcknowledged } from '../../judge/history/rows.ts';
 
 interface Begun {
   readonly traffic: PendingTraffic;
@@ -66,8 +68,10 @@ const twoFailoversMs = 8_000;
 /** A message is redelivered up to 7 s after its invisible time ends. */
 const popWaits = { waitMs: 20_000, quietMs: 2_000 };
 
-const numberOf = (steps: readonly { readonly what: string }[]) => (kind: string) =>
-  steps.filter(({ what }) => what === kind).length;
+/** The number of sends, or of one kind of follow-up. */
+function numberOf({ rows }: PendingTraffic, what: 'sent' | FollowUp['what']): number {
+  return what === 'sent' ? rows.sends.length : rows.followUps.filter((followUp) => followUp.what === what).length;
+}
 
 const kinds: readonly Kind[] = [
   {
@@ -76,14 +80,13 @@ const kinds: readonly Kind[] = [
     topic: 'SwitchlabTransactions',
     start(options) {
       const traffic = startBackgroundTransactions(options);
-      const number = (kind: string) => numberOf(traffic.steps)(kind);
       const count = () => ({
-        ended: number('ended'),
-        waiting: number('sent') - number('ended') - number('asked'),
+        ended: numberOf(traffic, 'ended'),
+        waiting: numberOf(traffic, 'sent') - numberOf(traffic, 'ended') - numberOf(traffic, 'asked'),
       });
       const summary = () => {
-        const asked = new Set(traffic.steps.filter(({ what }) => what === 'asked').map(({ key }) => key)).size;
-        return `${number('sent')} transactions ended as decided, ${asked} of them by a transaction check`;
+        const asked = new Set(traffic.rows.followUps.filter(({ what }) => what === 'asked').map(({ key }) => key)).size;
+        return `${numberOf(traffic, 'sent')} transactions ended as decided, ${asked} of them by a transaction check`;
       };
       return { traffic, count, summary };
     },
@@ -105,15 +108,15 @@ const kinds: readonly Kind[] = [
         trial.with(RevocableResponses).arePossible ? twoFailoversMs : undefined,
       );
       const mayRecall = replicas.every((one) => isOn(cluster.configOf(one).recallMessageEnable));
-      const done = (kind: string) =>
-        traffic.steps.filter(({ what, outcome }) => what === kind && outcome === 'SEND_OK');
+      const sent = () => traffic.rows.sends.filter(isAcknowledged);
+      const recalls = () => traffic.rows.followUps.filter(({ outcome }) => outcome === 'SEND_OK');
       const count = () => {
-        const ended = done('sent').filter(({ dueMs }) => dueMs < Date.now()).length;
-        const recalled = mayRecall && traffic.areRecallable ? done('recalled').length : null;
-        return { ended, waiting: done('sent').length - ended, recalled, lastFailure: traffic.lastFailure };
+        const ended = sent().filter(({ dueMs = 0 }) => dueMs < Date.now()).length;
+        const recalled = mayRecall && traffic.areRecallable ? recalls().length : null;
+        return { ended, waiting: sent().length - ended, recalled, lastFailure: traffic.lastFailure };
       };
       const summary = (found: number) =>
-        `${found} timer messages were delivered once, ${done('recalled').length} were recalled`;
+        `${found} timer messages were delivered once, ${recalls().length} were recalled`;
       return { traffic, count, summary };
     },
     // The timer delivers each second's messages together, so duplicates arrive within the next few seconds.
@@ -126,13 +129,12 @@ const kinds: readonly Kind[] = [
     since5: 'POP consumers',
     start(options) {
       const traffic = startBackgroundPop(options);
-      const number = (kind: string) => numberOf(traffic.steps)(kind);
       const count = () => ({
-        ended: number('acknowledged'),
-        waiting: number('given') - number('acknowledged'),
+        ended: numberOf(traffic, 'acknowledged'),
+        waiting: numberOf(traffic, 'given') - numberOf(traffic, 'acknowledged'),
       });
       const summary = () =>
-        `${number('sent')} messages, delivered ${number('given')} times and acknowledged ${number('acknowledged')} times`;
+        `${numberOf(traffic, 'sent')} messages, delivered ${numberOf(traffic, 'given')} times and acknowledged ${numberOf(traffic, 'acknowledged')} times`;
       return { traffic, count, summary };
     },
     waits: () => popWaits,
@@ -144,9 +146,12 @@ const kinds: readonly Kind[] = [
     comesAgainIn: retryTopicOf,
     start(options) {
       const traffic = startBackgroundRetries(options);
-      const number = (kind: string) => numberOf(traffic.steps)(kind);
-      const count = () => ({ ended: number('consumed'), waiting: number('sent') - number('consumed') });
-      const summary = () => `${number('sent')} messages, on which a consumer failed ${number('failed')} times`;
+      const count = () => ({
+        ended: numberOf(traffic, 'consumed'),
+        waiting: numberOf(traffic, 'sent') - numberOf(traffic, 'consumed'),
+      });
+      const summary = () =>
+        `${numberOf(traffic, 'sent')} messages, on which a consumer failed ${numberOf(traffic, 'failed')} times`;
       return { traffic, count, summary };
     },
     waits: () => ({ waitMs: 5_000, quietMs: 500 }),
@@ -159,8 +164,8 @@ const kinds: readonly Kind[] = [
     start(options) {
       const traffic = startBackgroundDelays(options);
       const count = () => {
-        const ended = traffic.steps.filter(({ dueMs }) => dueMs < Date.now()).length;
-        return { ended, waiting: traffic.steps.length - ended };
+        const ended = traffic.rows.sends.filter(({ dueMs = 0 }) => dueMs < Date.now()).length;
+        return { ended, waiting: traffic.rows.sends.length - ended };
       };
       const summary = (found: number) => `${found} delayed messages were delivered once`;
       return { traffic, count, summary };
@@ -289,30 +294,24 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
 
   /** Whether a broker's log lacks the delivery of some timer or delayed message. The broker may be down. */
   isTimerPendingAt(server: PlannedServer): boolean {
-    return [...this.#begun].some(
-      ([
-        { topic },
-        {
-          traffic: { history },
-        },
-      ]) =>
-        history.kind === 'timer' &&
-        !new Set(wantedTimers(history.steps)).isSubsetOf(keysInCommitLog(logFolder(this.#trial, server), topic)),
-    );
+    return [...this.#begun].some(([{ topic }, { traffic }]) => {
+      const wanted = wantedTimers(traffic.rows);
+      return wanted.size > 0 && !wanted.isSubsetOf(keysInCommitLog(logFolder(this.#trial, server), topic));
+    });
   }
 
   get hasUnchecked(): boolean {
     return this.#checked.size < this.#begun.size;
   }
 
-  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance?: Tolerance): Promise<readonly Violation[]> {
     await this.#stopSending();
     const checks = [...this.#begun]
       .filter(([kind]) => !this.#checked.has(kind))
       .map(([kind, { traffic }]) => {
         this.#checked.add(kind);
         const waits = { text: kind.ends, ...kind.waits(this.#trial), quietMs: 0, mayBeUnhealthy: !isHealthy };
-        return checkPendingTraffic(this.#trial, kind.topic, traffic, waits);
+        return checkPendingTraffic(this.#trial, kind.topic, traffic, waits, tolerance);
       });
     return (await Promise.all(checks)).flatMap(({ violations }) => violations.filter(isGrave));
   }

@@ -13,6 +13,7 @@ import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { levelDelayMs } from './level-delay.ts';
 import { servedOf, retryKeyOf } from '../../traffic/deliveries.ts';
+import { arrivalsOf } from '../../judge/history/messages-reading.ts';
 
 const consumerGroup = 'GID_switchlab_sent_back';
 const retryTopic = `%RETRY%${consumerGroup}`;
@@ -66,7 +67,7 @@ export class SentBackMessages implements MessageSource {
       const served = (await this.#read(server, retryTopic)).map((one) =>
         Object.assign(servedOf(one), { key: retryKeyOf(one) }),
       );
-      return { type: 'presence', kind: 'retry', sent: this.#accepted, served } as const;
+      return arrivalsOf(this.#accepted, served, 'retry');
     };
     const deadline = this.#trial.within('switch');
     const deadlineMs = deadline.deadlineMs + levelDelayMs(this.#trial, server, firstRetryLevel);

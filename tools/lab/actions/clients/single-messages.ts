@@ -1,6 +1,4 @@
 import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
-import type { PopStep } from '../../judge/invariants/pop.ts';
-import type { TimerStep } from '../../judge/invariants/timers.ts';
 import { awaitOffsetsOnSlaves } from '../../assertions/metadata/consumer-offsets.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
@@ -8,28 +6,34 @@ import { until } from '../../../base/waiting/until.ts';
 import { type PendingTraffic, pendingClients, type PendingOptions } from '../../traffic/pending/pending-traffic.ts';
 import { atFixedRate } from '../../traffic/loops.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { givenStep } from '../../traffic/pending/pop.ts';
+import { leaseOf } from '../../traffic/pending/pop.ts';
 import { popOnce } from '../../traffic/pop-consumer.ts';
 import { type SentRequest, type Hold, levelHold, timerHold } from '../../traffic/sender.ts';
 import type { ServingBroker } from '../../traffic/workload/served-queues.ts';
+import type { FollowUp } from '../../judge/history/ledger.ts';
+import { servedOf } from '../../traffic/deliveries.ts';
 
 /** No other traffic uses level 2, so the broker has no offset for it yet. */
 export async function sendFirstDelayedMessage(options: PendingOptions): Promise<PendingTraffic> {
-  return await sendHeld(options, levelHold(2));
+  return await sendHeld(options, 'delayed', levelHold(2));
 }
 
 export const singleTimerSeconds = 8;
 
 export async function sendSingleTimerMessage(options: PendingOptions): Promise<PendingTraffic> {
-  return await sendHeld(options, timerHold(Date.now() + singleTimerSeconds * 1000));
+  return await sendHeld(options, 'timer', timerHold(Date.now() + singleTimerSeconds * 1000));
 }
 
-async function sendHeld(options: PendingOptions, { dueMs, properties }: Hold): Promise<PendingTraffic> {
-  const { steps, resources, note, send } = pendingClients<TimerStep>(options);
+async function sendHeld(
+  options: PendingOptions,
+  kind: 'delayed' | 'timer',
+  { dueMs, properties }: Hold,
+): Promise<PendingTraffic> {
+  const { rows, resources, send } = pendingClients(options);
   await using _clients = resources;
-  note({ ...protectedStep(await send({ properties }, 0)), dueMs });
+  assertAcknowledged(await send({ kind, dueMs, isProtected: true }, properties, 0));
   return {
-    history: { kind: 'timer', steps },
+    rows,
     stopSending: () => Promise.resolve(),
     [Symbol.asyncDispose]: () => Promise.resolve(),
   };
@@ -50,7 +54,7 @@ export async function startForgetfulPopConsumer(
   awaitsFault: boolean,
 ): Promise<PendingTraffic> {
   const { topic, run } = options;
-  const { steps, resources, operator, note, send, begin } = pendingClients<PopStep>(options);
+  const { rows, resources, operator, note, received, send, begin } = pendingClients(options);
   await using untilStarted = new AsyncDisposableStack();
   untilStarted.use(resources);
   const request = { consumerGroup: `CG_${topic}`, topic, maxMsgNums: 1, invisibleTime, pollTime: 200 };
@@ -59,19 +63,21 @@ export async function startForgetfulPopConsumer(
   let taken = Promise.resolve();
 
   async function consume(popped: PoppedMessage, { address }: ServingBroker): Promise<void> {
-    const given = givenStep(popped);
+    const given = leaseOf(popped);
     const isFirst = !has('given', given.key)();
+    received(servedOf(popped.message));
     note(given);
     if (given.key === forgotten && isFirst) return;
     await operator.ack(address, request.consumerGroup, popped);
     note({ ...given, what: 'acknowledged', atMs: Date.now() });
   }
 
-  const has = (what: PopStep['what'], key: string) => () =>
-    steps.some((step) => step.what === what && step.key === key);
+  const has = (what: FollowUp['what'], key: string) => () =>
+    rows.followUps.some((followUp) => followUp.what === what && followUp.key === key);
+  const sendProtected = async () => assertAcknowledged(await send({ kind: 'pop', isProtected: true }, undefined, 0));
   const taking = atFixedRate(10, () => (isPaused() ? taken : (taken = popOnce(operator, request, consume))));
   resources.defer(() => taking.stop());
-  note(protectedStep(await send({}, 0)));
+  await sendProtected();
   await until(
     'a POP consumer acknowledges a message',
     has('acknowledged', `${run}-0`),
@@ -84,18 +90,16 @@ export async function startForgetfulPopConsumer(
   );
   isPaused = () => true;
   await taken;
-  note(protectedStep(await send({}, 0)));
+  await sendProtected();
   const earlierFaults = trial.faults.all.length;
   isPaused = () => awaitsFault && trial.faults.all.length === earlierFaults;
   if (!awaitsFault)
     await until('a POP consumer receives another message', has('given', forgotten), Boolean, trial.within('switch'));
   untilStarted.move();
-  return begin({ kind: 'pop', steps });
+  return begin();
 }
 
-/** The step of a send that must succeed. It names no broker, so that no failover excuses the loss of the scenario's only message. */
-function protectedStep<Step>({ step, outcome }: SentRequest & { readonly step: Step }): Step {
+function assertAcknowledged({ outcome }: SentRequest): void {
   if (outcome.kind !== 'SEND_OK')
     throw new ConditionFailure(`A message ended with ${outcome.kind}: ${outcome.remark}`, { isLate: true });
-  return { ...step, address: null };
 }

@@ -96,7 +96,7 @@ export async function holdAt(trial: Trial, situation: Situation, point: Failpoin
 async function demoteWithTail(trial: Trial, { master, slave }: Roles): Promise<void> {
   await injectFault(trial, master, 'stalled-replication');
   try {
-    await trial.cluster.beforeFault?.();
+    await Promise.all(trial.cluster.beforeFault.notify());
     await delay(100);
     await electMaster(trial, slave);
     await awaitListedAsMaster(trial, slave);

@@ -75,7 +75,7 @@ export class Partition {
     if (one === other) throw new ScenarioError(`This step needs two different sites, but names "${one}" twice.`);
     const links = cluster.network.between(siteArea(this.#trial, one), siteArea(this.#trial, other));
     await this.#trial.with(ControllerRecord).rememberBeforeFault();
-    await cluster.beforeFault?.();
+    await Promise.all(cluster.beforeFault.notify());
     for (const link of links) this.#betweenSites.add(link);
     await Promise.all(links.map((link) => (latencyMs === null ? link.blackhole() : link.slow(latencyMs))));
     const what = latencyMs === null ? 'cut' : 'slowed';

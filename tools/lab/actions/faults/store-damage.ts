@@ -8,6 +8,7 @@ import { removeOwnedAsync } from '../../machine/ownership.ts';
 import { copyTree } from '../../machine/sparse-copy.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { injectFault, isAlive } from './faults.ts';
+import { Listeners } from '../../../base/listeners.ts';
 
 /** The files of each part, as patterns below the store's folder. */
 export const storePatterns = {
@@ -64,7 +65,7 @@ export function isArtificial(damages: readonly StoreDamage[]): boolean {
 export class StoreDamages {
   readonly applied: StoreDamage[] = [];
   /** Called between the damage and the restart. */
-  onDamage?: (server: PlannedServer, damages: readonly StoreDamage[]) => void;
+  readonly onDamage = new Listeners<[server: PlannedServer, damages: readonly StoreDamage[]]>();
   readonly #trial: Trial;
   readonly #saved = new Set<StorePart>();
 
@@ -102,7 +103,7 @@ export class StoreDamages {
     const absent = damages.find(({ part }) => globSync(storePatterns[part], { cwd: store }).length === 0);
     if (absent !== undefined) throw new ScenarioError(`The store of ${server.name} has no ${absent.part} to damage.`);
     for (const { part, how } of damages) await replace(part, store, how === 'older' ? snapshot : null);
-    this.onDamage?.(server, damages);
+    this.onDamage.notify(server, damages);
     this.applied.push(...damages);
     this.#trial.hasDamagedEpochFile ||= damages.some(({ part }) => part === 'epoch file');
     this.#trial.wiped.add(server.name);

@@ -6,10 +6,31 @@ import { LedgerCheck } from './ledger-check.ts';
 import { reportLostMasters } from '../roles/lost-masters.ts';
 import type { Tolerance } from '../../judge/history/reading.ts';
 import { groupEvidence, noLoss, bySettings } from './message-evidence.ts';
+import { WorkloadCheck } from './workload-check.ts';
+import { allEnded } from '../../../base/waiting/all-ended.ts';
 
 /**
- * Asserts that every acknowledged message was delivered and is on every in-sync replica, once, at its offset and in
- * order.
+ * Asserts that no kind of traffic has lost a message.
+ * @param isLastStep if false, the workload continues afterwards. Other traffic cannot continue after its check, and so is
+ * left to its own steps and the final audit.
+ */
+export async function assertNothingLost(trial: Trial, tolerance: Tolerance, isLastStep: boolean): Promise<void> {
+  const workload = trial.with(WorkloadCheck);
+  const others = trial.uncheckedSources.filter((source) => source !== workload);
+  const hasOwnTraffic = trial.hasTraffic || workload.isStarted;
+  // Without any traffic, this throws the error that names the missing step.
+  if (trial.hasTraffic || (!workload.isStarted && others.length === 0)) await assertMessagesKept(trial, tolerance);
+  if (workload.isStarted) await workload.assertAllKept(tolerance, !isLastStep);
+  if (hasOwnTraffic && !isLastStep) return;
+  // Under the settings, each source knows which of its responses a failover may undo.
+  const stricter = tolerance.of === 'settings' ? undefined : tolerance;
+  const violations = await allEnded(others.map((source) => source.checkRemaining(true, stricter)));
+  assertNoViolations(violations.flat(), trial.options.evidenceFolder);
+}
+
+/**
+ * Asserts that every acknowledged message of the trial's producers was delivered and is on every in-sync replica, once,
+ * at its offset and in order.
  */
 export async function assertMessagesKept(trial: Trial, tolerance = noLoss): Promise<void> {
   const { traffic } = trial;

@@ -2,13 +2,13 @@ import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { drainBroker } from '../../traffic/drain.ts';
+import { drainAs } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { createSingleQueue, sendAndReplicate, singleQueueTopic } from '../replication/copied-queue.ts';
-import { violationsOf, repeatedRows, type Delivery } from '../../judge/history/ledger.ts';
-import { keyRows } from '../../judge/presence.ts';
 import { timerHold } from '../../traffic/sender.ts';
+import { arrivalsOf } from '../../judge/history/messages-reading.ts';
+import { timedDeliveryOf } from '../../traffic/deliveries.ts';
 
 /** More messages than a broker has threads for delivering timer messages. */
 const keys = Array.from({ length: 8 }, (_, i) => `timer-${i}`);
@@ -42,24 +42,17 @@ export class ForwardedTimers {
 
   async assertArriveOnceAt(other: PlannedServer): Promise<void> {
     const { operator, options, history } = this.#trial;
-    let served: Delivery[] = [];
     const from = {
       topic: singleQueueTopic,
       brokerName: other.member!.group.group,
       address: addressOf(other),
       consumer: 'timers',
     };
-    const read = async () => {
-      served = await drainBroker(operator, from);
-      return { type: 'presence', kind: 'timer', sent: keyRows(keys), served } as const;
-    };
+    const sends = keys.map((key) => ({ key, dueMs: this.#dueMs }));
+    const read = async () => arrivalsOf(sends, await drainAs(timedDeliveryOf, operator, from), 'timer');
     const deadline = { ...this.#trial.within('switch'), id: 'timers-forwarded' };
     assertNoViolations(
       await history.awaitMessages(`${other.name} has every timer message`, read, deadline),
-      options.evidenceFolder,
-    );
-    assertNoViolations(
-      violationsOf('timer-once', repeatedRows(served), 'timer messages were delivered more than once'),
       options.evidenceFolder,
     );
   }

@@ -1,14 +1,14 @@
 import type { CheckResult } from '../../judge/invariants/checker.ts';
 import type { Inconclusive } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { StoredInput } from '../../judge/stored.ts';
-import { fullEvidence, groupEvidence, ledgerEvidence, bySettings } from './message-evidence.ts';
+import { fullEvidence, groupEvidence, type LedgerReading, ledgerReading, bySettings } from './message-evidence.ts';
 import { isMissingMessage } from '../../judge/checks.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
 import type { Tolerance } from '../../judge/history/reading.ts';
 import { readMaster } from './master-read.ts';
 import { Allowances } from '../../judge/allowance.ts';
 import { overloadOf } from '../../run/violations.ts';
+import { tolerates } from '../../judge/history/messages-reading.ts';
 
 export interface LedgerResult extends CheckResult {
   readonly text: string;
@@ -39,10 +39,10 @@ export class LedgerCheck {
   /** @param deliveredUntilMs consumers must have received what was acknowledged before this time */
   async checkAll(tolerance: Tolerance, deliveredUntilMs?: number): Promise<LedgerResult> {
     await this.#trial.traffic.stop();
-    const { reading, overload } = await this.#read(tolerance, false);
+    const { reading, overload, address } = await this.#read(tolerance, false);
     // If messages are missing, skip the other checks: their timeouts and errors must not mask that.
     const isIncomplete = this.#trial.history.preview(reading).violations.some(isMissingMessage);
-    const full = isIncomplete ? reading : await fullEvidence(this.#trial, reading);
+    const full = isIncomplete ? reading : await fullEvidence(this.#trial, reading, address);
     return { ...this.evaluate({ ...full, deliveredUntilMs }), overload };
   }
 
@@ -64,32 +64,34 @@ export class LedgerCheck {
     return { ...this.evaluate(reading), overload };
   }
 
-  evaluate(reading: StoredInput): LedgerResult {
+  evaluate(reading: LedgerReading): LedgerResult {
     const { traffic, history } = this.#trial;
-    const { standing, readable, logKeys } = reading.master;
-    const { violations, settles } = history.record({ ...reading, type: 'stored' });
+    const { sends, stored, standing, logKeys } = reading;
+    const { violations, settles } = history.record(reading);
     if (standing === 'confirmed') this.#lastRead = { atMs: Date.now(), sends: traffic.ledger.attempts.length };
     // What was only found in the log must be served once the group is healthy.
-    if (standing !== 'replaced' && !(reading.acceptsUnserved && logKeys !== null)) this.markChecked();
-    const absent = new Set(settles).difference(keysOf(readable));
-    const lost = reading.ledger.attempts.filter(({ key, outcome }) => outcome === 'SEND_OK' && absent.has(key));
-    return { lost, violations, text: traffic.summary(readable) };
+    if (standing !== 'replaced' && !(tolerates(reading, 'unserved') && logKeys !== undefined)) this.markChecked();
+    const absent = new Set(settles).difference(keysOf(stored));
+    const lost = sends.filter(({ key, outcome }) => outcome === 'SEND_OK' && absent.has(key));
+    return { lost, violations, text: traffic.summary(stored) };
   }
 
   /** A master serves only what is confirmed, so the last messages may become readable a moment later. */
   async #read(tolerance: Tolerance, skipsReported: boolean) {
     const trial = this.#trial;
+    let address = '';
     const read = async () => {
       const master = await readMaster(trial);
-      return {
-        type: 'stored',
-        group: groupEvidence(trial, tolerance),
-        ledger: ledgerEvidence(trial),
-        master,
-        skipsReported,
-      } as const;
+      address = master.address;
+      return { ...ledgerReading(trial, master, tolerance), skipsReported };
     };
-    return await trial.history.poll('every acknowledged message is readable', read, trial.within('switch'));
+    const { reading, overload } = await trial.history.poll(
+      'every acknowledged message is readable',
+      read,
+      trial.within('switch'),
+    );
+    // With slow queues no deadline decides a loss, so it does not matter how the wait ended.
+    return { reading: { ...reading, wait: 'full' } as const, overload, address };
   }
 
   markChecked(): void {

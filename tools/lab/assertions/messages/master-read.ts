@@ -8,10 +8,18 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { MasterAnswer } from '../../judge/stored.ts';
 import { logFolder } from '../replication/replica-logs.ts';
-import { keysOf } from '../../judge/history/ledger.ts';
+import { keysOf, type Delivery } from '../../judge/history/ledger.ts';
 import type { MasterStanding } from '../../judge/history/reading.ts';
+
+export interface MasterAnswer {
+  readonly name: string;
+  readonly address: string;
+  readonly readable: readonly Delivery[];
+  readonly standing: MasterStanding;
+  /** The keys in its commit log files. Null if nothing was missing, or if the files cannot tell. */
+  readonly logKeys: ReadonlySet<string> | null;
+}
 
 /**
  * The master that the NameServers list or, if they still list a replaced one, its successor. Throws `NotYet` while there is none, or it is not running.

@@ -2,13 +2,15 @@ import { MASTER_ID } from '../../../../reference-impl/remoting/bodies/broker-dat
 import { isOn } from '../../../base/input/settings-file.ts';
 import { acknowledgedOf } from '../../judge/invariants/checker.ts';
 import type { Trial } from '../../trial/trial.ts';
-import type { StoredEvidence, StoredInput } from '../../judge/stored.ts';
 import { inSyncReplicaLogs } from '../replication/member-logs.ts';
 import { faultFreePeriodsOf } from './fault-free-periods.ts';
 import { SurvivingCopies } from './surviving-copies.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
 import type { GroupEvidence, Tolerance } from '../../judge/history/reading.ts';
 import { durabilityOf } from './durability.ts';
+import type { Delivery, SendAttempt } from '../../judge/history/ledger.ts';
+import type { MessagesReading } from '../../judge/history/messages-reading.ts';
+import type { MasterAnswer } from './master-read.ts';
 
 export const bySettings: Tolerance = { of: 'settings' };
 export const noLoss: Tolerance = { of: 'nothing' };
@@ -30,40 +32,41 @@ export function groupEvidence(trial: Trial, tolerance = bySettings): GroupEviden
   };
 }
 
-/** The evidence from the ledger alone, without querying any server. Call it after the traffic has stopped. */
-export function ledgerEvidence({ cluster, isElected, replicas, traffic }: Trial): StoredEvidence['ledger'] {
-  const givesOutSafely = isElected && replicas.every((one) => isOn(cluster.configOf(one).allAckInSyncStateSet));
+/** A reading of the trial's own traffic. */
+export interface LedgerReading extends Omit<MessagesReading, 'atMs'> {
+  readonly sends: readonly SendAttempt[];
+  readonly stored: readonly Delivery[];
+}
+
+/** Compares the ledger with what a master served, without querying any server. Call it after the traffic has stopped. */
+export function ledgerReading(trial: Trial, master: MasterAnswer, tolerance: Tolerance): LedgerReading {
+  const { cluster, isElected, replicas, traffic } = trial;
   return {
-    attempts: traffic.ledger.attempts,
+    type: 'messages',
+    sends: traffic.ledger.attempts,
     deliveries: traffic.given,
-    givesOutSafely,
-    replicas: [],
-    filtered: [],
-    progress: [],
-    calm: [],
+    stored: master.readable,
+    standing: master.standing,
+    logKeys: master.logKeys ?? undefined,
+    givesOutSafely: isElected && replicas.every((server) => isOn(cluster.configOf(server).allAckInSyncStateSet)),
+    group: groupEvidence(trial, tolerance),
+    wait: 'full',
+    tolerates: ['slow-queues'],
   };
 }
 
-/** Adds the consumer offsets, what filters return, and the logs of the in-sync replicas. */
-export async function fullEvidence(trial: Trial, evidence: StoredInput): Promise<StoredInput> {
+/** Adds the consumer offsets, what filters return from the master at `address`, and the logs of the in-sync replicas. */
+export async function fullEvidence(trial: Trial, reading: LedgerReading, address: string): Promise<LedgerReading> {
   const { traffic, operator, group } = trial;
-  const { ledger, master } = evidence;
-  const filteredNow = await traffic.filteredBy({
-    operator,
-    brokerName: group,
-    brokerId: MASTER_ID,
-    address: master.address,
-  });
-  const replicas = await inSyncReplicaLogs(trial, acknowledgedOf(ledger.attempts, master.readable));
-  const consumers = {
+  const filteredNow = await traffic.filteredBy({ operator, brokerName: group, brokerId: MASTER_ID, address });
+  const replicas = await inSyncReplicaLogs(trial, acknowledgedOf(reading.sends, reading.stored));
+  return {
+    ...reading,
     progress: traffic.ledger.progress,
     calm: faultFreePeriodsOf(trial),
     filtered: traffic.filtered,
     filteredNow,
-  };
-  return {
-    ...evidence,
-    ledger: { ...ledger, ...consumers, replicas: replicas ?? [] },
-    members: replicas?.map(({ address }) => address) ?? null,
+    replicas: replicas ?? [],
+    members: replicas?.map((replica) => replica.address) ?? null,
   };
 }

@@ -3,8 +3,9 @@ import { assertNoViolations } from '../../run/violations.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { storedKeys } from './master-read.ts';
-import { keyRows } from '../../judge/presence.ts';
 import { DirectSender } from '../../trial/direct-sender.ts';
+import { arrivalsOf } from '../../judge/history/messages-reading.ts';
+import { keyRows } from '../../judge/history/ledger.ts';
 
 export async function assertOversizedMessageRefused(trial: Trial, server: PlannedServer): Promise<void> {
   const { cluster, options } = trial;
@@ -14,16 +15,8 @@ export async function assertOversizedMessageRefused(trial: Trial, server: Planne
   if (outcome.kind === 'SEND_OK') {
     noteAcknowledged(options.evidenceFolder, key);
     const keys = storedKeys(trial, server);
-    assertNoViolations(
-      trial.history.record({
-        type: 'presence',
-        kind: 'message',
-        sent: [{ key }],
-        served: keys && keyRows(keys),
-        wait: 'full',
-      }).violations,
-      options.evidenceFolder,
-    );
+    const { violations } = trial.history.record({ ...arrivalsOf([{ key }], keys && keyRows(keys)), wait: 'full' });
+    assertNoViolations(violations, options.evidenceFolder);
   }
   const response = { broker: server.name, bodyBytes, outcome: outcome.kind };
   trial.history.assertProbe('oversized-message', outcome.kind === 'refused' ? [] : [response]);

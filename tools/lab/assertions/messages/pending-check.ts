@@ -4,12 +4,13 @@ import { drainAs } from '../../traffic/drain.ts';
 import type { PendingTraffic } from '../../traffic/pending/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { Judgement } from '../../judge/account.ts';
-import type { PendingEvidence } from '../../judge/pending.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { newestMaster } from './master-read.ts';
 import { groupEvidence } from './message-evidence.ts';
 import { RevocableResponses } from './revocable-responses.ts';
 import { bornDeliveryOf } from '../../traffic/deliveries.ts';
+import type { Messages } from '../../judge/history/messages-reading.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
 
 interface Waits {
   /** The condition, for the text of a timeout. */
@@ -28,15 +29,16 @@ interface Waits {
 export async function checkPendingTraffic(
   trial: Trial,
   topic: string,
-  { history }: PendingTraffic,
+  { rows }: PendingTraffic,
   waits: Waits,
+  tolerance?: Tolerance,
 ): Promise<Judgement & { readonly failure?: unknown }> {
   const { text, waitMs, quietMs, mayBeUnhealthy } = waits;
   const read = async () => ({
-    type: 'pending' as const,
-    read: await readTopic(trial, topic),
-    group: groupEvidence(trial, trial.with(RevocableResponses).tolerance),
-    history,
+    type: 'messages' as const,
+    ...(await readTopic(trial, topic)),
+    ...rows,
+    group: groupEvidence(trial, tolerance ?? trial.with(RevocableResponses).tolerance),
     transactionTimeOutMs: brokerIntervalMs(trial, 'transactionTimeOut'),
   });
   const deadlineMs = waitMs + (mayBeUnhealthy ? waitMs : trial.options.profile.deadlines.switch);
@@ -58,8 +60,8 @@ export async function checkPendingTraffic(
   }
 }
 
-async function readTopic(trial: Trial, topic: string): Promise<PendingEvidence['read']> {
+async function readTopic(trial: Trial, topic: string): Promise<Pick<Messages, 'readMs' | 'stored'>> {
   const { address } = await newestMaster(trial);
   const from = { topic, brokerName: trial.group, address, consumer: 'verdict' };
-  return { atMs: Date.now(), log: await drainAs(bornDeliveryOf, trial.operator, from) };
+  return { readMs: Date.now(), stored: await drainAs(bornDeliveryOf, trial.operator, from) };
 }

@@ -14,6 +14,7 @@ import { createLedger, type Ledger } from '../../traffic/ledger-files.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import { trafficTopic, type Trial } from '../../trial/trial.ts';
 import { checkTopic } from './topic-check.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
 
 const topic = 'SwitchlabSharedTopic';
 /** The window holds all sends that wait for a silent group until they time out, so those do not delay sends to other groups. */
@@ -76,10 +77,13 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
     await Promise.all(this.#others.map((group) => this.#awaitFlow(ledger, group)));
   }
 
-  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance?: Tolerance): Promise<readonly Violation[]> {
     this.hasUnchecked = false;
     await this.#clients[Symbol.asyncDispose]();
-    return await checkTopic(this.#trial, topic, this.#started!.ledger.attempts, isHealthy, { hasLabContents: true });
+    return await checkTopic(this.#trial, topic, this.#started!.ledger.attempts, isHealthy, {
+      hasLabContents: true,
+      tolerance,
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

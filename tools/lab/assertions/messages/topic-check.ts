@@ -1,9 +1,10 @@
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
-import { type SendAttempt, type Violation, keysOf } from '../../judge/history/ledger.ts';
+import { type SendAttempt, type Violation, keysOf, keyRows } from '../../judge/history/ledger.ts';
 import { drain } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { groupEvidence } from './message-evidence.ts';
-import { keyRows } from '../../judge/presence.ts';
+import { arrivalsOf } from '../../judge/history/messages-reading.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
 
 /**
  * Checks that the masters of a topic have its acknowledged messages. Call it after the senders have stopped.
@@ -15,18 +16,11 @@ export async function checkTopic(
   topic: string,
   sent: readonly SendAttempt[],
   isHealthy: boolean,
-  { hasLabContents = false } = {},
+  { hasLabContents, tolerance }: { readonly hasLabContents?: boolean; readonly tolerance?: Tolerance } = {},
 ): Promise<readonly Violation[]> {
   const served = () =>
     drain(trial.operator, topic, 'verdict').then((rows) => (hasLabContents ? rows : keyRows(keysOf(rows))));
-  const read = async () =>
-    ({
-      type: 'presence',
-      kind: 'message',
-      sent,
-      served: await served(),
-      group: groupEvidence(trial),
-    }) as const;
+  const read = async () => ({ ...arrivalsOf(sent, await served()), group: groupEvidence(trial, tolerance) });
   const condition = `every acknowledged message of ${topic} is readable`;
   const last = isHealthy
     ? trial.history.poll(condition, read, trial.within('switch')).then(({ reading }) => reading)

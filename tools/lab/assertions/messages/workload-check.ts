@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ignoreUnlessLabBug, type Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
 import type { FailureFields } from '../../../base/failure.ts';
-import { type Violation, keysOf } from '../../judge/history/ledger.ts';
+import { type Violation, keysOf, type SendAttempt } from '../../judge/history/ledger.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { KindCount } from '../../run/outage.ts';
@@ -10,7 +10,6 @@ import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { partsFor, type WorkloadPart } from '../../traffic/workload/kinds.ts';
 import { readQueues } from '../../traffic/workload/served-queues.ts';
-import type { WorkloadReading, WorkloadSend } from '../../judge/workload.ts';
 import { Workload, type WorkloadOptions } from '../../traffic/workload/workload.ts';
 import { transactionRoundMs } from '../intervals.ts';
 import { LogExpiry } from '../replication/log-expiry.ts';
@@ -20,14 +19,18 @@ import { WrittenDeliveries } from './written-deliveries.ts';
 import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
 import { isGrave } from '../../judge/checks.ts';
 import type { Judgement } from '../../judge/account.ts';
+import type { MessagesReading } from '../../judge/history/messages-reading.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
+
+type WorkloadReading = Omit<MessagesReading, 'atMs' | 'wait'> & { readonly sends: readonly SendAttempt[] };
 
 /** The production workload on the group of a trial, and the checks of its messages. */
 export class WorkloadCheck implements MessageSource, AsyncDisposable {
   /** What was sent to the stores before they were upgraded. */
-  earlierSends: readonly WorkloadSend[] = [];
+  earlierSends: readonly SendAttempt[] = [];
   hasUnchecked = false;
   /** Reads more evidence from the log files, for a reading in which something is missing. */
-  readLogs?: (master: PlannedServer, sends: readonly WorkloadSend[]) => Partial<WorkloadReading>;
+  readLogs?: (master: PlannedServer, sends: readonly SendAttempt[]) => Partial<MessagesReading>;
   readonly #trial: Trial;
   #workload: Workload | null = null;
   #startedMs = 0;
@@ -75,8 +78,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     [this.#workload, this.hasUnchecked] = [workload, true];
     this.#trial.addClients(workload);
     this.#trial.history.require('nothing-invented', 'contents');
-    const { beforeFault } = cluster;
-    cluster.beforeFault = async () => void (await Promise.all([beforeFault?.(), workload.burst()]));
+    cluster.beforeFault.add(() => workload.burst());
     if (this.readLogs === undefined) this.#trial.with(WrittenDeliveries).watch();
     observe('workload', parts.join(), `the production workload: ${parts.join(', ')}`);
     await workload.awaitAcknowledged(workload.kinds);
@@ -88,10 +90,17 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     assertNoViolations(violations, this.#trial.options.evidenceFolder, overload);
   }
 
-  /** Ends the sends, and asserts that every protected message is stored and has reached its consumer. */
-  async assertAllKept(): Promise<void> {
-    const { violations, overload } = await this.#checkAll();
+  /**
+   * Ends the sends, and asserts that every protected message is stored and has reached its consumer.
+   * @param goesOn afterwards, a workload that was not idle sends again
+   */
+  async assertAllKept(tolerance?: Tolerance, goesOn = false): Promise<void> {
+    const { isIdle } = this.workload;
+    const { violations, overload } = await this.#checkAll(tolerance);
     assertNoViolations(violations, this.#trial.options.evidenceFolder, overload);
+    if (!goesOn || isIdle) return;
+    this.hasUnchecked = true;
+    this.workload.resume();
   }
 
   /** Ends the sends, and counts the messages of each kind. The violations are the losses that the settings forbid. */
@@ -117,15 +126,15 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     await this.#workload?.[Symbol.asyncDispose]();
   }
 
-  async #checkAll() {
+  async #checkAll(tolerance?: Tolerance) {
     await this.workload.pause();
     await delay(this.workload.sends.reduce((most, { dueMs = 0 }) => Math.max(most, dueMs - Date.now()), 0));
-    const result = await this.#check(Infinity);
+    const result = await this.#check(Infinity, undefined, tolerance);
     this.hasUnchecked = false;
     return result;
   }
 
-  async #check(untilMs: number, fields?: FailureFields) {
+  async #check(untilMs: number, fields?: FailureFields, tolerance?: Tolerance) {
     const { history, options } = this.#trial;
     const deadline = {
       deadlineMs: options.profile.deadlines.switch + transactionRoundMs(this.#trial),
@@ -134,7 +143,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     };
     const { reading, failure, overload } = await history.poll(
       'the messages of the workload have arrived',
-      this.#reader(untilMs, fields),
+      this.#reader(untilMs, fields, tolerance),
       deadline,
     );
     const { violations } = this.#record(reading);
@@ -142,7 +151,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     return { violations, overload };
   }
 
-  #record(reading: Omit<WorkloadReading, 'atMs'>): Judgement {
+  #record(reading: WorkloadReading & Pick<MessagesReading, 'wait'>): Judgement {
     const { history, cluster } = this.#trial;
     if (this.readLogs === undefined) return history.record(reading);
     const { violations, settles = [] } = history.preview(reading);
@@ -153,7 +162,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   }
 
   /** The returned function reads everything from a master once, and then only its new messages. */
-  #reader(untilMs: number, fields?: FailureFields): () => Promise<Omit<WorkloadReading, 'atMs' | 'wait'>> {
+  #reader(untilMs: number, fields?: FailureFields, tolerance?: Tolerance): () => Promise<WorkloadReading> {
     const [trial, { workload }] = [this.#trial, this];
     let last: { readonly name: string; readonly queues: readonly ServedQueue[] } | undefined;
     return async () => {
@@ -178,20 +187,23 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         ),
       );
       return {
-        type: 'workload',
+        type: 'messages',
+        standing: 'confirmed',
+        // The brokers that upgraded a store have not saved all their progress.
+        tolerates: ['revoked-deliveries', this.earlierSends.length > 0 ? 'repeats' : 'repeats-after-faults'],
         skipsReported: true,
         sends,
         readMs,
         untilMs,
-        needsDelivery: untilMs === Infinity,
+        deliveredUntilMs: untilMs === Infinity ? untilMs : undefined,
         consumedSinceMs: this.#startedMs,
         fields,
         deliveries: workload.deliveries,
         failed: [...workload.failed.values()],
-        served: queues.concat(...others).flatMap(({ messages }) => messages),
+        stored: queues.concat(...others).flatMap(({ messages }) => messages),
         expiredBelow: trial.with(LogExpiry).expiredBelow,
         truncated: trial.with(WrittenDeliveries).truncatedFor(trial.cluster.server(name)),
-        group: groupEvidence(trial),
+        group: groupEvidence(trial, tolerance),
       };
     };
   }

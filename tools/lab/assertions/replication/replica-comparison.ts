@@ -8,7 +8,6 @@ import { assertNoViolations, overloadOf } from '../../run/violations.ts';
 import { segmentsUpTo } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import {
-  type EpochLists,
   logDifference,
   type StoredLog,
   type ServedQueue,
@@ -24,6 +23,7 @@ import { faultFreePeriods } from '../../judge/history/fault-free-periods.ts';
 import { mayLackLogStart } from './log-files.ts';
 import { stateOf } from '../../cluster/group-state.ts';
 import { watchedGroup } from '../group/group-check.ts';
+import type { EpochLists } from '../../judge/invariants/epochs.ts';
 
 /** A broker advances its offsets just before it writes, so a difference counts only if this many comparisons in a row show it. */
 const confirmations = 4;

@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { BrokerEpochs, EpochEntry } from '../../../../reference-impl/client/broker-calls.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
-import { epochsEqual } from '../../judge/invariants/replicas.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
@@ -13,6 +12,7 @@ import { ControllerRecord } from '../controllers/controller-record.ts';
 import { logStartsMayDiffer } from './log-files.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { describeEnds, describeHistories, describePlaces, epochsText } from './replica-descriptions.ts';
+import { epochsEqual } from '../../judge/invariants/epochs.ts';
 
 type Servers = readonly PlannedServer[];
 

@@ -1,7 +1,6 @@
 // The lab and the simulator's JVM take turns: a `Step` on standard input, then a `StepResult` on standard output, each one line of JSON.
 // Simulated time passes only during a step. `java/engine/Engine.java` is the other side.
-import type { OutcomeKind } from '../../judge/history/ledger.ts';
-import type { TransactionDecision } from '../../judge/invariants/transactions.ts';
+import type { OutcomeKind, TransactionDecision } from '../../judge/history/ledger.ts';
 
 export interface Step {
   readonly commands: readonly Command[];

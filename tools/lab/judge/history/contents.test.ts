@@ -79,6 +79,6 @@ test('each alteration is reported once with its message count, and only for mess
   const rows = [row('a', tags), row('a', tags), row('b', tags), row('c', 'with a different body'), row('c')];
   const texts = contentsKept(sent, rows).map(({ text }) => text.split(':')[0]);
   assert.deepEqual(texts, ['2 messages arrived without their tags', '1 messages arrived with a different body']);
-  const batch = sent.map(({ key }) => ({ key, sentAs: 'batch' as const }));
+  const batch = sent.map(({ key }) => ({ key, kind: 'batch' as const }));
   assert.match(contentsKept(batch, rows)[0]!.text, /^2 batched messages arrived without their tags: /);
 });

@@ -1,7 +1,15 @@
 import { javaHashCode } from '../../../../reference-impl/base/bytes.ts';
 import { PropertyName, propertyOf, propertyPattern } from '../../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
-import { type Alteration, groupBy, type Violation, violationsOf } from './ledger.ts';
+import {
+  type Alteration,
+  groupBy,
+  type Send,
+  type SendKind,
+  type Served,
+  type Violation,
+  violationsOf,
+} from './ledger.ts';
 
 // The contents of a lab message are derived from its key and its `length` and `born` properties. Any reader can
 // therefore verify a message without a copy of what was sent.
@@ -101,39 +109,39 @@ export function alterationOf(key: string, message: Stored): Alteration {
   return { altered: [...words].join(', '), ...(read('keys') === undefined ? { lacksKeys: true } : {}) };
 }
 
-const sentAsText = { batch: 'batched messages', large: 'large messages', ordered: 'ordered messages' } as const;
+/** How a violation names the messages of a kind. The others are plain `messages`. */
+const kindTexts: Readonly<Partial<Record<SendKind, string>>> = {
+  batch: 'batched messages',
+  large: 'large messages',
+  ordered: 'ordered messages',
+  delayed: 'timer messages',
+  timer: 'timer messages',
+  transactional: 'committed messages',
+  pop: 'messages of a POP consumer',
+  retry: 'messages on which a consumer failed',
+};
 
-interface Sent {
-  readonly key: string;
-  readonly sentAs?: keyof typeof sentAsText;
-}
-
-interface Read extends Alteration {
-  readonly key: string;
+export function messagesText({ kind = 'ordinary' }: Send): string {
+  return kindTexts[kind] ?? 'messages';
 }
 
 /**
- * Checks that messages arrive with the contents that were sent. Returns one violation per kind of alteration and way of
- * sending, the most frequent first.
- * @param sent only these messages are checked
- * @param what names a special kind of message, such as `timer messages`
+ * Checks that messages arrive with the contents that were sent. Returns one violation per kind of alteration and of
+ * message, the most frequent first.
+ * @param sends only these messages are checked
  */
-export function contentsKept(sent: readonly Sent[], rows: readonly Read[], what?: string): Violation[] {
+export function contentsKept(sends: readonly Send[], rows: readonly Served[]): Violation[] {
   const altered = rows.filter((row) => row.altered !== undefined);
   if (altered.length === 0) return [];
-  const kinds = new Map(sent.map(({ key, sentAs }) => [key, sentAs === undefined ? what : sentAsText[sentAs]]));
-  const own = new Map(altered.filter(({ key }) => kinds.has(key)).map((row) => [row.key, row]));
-  const groups = [...groupBy(own.values(), ({ key, altered }) => `${kinds.get(key) ?? 'messages'} arrived ${altered}`)];
+  const texts = new Map(sends.map((send) => [send.key, messagesText(send)]));
+  const byKey = new Map(altered.filter(({ key }) => texts.has(key)).map((row) => [row.key, row]));
+  const groups = [...groupBy(byKey.values(), ({ key, altered }) => `${texts.get(key)} arrived ${altered}`)];
   return groups
     .sort(([, a], [, b]) => b.length - a.length)
     .flatMap(([how, group]) => {
       const { key, lacksKeys } = group[0]!;
-      return violationsOf(
-        'contents',
-        group,
-        how,
-        lacksKeys && kinds.get(key) === undefined ? { id: 'keys-missing' } : {},
-      );
+      const marks = lacksKeys && texts.get(key) === 'messages' ? { id: 'keys-missing' } : {};
+      return violationsOf('contents', group, how, marks);
     });
 }
 

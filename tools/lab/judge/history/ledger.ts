@@ -23,6 +23,25 @@ export type OutcomeKind =
   /** No response. The message may or may not be stored. */
   | 'unknown';
 
+/**
+ * `ordered`: sent to the producer's own queue, after the response to the previous one. `quiet`: sent to an almost idle queue.
+ * `pop`, `retry`: its consumer uses POP, or may send it back. `scheduled`: a timer or delayed message of the final audit.
+ */
+export type SendKind =
+  | 'ordinary'
+  | 'batch'
+  | 'large'
+  | 'ordered'
+  | 'quiet'
+  | 'delayed'
+  | 'timer'
+  | 'scheduled'
+  | 'transactional'
+  | 'pop'
+  | 'retry';
+
+export type TransactionDecision = 'COMMIT_MESSAGE' | 'ROLLBACK_MESSAGE';
+
 /** One attempt to send one message. Each retry is a separate row with the same key. */
 export interface SendAttempt {
   readonly producer: string;
@@ -43,24 +62,59 @@ export interface SendAttempt {
   readonly queueOffset: number | null;
   /** Null unless the message was stored. */
   readonly offsetMsgId: string | null;
-  /**
-   * Absent for ordinary single messages. `ordered`: sent to the producer's own queue, after the response to the
-   * previous one.
-   */
-  readonly sentAs?: 'batch' | 'large' | 'ordered';
+  /** Default: `ordinary`. */
+  readonly kind?: SendKind;
+  /** For a timer or delayed message: the earliest time of its delivery. */
+  readonly dueMs?: number;
+  /** For a transactional message. It never changes. */
+  readonly decision?: TransactionDecision;
+  /** For a message that a broker holds back: the queue in which it must arrive. */
+  readonly chosenQueueId?: number;
+  /** The broker that answered, where there is no `offsetMsgId`. */
+  readonly address?: string | null;
+  /** No event excuses its loss. */
+  readonly isProtected?: true;
   /** Sent through the Proxy, which does not say which broker stored it. Only its time decides whether its loss is allowed. */
   readonly isProxied?: true;
 }
 
-/** The part of a send that tells which broker stored its message, and when. */
-export type SendReceipt = Pick<
-  SendAttempt,
-  'key' | 'brokerName' | 'sentMs' | 'answeredMs' | 'outcome' | 'offsetMsgId' | 'isProxied'
-> &
-  Partial<Pick<SendAttempt, 'topic' | 'queueId'>> & {
-    /** The broker that answered, where there is no `offsetMsgId`. */
-    readonly address?: string | null;
-  };
+/** A send, as far as its sender knows it. Without an outcome, it was acknowledged. */
+export type Send = Pick<SendAttempt, 'key'> & Partial<SendAttempt>;
+
+/** A send that tells which broker stored its message, and when. */
+export type SendReceipt = Send & Pick<SendAttempt, 'brokerName' | 'sentMs' | 'answeredMs' | 'outcome' | 'offsetMsgId'>;
+
+/** What a client did with a message after its send. */
+export interface FollowUp {
+  /**
+   * Of a timer: `recalled` before it was due. Of a transaction: `ended` by the producer, or `asked` about by a broker.
+   * Of POP: `given` with an invisible time, `hidden` for another, that change `repeated`, or `acknowledged`.
+   * Of a consumer that retries: `failed` and sent back, or `consumed`.
+   */
+  readonly what:
+    | 'recalled'
+    | 'ended'
+    | 'asked'
+    | 'given'
+    | 'hidden'
+    | 'repeated'
+    | 'acknowledged'
+    | 'failed'
+    | 'consumed';
+  readonly key: string;
+  /** The broker's time for `given` and `hidden`, otherwise the client's. */
+  readonly atMs: number;
+  /** The broker that answered. */
+  readonly address?: string | null;
+  /** For `recalled` and `ended`. Without a response, the broker may or may not have applied the request. */
+  readonly outcome?: OutcomeKind;
+  /** For POP: the end of the invisible time, according to the consumer's receipt handle. */
+  readonly untilMs?: number;
+  /** For `failed`: the number of failures, including this one. */
+  readonly times?: number;
+  /** For `failed`: the minimum delay before the retry. */
+  readonly delayMs?: number;
+}
 
 /**
  * How a received message differs from what was sent. The fields are absent if it does not, and in ledgers of earlier
@@ -85,7 +139,16 @@ export interface Delivery extends Alteration {
   readonly readMs: number;
   /** Set if the broker was a slave when it delivered the message. */
   readonly isFromSlave?: true;
+  /** When the broker stored the message in this topic. */
+  readonly storedMs?: number;
+  /** A committed message keeps the born timestamp of its half message. */
+  readonly bornMs?: number;
+  /** For a consumer that retries: how often the message has failed, according to the broker. */
+  readonly times?: number;
 }
+
+/** A delivery, as far as its reader knows it. One that was found in a log file, or by a stock client, has only its key. */
+export type Served = Pick<Delivery, 'key'> & Partial<Delivery>;
 
 /** A consumer group's offset in one queue, as one broker stores it. */
 export interface ConsumerProgress {
@@ -223,6 +286,11 @@ export function keysOf(rows: readonly { readonly key: string }[]): Set<string> {
   return new Set(rows.map(({ key }) => key));
 }
 
+/** The rows of messages of which only the keys are known. */
+export function keyRows(keys: Iterable<string>): { readonly key: string }[] {
+  return Array.from(keys, (key) => ({ key }));
+}
+
 /** The broker that stored a message. @param brokers names by address */
 export function storedBy(
   { offsetMsgId, address }: SendReceipt,
@@ -232,10 +300,8 @@ export function storedBy(
   return brokers.get(id === null ? (address ?? '') : hostText(id.storeHost));
 }
 
-export function physicalOffsetOf(row: SendReceipt | Pick<Delivery, 'physicalOffset'>): number {
-  return 'physicalOffset' in row
-    ? row.physicalOffset
-    : (parseOffsetMsgId(row.offsetMsgId ?? '')?.physicalOffset ?? Infinity);
+export function physicalOffsetOf(row: Partial<Pick<Delivery & SendAttempt, 'physicalOffset' | 'offsetMsgId'>>): number {
+  return row.physicalOffset ?? parseOffsetMsgId(row.offsetMsgId ?? '')?.physicalOffset ?? Infinity;
 }
 
 /** The rows whose key an earlier row has too. */

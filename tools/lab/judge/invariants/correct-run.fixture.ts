@@ -1,7 +1,7 @@
 import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
 import type { SendAttempt, Delivery, OutcomeKind, Violation } from '../history/ledger.ts';
 import { isLoss } from '../checks.ts';
-import { judgePresence } from '../presence.ts';
+import { judgeMessages } from '../messages/messages.ts';
 
 const outcomes: readonly OutcomeKind[] = ['SEND_OK', 'SEND_OK', 'SEND_OK', 'FLUSH_SLAVE_TIMEOUT', 'refused', 'unknown'];
 
@@ -77,5 +77,5 @@ function shuffled<T>(rows: T[], random: Random): T[] {
 
 /** The judge's losses for a complete read. */
 export function noAcknowledgedLoss(sent: readonly SendAttempt[], served: readonly Delivery[]): Violation[] {
-  return judgePresence({ kind: 'message', sent, served, wait: 'full' }).violations.filter(isLoss);
+  return judgeMessages({ sends: sent, stored: served, wait: 'full' }).violations.filter(isLoss);
 }

@@ -4,12 +4,14 @@ import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { correctRun, noAcknowledgedLoss } from './correct-run.fixture.ts';
 import type { SendAttempt, Delivery } from '../history/ledger.ts';
 import {
-  exactlyOnce,
+  atAcknowledgedOffset,
   nothingInvented,
   oneMessagePerOffset,
   orderWithinQueue,
   storedWithoutResponse,
 } from './messages.ts';
+import { isAcknowledgedAtPlace } from '../history/rows.ts';
+import { storedOnce } from './duplicates.ts';
 
 const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max: 200 }) });
 
@@ -33,6 +35,7 @@ function sees(
   );
 }
 
+const exactlyOnce = (sends: SendAttempt[], stored: Delivery[]) => storedOnce({ sends, stored });
 const firstAcknowledged = (attempts: SendAttempt[]) => attempts.find((row) => row.outcome === 'SEND_OK')!;
 
 test('a lost acknowledged message is reported', () => {
@@ -62,7 +65,9 @@ test('a refused message that is stored is reported', () => {
 });
 
 test('an acknowledged message stored at a different offset than acknowledged is reported', () => {
-  sees(exactlyOnce, (attempts, log) => {
+  const check = (attempts: SendAttempt[], log: Delivery[]) =>
+    atAcknowledgedOffset(attempts.filter(isAcknowledgedAtPlace), log);
+  sees(check, (attempts, log) => {
     const single = firstAcknowledged(attempts);
     const at = log.findIndex((row) => row.key === single.key && row.queueOffset === single.queueOffset);
     log[at] = { ...log[at]!, queueOffset: 100_000 };

@@ -7,35 +7,11 @@ import {
   type Violation,
   occurrencesOf,
   violationsOf,
-  type OutcomeKind,
+  type Send,
+  type Served,
 } from '../history/ledger.ts';
 
-/**
- * Checks that a message is stored at most once per attempt that was not refused, and at the offset that each `SEND_OK`
- * reported. An attempt without a response allows one more copy but requires none.
- */
-export function exactlyOnce(attempts: readonly SendAttempt[], log: readonly Delivery[]): Violation[] {
-  const placesByKey = groupBy(uniquePlaces(log), (row) => row.key);
-  const misplaced: object[] = [];
-  const excess: object[] = [];
-  for (const [key, tries] of groupBy(attempts, (attempt) => attempt.key)) {
-    const places = placesByKey.get(key) ?? [];
-    const names = new Set(places.map(placeName));
-    const allowed = tries.filter((attempt) => attempt.outcome !== 'refused').length;
-    if (places.length > allowed) excess.push({ key, allowed, places: places.map(placeName) });
-    for (const attempt of tries) {
-      if (attempt.outcome === 'SEND_OK' && !names.has(placeName(attempt))) {
-        misplaced.push({ key, acknowledgedAt: placeName(attempt), places: [...names] });
-      }
-    }
-  }
-  return [
-    ...violationsOf('exactly-once', excess, 'messages are stored more often than they were sent'),
-    ...violationsOf('exactly-once', misplaced, 'acknowledged messages are not at the acknowledged offset'),
-  ];
-}
-
-export function nothingInvented(attempts: readonly Placed[], log: readonly Placed[]): Violation[] {
+export function nothingInvented(attempts: readonly Send[], log: readonly Served[]): Violation[] {
   const sent = new Set(attempts.map((attempt) => attempt.key));
   const strange = log.filter((row) => !sent.has(row.key));
   return violationsOf('nothing-invented', strange, 'messages were never sent', {
@@ -97,6 +73,20 @@ export function orderWithinQueue(attempts: readonly SendAttempt[]): Violation[] 
   );
 }
 
+/** Checks that a broker serves each queue in the order of its offsets. */
+export function offsetsAscend(stored: readonly Delivery[]): Violation[] {
+  const disordered = stored.filter((row, i) => {
+    const before = stored[i - 1];
+    return (
+      before?.address === row.address &&
+      before.topic === row.topic &&
+      before.queueId === row.queueId &&
+      before.queueOffset >= row.queueOffset
+    );
+  });
+  return violationsOf('order-within-queue', disordered, 'messages follow one with the same or a higher queue offset');
+}
+
 /** Attempts without a response whose message was stored. They are counted, but are never a violation. */
 export function storedWithoutResponse(attempts: readonly SendAttempt[], log: readonly Delivery[]): SendAttempt[] {
   const readable = new Set(log.map((row) => row.key));
@@ -114,13 +104,13 @@ export function uniquePlaces(log: readonly Delivery[]): Delivery[] {
   return [...places.values()];
 }
 
-type Placed = { readonly key: string; readonly outcome?: OutcomeKind; readonly queueOffset?: number | null };
-
-/** Checks that messages that were sent once are at the queue offset of their acknowledgement. */
-export function movedMessages(sends: readonly Placed[], served: readonly Placed[]): Violation[] {
-  const offsets = new Map(
-    sends.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key, queueOffset }) => [key, queueOffset]),
-  );
-  const moved = served.filter(({ key, queueOffset }) => offsets.has(key) && offsets.get(key) !== queueOffset);
-  return violationsOf('one-value-per-place', moved, 'messages are not at the queue offset of their acknowledgement');
+/** Checks that each of these acknowledged messages is at the offset of its acknowledgement. */
+export function atAcknowledgedOffset(acknowledged: readonly SendAttempt[], stored: readonly Delivery[]): Violation[] {
+  const rowsByKey = groupBy(stored, ({ key }) => key);
+  const moved = acknowledged.flatMap((send) => {
+    const places = (rowsByKey.get(send.key) ?? []).map(placeName);
+    const acknowledgedAt = placeName(send);
+    return places.includes(acknowledgedAt) ? [] : [{ key: send.key, acknowledgedAt, places }];
+  });
+  return violationsOf('one-value-per-place', moved, 'acknowledged messages are not at the acknowledged offset');
 }

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TimedDelivery } from './timers.ts';
-import { epochDifferences, logDifference, queueDifferences, compareLogBytes } from './replica-differences.ts';
+import { logDifference, queueDifferences, compareLogBytes } from './replica-differences.ts';
+import { epochDifferences } from './epochs.ts';
 
 /** Files of four bytes. An empty text is a file that does not exist. */
 const log = (...files: string[]) => ({

@@ -1,6 +1,5 @@
 // Compares what a replica stores with what its master had a moment earlier.
 import type { TimedDelivery } from './timers.ts';
-import type { ReplicaEpochs } from '../history/ledger.ts';
 
 /** A served message. It has no time of reading, so that a history stores it once however often it is read. */
 export type QueueEntry = Omit<TimedDelivery, 'readMs'>;
@@ -148,28 +147,4 @@ export function queueEndDifferences(
 
 function servedEnd({ messages, minOffset }: ServedQueue): number {
   return (messages.at(-1)?.queueOffset ?? minOffset - 1) + 1;
-}
-
-export interface EpochLists {
-  readonly own: ReplicaEpochs['epochs'];
-  readonly master: ReplicaEpochs['epochs'];
-  /** The part of the master's log that was compared. */
-  readonly logStart: number;
-  readonly logEnd: number;
-}
-
-/** Each byte of two equal logs must belong to the same epoch in both, or a later failover truncates one at the wrong offset. */
-export function epochDifferences(
-  { own, master, logStart, logEnd }: EpochLists,
-  expiredBelow: number,
-): ReplicaDifference[] {
-  const epochAt = (list: EpochLists['own'], offset: number) =>
-    list.findLast(({ startOffset }) => startOffset <= offset)?.epoch;
-  const from = Math.max(expiredBelow, logStart);
-  const at = [from, ...[...own, ...master].map(({ startOffset }) => startOffset)]
-    .sort((a, b) => a - b)
-    .find((offset) => offset >= from && offset < logEnd && epochAt(own, offset) !== epochAt(master, offset));
-  if (at === undefined) return [];
-  const text = `it has epoch ${epochAt(own, at) ?? 'none'} at offset ${at}, where its master has ${epochAt(master, at) ?? 'none'}`;
-  return [{ check: 'epochs-equal', id: 'differs', text }];
 }

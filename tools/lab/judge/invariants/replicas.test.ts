@@ -6,10 +6,10 @@ import type { ReplicaLog } from '../history/ledger.ts';
 import {
   acknowledgedInEverySyncReplica,
   confirmOffsetMonotone,
-  epochsEqual,
   masterEpochMonotone,
   oneMasterPerEpoch,
 } from './replicas.ts';
+import { epochsEqual } from './epochs.ts';
 
 const texts = (found: { text: string }[]) => found.map((violation) => violation.text).join('\n');
 

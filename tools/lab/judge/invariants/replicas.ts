@@ -1,10 +1,8 @@
-import { assert } from '../../../../reference-impl/base/assert.ts';
 import {
   type ConfirmSample,
   type Delivery,
   groupBy,
   type MasterObservation,
-  type ReplicaEpochs,
   type ReplicaLog,
   type Violation,
   violation,
@@ -57,44 +55,4 @@ export function confirmOffsetMonotone(samples: readonly ConfirmSample[]): Violat
 function fallOf<T>(rows: readonly T[], valueOf: (row: T) => number): readonly T[] | null {
   const step = rows.findIndex((row, i) => i > 0 && valueOf(row) < valueOf(rows[i - 1]!));
   return step === -1 ? null : rows.slice(step - 1, step + 1);
-}
-
-/**
- * Checks that, after healing, all replicas have the same log end and the same (epoch, startOffset) list. A replica that
- * lacks the beginning of the log may have only a suffix of the list.
- * @param master the address of the master, if it is known
- */
-export function epochsEqual(replicas: readonly ReplicaEpochs[], master?: string): Violation[] {
-  assert(replicas.length > 1, 'epochsEqual compares at least two replicas');
-  const longest = replicas.reduce((a, b) => (b.epochs.length > a.epochs.length ? b : a));
-  for (const replica of replicas) {
-    const wanted = longest.address === master ? epochsKnownTo(replica, longest) : longest.epochs;
-    const tail = replica.epochs.length === 0 ? [] : wanted.slice(-replica.epochs.length);
-    // A replica's first entry may start where its own log starts, not where the epoch did.
-    const same = tail.every((entry, i) => {
-      const own = replica.epochs[i]!;
-      const partial = i === 0 && replica.epochs.length < wanted.length;
-      return own.epoch === entry.epoch && (own.startOffset === entry.startOffset || partial);
-    });
-    if (
-      !same ||
-      replica.maxOffset !== longest.maxOffset ||
-      (replica.epochs.length === 0 && longest.epochs.length > 0)
-    ) {
-      return [
-        violation('epochs-equal', `the histories of ${longest.address} and ${replica.address} differ`, [
-          longest,
-          replica,
-        ]),
-      ];
-    }
-  }
-  return [];
-}
-
-/** A slave that is copying an older epoch learns of the newest one only with its first message, so it may lack an empty one. */
-function epochsKnownTo(replica: ReplicaEpochs, { epochs, maxOffset }: ReplicaEpochs): ReplicaEpochs['epochs'] {
-  const endsEmpty = (list: ReplicaEpochs['epochs']) => list.at(-1)?.startOffset === maxOffset;
-  const mayLackLast = replica.epochs.length < epochs.length && endsEmpty(epochs) && !endsEmpty(replica.epochs);
-  return mayLackLast ? epochs.slice(0, -1) : epochs;
 }

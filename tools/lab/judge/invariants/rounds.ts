@@ -1,7 +1,11 @@
-import { type MessageEvidence, checkHistory } from './checker.ts';
 import type { SendAttempt, Delivery, Violation } from '../history/ledger.ts';
-import { isLoss } from '../checks.ts';
-import { judgePresence } from '../presence.ts';
+import { judgeMessages } from '../messages/messages.ts';
+import { uniquePlaces } from './messages.ts';
+
+export interface Round {
+  readonly sends: readonly SendAttempt[];
+  readonly stored: readonly Delivery[];
+}
 
 /**
  * Splits a long run into rounds, so that the check after each fault need not scan the whole history. A round contains
@@ -17,22 +21,16 @@ export class EvidenceRounds {
    * @param readable the messages read since then; one whose attempt is still in flight is checked in that attempt's
    * round
    */
-  next(attempts: readonly SendAttempt[], readable: readonly Delivery[]): MessageEvidence {
+  next(attempts: readonly SendAttempt[], readable: readonly Delivery[]): Round {
     for (const row of attempts) add(this.#attempts, row);
     for (const row of readable) add(this.#readable, row);
     const keys = new Set([...this.#last, ...attempts, ...readable].map(({ key }) => key));
     this.#last = attempts;
     const known = [...keys].filter((key) => this.#attempts.has(key));
+    const stored = uniquePlaces(known.flatMap((key) => this.#readable.get(key) ?? []));
     return {
-      attempts: known.flatMap((key) => this.#attempts.get(key)!),
-      readable: known.flatMap((key) => this.#readable.get(key) ?? []),
-      deliveries: [],
-      givesOutSafely: false,
-      filtered: [],
-      replicas: [],
-      mayLose: [],
-      progress: [],
-      calm: [],
+      sends: known.flatMap((key) => this.#attempts.get(key)!),
+      stored: stored.sort((a, b) => a.queueOffset - b.queueOffset),
     };
   }
 }
@@ -43,10 +41,6 @@ function add<R extends { readonly key: string }>(rows: Map<string, R[]>, row: R)
   else same.push(row);
 }
 
-export function checkRound(round: MessageEvidence): Violation[] {
-  const { attempts: sent, readable: served } = round;
-  return [
-    ...judgePresence({ kind: 'message', sent, served, wait: 'full' }).violations.filter(isLoss),
-    ...checkHistory(round).violations,
-  ];
+export function checkRound(round: Round): readonly Violation[] {
+  return judgeMessages({ ...round, wait: 'full' }).violations;
 }

@@ -1,5 +1,7 @@
 import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../history/ledger.ts';
-import { exactlyOnce, nothingInvented, oneMessagePerOffset, orderWithinQueue } from './messages.ts';
+import { storedOnce } from './duplicates.ts';
+import { atAcknowledgedOffset, nothingInvented, oneMessagePerOffset, orderWithinQueue } from './messages.ts';
+import { isAcknowledgedAtPlace } from '../history/rows.ts';
 
 /** The sends of a stock producer and the deliveries of a stock consumer on one topic, and the topic's final content. */
 export interface ClientRun {
@@ -15,7 +17,7 @@ export interface ClientRun {
 const triesPerCall = 3;
 
 /**
- * Returns the violations of a run, except losses, which `judgePresence` finds. If no master was lost, every send must succeed and every message must arrive exactly
+ * Returns the violations of a run, except losses, which `judgeMessages` finds. If no master was lost, every send must succeed and every message must arrive exactly
  * once.
  */
 export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRun): Violation[] {
@@ -24,7 +26,8 @@ export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRu
     ...nothingInvented(attempts, [...deliveries, ...log]),
     ...oneMessagePerOffset(attempts, [...deliveries, ...log]),
     ...orderWithinQueue(attempts),
-    ...exactlyOnce(undisturbed ? attempts : attempts.flatMap(withHiddenTries), log),
+    ...storedOnce({ sends: undisturbed ? attempts : attempts.flatMap(withHiddenTries), stored: log }),
+    ...atAcknowledgedOffset(attempts.filter(isAcknowledgedAtPlace), log),
     ...(undisturbed ? disturbances(attempts, deliveries) : []),
   ];
 }

@@ -6,11 +6,17 @@ import { failedSends } from './failed-sends.ts';
 import { type Receipt, receiptsOf } from './receipts.ts';
 import { matchReports, processingOf, sendingFaults } from './reports.ts';
 import { type Message, messagesOf, type Storage } from './storage.ts';
+import { heldRowsOf } from './held-rows.ts';
+import type { Messages } from '../history/messages-reading.ts';
+import { earlyMessages, storedDespiteRecall } from '../invariants/timers.ts';
+import { storedDespiteRollback } from '../invariants/transactions.ts';
 
 /** What became of a program's messages. */
 export interface Fates {
   readonly messages: readonly Message[];
   readonly receipts: readonly Receipt[];
+  /** The timer, delayed and transactional messages, as the rows that the invariants examine. */
+  readonly held: Messages;
   /** The messages behind each count: the program's ids where its reports decide, otherwise keys. */
   readonly lists: Readonly<Record<keyof MessageCounts, readonly string[]>>;
   /** The part of `outOfOrder` that orderly consumers received. */
@@ -20,9 +26,6 @@ export interface Fates {
   readonly topics: readonly TopicResult[];
   readonly doubts: readonly Doubt[];
 }
-
-/** A broker rounds a timer down to its precision, which is at most a second, and then fires one step early. */
-const earlyMs = 2_000;
 
 export function fatesOf(observed: Observed): Fates {
   const { events, period, unread } = observed;
@@ -62,9 +65,11 @@ export function fatesOf(observed: Observed): Fates {
   const deliveriesOf = Map.groupBy(observed.traffic.deliveries, ({ key }) => key);
   const isAltered = ({ key, copies, sends }: Message) =>
     [...copies, ...(deliveriesOf.get(key) ?? [])].some((copy) => !sends.some((send) => isIntact(copy, send)));
+  const held = heldRowsOf(messages, receipts);
   return {
     messages,
     receipts,
+    held,
     lists: {
       ...sending,
       acknowledged: matched.acknowledged.length > 0 ? matched.acknowledged : keysOf(acknowledged),
@@ -84,22 +89,9 @@ export function fatesOf(observed: Observed): Fates {
       overdue: keysOf(kept('overdue')),
       overdueRetries: inState('retryOverdue'),
       notRedelivered: unexplained('popOverdue'),
-      // A recall removes one copy, and a retried send can have stored two.
-      recalled: keysOf(
-        kept('stored').filter(
-          ({ sends, recalledMs = Infinity, dueMs = 0 }) => sends.length === 1 && recalledMs < dueMs - earlyMs,
-        ),
-      ),
-      early: keysOf(
-        received(({ message, deliveries }) =>
-          deliveries.some(({ atMs }) => atMs < (message.sends[0]!.dueMs ?? 0) - earlyMs),
-        ),
-      ),
-      rolledBack: keysOf(
-        kept('stored').filter(
-          ({ sends: [first] }) => first!.decisions?.includes('rollback') && !first!.decisions.includes('commit'),
-        ),
-      ),
+      recalled: keysOf(storedDespiteRecall(held)),
+      early: keysOf(earlyMessages(held)),
+      rolledBack: keysOf(storedDespiteRollback(held)),
       duplicates: [...duplicates, ...keysOf(repeated)],
       storedTwice: [
         ...duplicates.filter((id) => isStoredTwice(matched.byId.get(id)!)),
@@ -159,6 +151,6 @@ function isStoredTwice(messages: readonly Message[]): boolean {
   return new Set(topics).size < topics.length;
 }
 
-function keysOf(messages: readonly Message[]): string[] {
+function keysOf(messages: readonly { readonly key: string }[]): string[] {
   return messages.map(({ key }) => key);
 }

@@ -1,15 +1,27 @@
 import { type Check, checksIf } from '../checks.ts';
-import { type SendAttempt, type Violation, violationsOf, keysOf, repeatedRows } from '../history/ledger.ts';
+import {
+  type SendAttempt,
+  type SendKind,
+  type Violation,
+  violationsOf,
+  keyRows,
+  keysOf,
+  repeatedRows,
+} from '../history/ledger.ts';
 import type { MessageCounts, ProgramMessages } from './result.ts';
 import type { Fate, Judgement } from '../account.ts';
-import { judgePresence, keyRows } from '../presence.ts';
+import { arrivalsOf } from '../history/messages-reading.ts';
+import { judgeMessages } from '../messages/messages.ts';
+import { recalledNever, timerNotEarly } from '../invariants/timers.ts';
+import { rolledBackNever } from '../invariants/transactions.ts';
 import type { ProgramEvidence, ProgramLimits } from './evidence.ts';
 import { type Fates, fatesOf } from './fates.ts';
 import type { Storage } from './storage.ts';
 import { Allowances } from '../allowance.ts';
 import { truncationOf } from './truncation.ts';
-import { isApplicationTopic } from './traffic.ts';
+import { isApplicationTopic, type TappedSend } from './traffic.ts';
 import { nothingInvented, orderWithinQueue } from '../invariants/messages.ts';
+import { storedOnce } from '../invariants/duplicates.ts';
 
 /** The sends that the brokers answered within the period. */
 export function programAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
@@ -40,10 +52,9 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   const kept = (...kinds: Storage[]) =>
     keysOf(messages.filter((one) => one.isAcknowledged && kinds.includes(one.storage)));
   const unread = kept('unread');
-  const ofServer = judgePresence({
-    kind: 'message',
-    sent: programAttempts(evidence).filter(({ key }) => !unread.has(key)),
-    served: keyRows(kept('stored', 'scheduled', 'undecided', 'overdue')),
+  const sends = programAttempts(evidence).filter(({ key }) => !unread.has(key));
+  const ofServer = judgeMessages({
+    ...arrivalsOf(sends, keyRows(kept('stored', 'scheduled', 'undecided', 'overdue'))),
     wait: 'full',
     sacrificed: kept('withdrawn'),
     group,
@@ -82,12 +93,12 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
     },
     checked: [
       ...checksIf(acknowledged.size > 0, 'no-acknowledged-loss', 'program-duplicates'),
-      ...checksIf(evidence.log.length > 0, 'contents', 'nothing-invented', 'order-within-queue'),
+      ...checksIf(evidence.log.length > 0, 'contents', 'exactly-once', 'nothing-invented', 'order-within-queue'),
       ...checksIf(fates.receipts.length > 0, 'no-skip'),
     ],
     violations: [
       ...ofServer.violations,
-      ...wronglyStored(evidence),
+      ...wronglyStored(evidence, fates),
       ...of('contents', lists.altered, 'messages have a different body, tag, keys or properties'),
       ...programViolations(fates, limits),
       ...deferredViolations(fates),
@@ -102,8 +113,9 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   };
 }
 
-/** Messages that the program never sent, and ordinary ones that the master serves in another order than it acknowledged them. */
-function wronglyStored(evidence: ProgramEvidence): Violation[] {
+/** Messages that are stored more often than the program sent them, or that it never sent, and ordinary ones that the master serves in another order than it acknowledged them. */
+function wronglyStored(evidence: ProgramEvidence, { messages }: Fates): Violation[] {
+  const { group } = evidence;
   const { sends } = evidence.traffic;
   const topics = new Set(sends.map(({ topic }) => topic).filter(isApplicationTopic));
   const log = evidence.log.filter(({ topic }) => topics.has(topic));
@@ -114,7 +126,20 @@ function wronglyStored(evidence: ProgramEvidence): Violation[] {
     const place = places.get(attempt.key);
     return place?.queueId === attempt.queueId ? Object.assign(attempt, { queueOffset: place.queueOffset }) : [];
   });
-  return [...nothingInvented(sends, log), ...orderWithinQueue(asServed)];
+  const repeated = storedOnce({
+    sends: sends.map((send) => ({ key: send.key, kind: kindOf(send) })),
+    stored: messages
+      .flatMap(({ topic, copies }) => copies.filter((copy) => copy.topic === topic))
+      .map((copy) => Object.assign({ brokerName: group.name }, copy)),
+    group,
+    tolerates: ['repeats-after-faults'],
+  });
+  return [...repeated, ...nothingInvented(sends, log), ...orderWithinQueue(asServed)];
+}
+
+function kindOf({ dueMs, decisions }: TappedSend): SendKind {
+  if (decisions !== undefined) return 'transactional';
+  return dueMs === undefined ? 'ordinary' : 'timer';
 }
 
 function programViolations({ lists }: Fates, { duplicates: limit }: ProgramLimits): Violation[] {
@@ -143,7 +168,8 @@ function programViolations({ lists }: Fates, { duplicates: limit }: ProgramLimit
 
 function deferredViolations({
   messages,
-  lists: { overdue, overdueRetries, notRedelivered, early, rolledBack },
+  held,
+  lists: { overdue, overdueRetries, notRedelivered },
 }: Fates): Violation[] {
   const transactions = keysOf(messages.filter(({ decisions }) => decisions !== undefined));
   return [
@@ -159,15 +185,15 @@ function deferredViolations({
     ),
     ...of('retry-delivered', overdueRetries, 'due retries did not reach their retry topic'),
     ...of('pop-delivered', notRedelivered, 'unacknowledged POP messages were not delivered again'),
-    ...of('timer-not-early', early, 'messages were delivered before they were due'),
-    ...of('rolled-back-never', rolledBack, 'messages reached their topic although they were rolled back'),
+    ...timerNotEarly(held),
+    ...rolledBackNever(held),
   ];
 }
 
 /** The consequences of a truncated log, which settings that allow a loss also allow. */
-function truncationViolations({ lists: { recalled }, misordered }: Fates): Violation[] {
+function truncationViolations({ held, misordered }: Fates): Violation[] {
   return [
-    ...of('recalled-never', recalled, 'messages reached their topic although they were recalled'),
+    ...recalledNever(held),
     ...of('consumed-in-order', misordered, 'messages reached an orderly consumer after later ones of their queue'),
   ];
 }

@@ -11,7 +11,6 @@ import { noticedAfterMs, recoveredAfterMs, routeExpiryMs } from '../../assertion
 import { lastFaultMs } from '../../assertions/messages/site-writes.ts';
 import { checkTopic } from '../../assertions/messages/topic-check.ts';
 import { absentKeys } from '../../judge/account.ts';
-import { keyRows } from '../../judge/presence.ts';
 import {
   type ClientEvent,
   clientGapMs,
@@ -23,7 +22,7 @@ import {
   repeatedCount,
   skippedKeys,
 } from '../../judge/invariants/client-kinds.ts';
-import { type SendAttempt, type Violation, keysOf } from '../../judge/history/ledger.ts';
+import { type SendAttempt, type Violation, keysOf, keyRows } from '../../judge/history/ledger.ts';
 import type { ClientOutage } from '../../run/outage.ts';
 import { drain } from '../../traffic/drain.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
@@ -37,6 +36,8 @@ import { plannedProxy, startProxy } from '../proxy/trial-proxy.ts';
 import { attemptOf } from '../rows.ts';
 import { prepareProbeProgram } from './probe-program.ts';
 import { awaitBacklogOnReplicas, createProbeTopics, probeGroup, topicOf } from './probe-topics.ts';
+import { arrivalsOf } from '../../judge/history/messages-reading.ts';
+import type { Tolerance } from '../../judge/history/reading.ts';
 
 /** A stock client uses a route for this long, and an ordered consumer a lock that it cannot renew. */
 const staleMs = 30_000;
@@ -121,12 +122,12 @@ export class ClientProbes implements MessageSource, AsyncDisposable {
     return !this.#isChecked && this.#sends.length + this.#violations.length > 0;
   }
 
-  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance?: Tolerance): Promise<readonly Violation[]> {
     this.#isChecked = true;
     await this[Symbol.asyncDispose]();
     const checks = Array.from(
       Map.groupBy(this.#sends, ({ topic }) => topic),
-      ([topic, sent]) => checkTopic(this.#trial, topic, sent, isHealthy),
+      ([topic, sent]) => checkTopic(this.#trial, topic, sent, isHealthy, { tolerance }),
     );
     return this.#violations.concat(...(await Promise.all(checks)));
   }
@@ -202,13 +203,7 @@ export class ClientProbes implements MessageSource, AsyncDisposable {
     if (sent.length === 0) return { lost: 0, skipped: 0 };
     const read = async () => {
       const served = rowsOf(keysOf(await drain(trial.operator, topic, 'verdict')));
-      return {
-        type: 'presence',
-        kind: kind === 'timer' ? kind : 'message',
-        sent,
-        served,
-        group: groupEvidence(trial),
-      } as const;
+      return { ...arrivalsOf(sent, served, kind === 'timer' ? kind : 'ordinary'), group: groupEvidence(trial) };
     };
     const { reading } = await trial.history.poll(`${topic} has its messages`, read, trial.within('switch'));
     // `checkRemaining` records the producers' messages.

@@ -15,7 +15,7 @@ import { startBackgroundTimers } from './timers.ts';
 import { startBackgroundTransactions } from './transactions.ts';
 import { bornDeliveryOf } from '../deliveries.ts';
 import { drainAs } from '../drain.ts';
-import { judgePending } from '../../judge/pending.ts';
+import { judgeMessages } from '../../judge/messages/messages.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
 
 const deadline = { deadlineMs: 20_000 };
@@ -54,21 +54,16 @@ test(
     await using retries = startBackgroundRetries(await optionsOf('Retries'));
 
     const seen = () => {
-      const steps = [...transactions.steps, ...timers.steps, ...pop.steps, ...retries.steps];
-      return [...new Set(steps.map(({ what }) => what))].sort();
+      const followUps = [transactions, timers, pop, retries].flatMap(({ rows }) => rows.followUps);
+      return [...new Set(followUps.map(({ what }) => what))].sort();
     };
-    const kinds = ['acknowledged', 'asked', 'consumed', 'ended', 'failed', 'given', 'hidden', 'recalled', 'sent'];
-    await until('every kind of step is seen', seen, (now) => now.join() === kinds.join(), deadline);
+    const kinds = ['acknowledged', 'asked', 'consumed', 'ended', 'failed', 'given', 'hidden', 'recalled'];
+    await until('every kind of follow-up is seen', seen, (now) => now.join() === kinds.join(), deadline);
     await Promise.all([transactions, timers, pop, retries].map((traffic) => traffic.stopSending()));
 
     const all = Object.entries({ Transactions: transactions, Timers: timers, Pop: pop, Retries: retries });
-    const judged = async (topic: string, { history }: PendingTraffic) =>
-      judgePending({
-        history,
-        read: { log: await read(topic), atMs: Date.now() },
-        wait: 'full',
-        transactionTimeOutMs: 0,
-      });
+    const judged = async (topic: string, { rows }: PendingTraffic) =>
+      judgeMessages({ ...rows, stored: await read(topic), readMs: Date.now(), wait: 'full' });
     const waiting = () =>
       Promise.all(all.map(async ([topic, traffic]) => (await judged(topic, traffic)).awaited!.length));
     const none = (counts: readonly number[]) => counts.every((count) => count === 0);

@@ -1,16 +1,12 @@
 import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { keyOf } from '../../judge/history/contents.ts';
-import type { PopStep } from '../../judge/invariants/pop.ts';
 import { type PendingTraffic, pendingClients, type PendingOptions } from './pending-traffic.ts';
 import { startLoop } from '../loops.ts';
 import { servedOf } from '../deliveries.ts';
 import { popOnce } from '../pop-consumer.ts';
 import type { ServingBroker } from '../workload/served-queues.ts';
-
-export interface BackgroundPop extends PendingTraffic {
-  readonly steps: readonly PopStep[];
-}
+import type { FollowUp } from '../../judge/history/ledger.ts';
 
 const invisibleMs = 2_000;
 /**
@@ -24,13 +20,14 @@ const pauseMs = 25;
  * Sends messages and consumes them by POP, also during faults. Half are acknowledged immediately. The rest, some with
  * an extended invisible time, are acknowledged when they are redelivered.
  */
-export function startBackgroundPop(options: PendingOptions): BackgroundPop {
+export function startBackgroundPop(options: PendingOptions): PendingTraffic {
   const { topic } = options;
-  const { steps, random, resources, operator, note, send, begin, keep } = pendingClients<PopStep>(options);
+  const { random, resources, operator, note, received, send, begin, keep } = pendingClients(options);
   const consumerGroup = `CG_${topic}`;
 
   async function consume(popped: PoppedMessage, { address }: ServingBroker): Promise<void> {
-    note({ ...givenStep(popped), address });
+    received(servedOf(popped.message));
+    note({ ...leaseOf(popped), address });
     const fate = popped.message.reconsumeTimes > 0 ? 0 : random.int(4);
     if (fate === 3) return;
     const seen = seenOf(popped);
@@ -56,11 +53,11 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
   const request = { consumerGroup, topic, maxMsgNums: 8, invisibleTime: invisibleMs, pollTime: 500 };
   const consuming = startLoop(pauseMs, (pause) => popOnce(operator, request, consume).then(pause));
   resources.defer(() => consuming.stop());
-  return begin({ kind: 'pop', steps }, async () => note((await send()).step));
+  return begin(async () => void (await send({ kind: 'pop' })));
 }
 
-export function givenStep(popped: PoppedMessage): PopStep {
-  return { what: 'given', ...seenOf(popped), ...servedOf(popped.message), atMs: popped.popTime };
+export function leaseOf(popped: PoppedMessage): FollowUp {
+  return { what: 'given', ...seenOf(popped), atMs: popped.popTime };
 }
 
 function seenOf({ message, popTime, invisibleTime }: PoppedMessage) {

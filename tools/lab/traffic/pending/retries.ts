@@ -1,13 +1,8 @@
 import { PropertyName, propertyOf, propertyPattern } from '../../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { alterationOf, keyOf } from '../../judge/history/contents.ts';
-import type { RetryStep } from '../../judge/invariants/retries.ts';
 import { type PendingTraffic, pendingClients, type PendingOptions } from './pending-traffic.ts';
 import { followQueues } from '../queue-follower.ts';
-
-export interface BackgroundRetries extends PendingTraffic {
-  readonly steps: readonly RetryStep[];
-}
 
 /** The first level of `messageDelayLevel`. */
 const level = { delayLevel: 1, delayMs: 1_000 };
@@ -23,9 +18,9 @@ export function retryTopicOf(topic: string): string {
  * Sends and consumes messages, also during faults. The consumer fails on some messages once or twice and sends them
  * back for a retry.
  */
-export function startBackgroundRetries(options: PendingOptions): BackgroundRetries {
+export function startBackgroundRetries(options: PendingOptions): PendingTraffic {
   const { topic } = options;
-  const { steps, random, resources, operator, note, send, begin, keep } = pendingClients<RetryStep>(options);
+  const { random, resources, operator, note, received, send, begin, keep } = pendingClients(options);
   const consumerGroup = groupOf(topic);
   const failures = new Map<string, number>();
   /** A message that is read again must not be sent back again, because that would replace a lost retry. */
@@ -37,7 +32,7 @@ export function startBackgroundRetries(options: PendingOptions): BackgroundRetri
     const { reconsumeTimes: times, physicalOffset } = message;
     if (!failures.has(key)) failures.set(key, random.int(failuresMost + 1));
     const seenTopic = propertyOf(message.properties, ownTopic) ?? message.topic;
-    note({ what: 'given', key, times, topic: seenTopic, atMs: Date.now(), ...alterationOf(key, message) });
+    received({ key, times, topic: seenTopic, readMs: Date.now(), ...alterationOf(key, message) });
     if (times >= failures.get(key)!) return note({ what: 'consumed', key, atMs: Date.now() });
     // Record this first, because the broker may process the request even if its response is lost.
     note({ what: 'failed', key, times: times + 1, delayMs: level.delayMs, atMs: Date.now() });
@@ -57,7 +52,7 @@ export function startBackgroundRetries(options: PendingOptions): BackgroundRetri
     },
   );
   resources.defer(() => consuming.stop());
-  return begin({ kind: 'retry', topic, steps }, async () => note((await send()).step));
+  return begin(async () => void (await send({ kind: 'retry' })));
 }
 
 function groupOf(topic: string): string {

@@ -1,13 +1,10 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
-import type { TimerStep } from '../../judge/invariants/timers.ts';
 import { type PendingTraffic, pendingClients, type PendingOptions } from './pending-traffic.ts';
-import type { SendReceipt } from '../../judge/history/ledger.ts';
 import { levelHold, timerHold, levelsMs } from '../sender.ts';
 
 export interface BackgroundTimers extends PendingTraffic {
-  readonly steps: readonly TimerStep[];
   /** Whether send responses include a recall handle, as they do in 5.3.2 and later. */
   readonly areRecallable: boolean;
   readonly lastFailure: string | null;
@@ -21,15 +18,14 @@ const recallLeastMs = 2_000;
 /** Sends timer messages, also during faults, and recalls some of them if the broker supports it. */
 export function startBackgroundTimers(options: PendingOptions, longestMs = delays.most): BackgroundTimers {
   const { topic } = options;
-  const { steps, random, operator, note, send, begin, keep } = pendingClients<TimerStep>(options);
+  const { random, operator, note, send, begin, keep } = pendingClients(options);
   const recalls = { areRecallable: false, lastFailure: null as string | null };
 
   async function sendOne(): Promise<void> {
     const { dueMs, properties } = timerHold(Date.now() + delays.least + random.int(longestMs - delays.least));
     const isUnwanted = random.int(4) === 0;
-    const { step, outcome } = await send({ properties });
-    note({ ...step, dueMs });
-    if (isUnwanted && dueMs - Date.now() > recallLeastMs) await recall(step.key, dueMs, outcome);
+    const { key, outcome } = await send({ kind: 'timer', dueMs }, properties);
+    if (isUnwanted && dueMs - Date.now() > recallLeastMs) await recall(key, dueMs, outcome);
   }
 
   async function recall(key: string, dueMs: number, { address, recallHandle }: SendOutcome): Promise<void> {
@@ -40,29 +36,20 @@ export function startBackgroundTimers(options: PendingOptions, longestMs = delay
       keep((master) => operator.recall(master, topic, recallHandle));
       // A recall that arrives just before the message is due may be too late.
       const isInTime = dueMs - Date.now() > recallLeastMs / 2;
-      note({ what: 'recalled', key, dueMs, outcome: isInTime ? 'SEND_OK' : 'unknown', address, atMs: Date.now() });
+      note({ what: 'recalled', key, outcome: isInTime ? 'SEND_OK' : 'unknown', address, atMs: Date.now() });
     } catch (thrown) {
       recalls.lastFailure = errorText(thrown);
-      if (refusalCode(thrown) === null) note({ what: 'recalled', key, dueMs, outcome: 'unknown', atMs: Date.now() });
+      if (refusalCode(thrown) === null) note({ what: 'recalled', key, outcome: 'unknown', atMs: Date.now() });
     }
   }
 
-  return Object.assign(recalls, begin({ kind: 'timer', steps }, sendOne));
+  return Object.assign(recalls, begin(sendOne));
 }
 
-export interface BackgroundDelays extends PendingTraffic {
-  readonly steps: readonly TimerStep[];
-  readonly receipts: readonly SendReceipt[];
-}
-
-export function startBackgroundDelays(options: PendingOptions): BackgroundDelays {
-  const { steps, random, note, send, begin } = pendingClients<TimerStep>(options);
-  const receipts: SendReceipt[] = [];
-  const traffic = begin({ kind: 'timer', steps }, async () => {
+export function startBackgroundDelays(options: PendingOptions): PendingTraffic {
+  const { random, send, begin } = pendingClients(options);
+  return begin(async () => {
     const { dueMs, properties } = levelHold(1 + random.int(levelsMs.length));
-    const { step, rows } = await send({ properties });
-    note({ ...step, dueMs });
-    receipts.push(...rows);
+    await send({ kind: 'delayed', dueMs }, properties);
   });
-  return { ...traffic, receipts };
 }

@@ -1,8 +1,8 @@
 // The random choices of the production workload, which are the same on real and on simulated clusters.
 import type { Random } from '../../../../reference-impl/base/random.ts';
-import type { TransactionDecision } from '../../judge/invariants/transactions.ts';
 import { type Hold, levelHold, levelsMs, timerHold } from '../sender.ts';
 import { type MessageKind, messageKinds } from './kinds.ts';
+import type { TransactionDecision } from '../../judge/history/ledger.ts';
 
 const batchSize = 3;
 const shortTimerMs = { least: 500, more: 3_000 };

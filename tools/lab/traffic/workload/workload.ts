@@ -4,14 +4,13 @@ import { type Random, seededRandom } from '../../../../reference-impl/base/rando
 import { type BaseClientOptions, createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
-import type { Delivery } from '../../judge/history/ledger.ts';
+import type { Delivery, SendAttempt } from '../../judge/history/ledger.ts';
 import { type BackgroundConsumerOptions, startBackgroundConsumer } from '../background-consumer.ts';
 import { describeSends } from '../descriptions.ts';
 import { createLedger, type Ledger } from '../ledger-files.ts';
 import { atFixedRate } from '../loops.ts';
 import { consumerNameFor, type MessageKind, messageKinds, promptTopics } from './kinds.ts';
 import { startPopConsumer } from './pop-consumer.ts';
-import type { WorkloadSend } from '../../judge/workload.ts';
 import { Sender } from '../sender.ts';
 import { burstOf, drawSend, inRandomOrder, kindsOfTick } from './draw.ts';
 import type { Activity } from '../activity.ts';
@@ -68,14 +67,18 @@ export class Workload implements AsyncDisposable {
     return workload;
   }
 
+  get isIdle(): boolean {
+    return this.#isIdle;
+  }
+
   get topics(): string[] {
     return this.kinds.map((kind) => messageKinds[kind].topic);
   }
 
   /** Every send that has ended, in that order. Throws `Inconclusive` if the ledger could not be written. */
-  get sends(): readonly WorkloadSend[] {
+  get sends(): readonly SendAttempt[] {
     this.ledger.assertWritten();
-    return this.ledger.attempts as readonly WorkloadSend[];
+    return this.ledger.attempts;
   }
 
   get deliveries(): readonly Delivery[] {

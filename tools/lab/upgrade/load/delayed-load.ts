@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { SendReceipt, Violation } from '../../judge/history/ledger.ts';
+import type { Send, SendAttempt, Served, Violation } from '../../judge/history/ledger.ts';
 import { demonstratesHarm, drainsStores } from '../plan-file.ts';
 import type { UpgradePlan } from '../plan.ts';
 import type { Site } from '../site.ts';
@@ -7,12 +7,11 @@ import { delayedTopic } from './load-topic.ts';
 import { RetryingConsumer } from './retrying-consumer.ts';
 import { redeliveryMs } from '../../judge/deadlines.ts';
 import type { GroupEvidence } from '../../judge/history/reading.ts';
-import type { Served, PresenceInput } from '../../judge/presence.ts';
-import type { DeliveryKind } from '../../judge/sighting.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import type { HistoryRecorder } from '../../run/history-recorder.ts';
-import { type BackgroundDelays, startBackgroundDelays } from '../../traffic/pending/timers.ts';
+import { startBackgroundDelays } from '../../traffic/pending/timers.ts';
 import { levelsMs } from '../../traffic/sender.ts';
+import type { PendingTraffic } from '../../traffic/pending/pending-traffic.ts';
 
 const perSecond = 10;
 
@@ -46,17 +45,17 @@ export class DelayedLoad implements AsyncDisposable {
   readonly #plan: UpgradePlan;
   readonly #seed: number;
   readonly #evidenceFolder: string;
-  readonly #rounds: BackgroundDelays[] = [];
+  readonly #rounds: PendingTraffic[] = [];
   readonly #consumer: RetryingConsumer;
-  #running: BackgroundDelays | null = null;
+  #running: PendingTraffic | null = null;
 
   constructor(site: Site, plan: UpgradePlan, seed: number, evidenceFolder: string) {
     [this.#site, this.#plan, this.#seed, this.#evidenceFolder] = [site, plan, seed, evidenceFolder];
     this.#consumer = new RetryingConsumer(site, retryLevelOf(plan));
   }
 
-  get receipts(): SendReceipt[] {
-    return this.#rounds.flatMap(({ receipts }) => receipts);
+  get receipts(): SendAttempt[] {
+    return this.#rounds.flatMap(({ rows }) => rows.sends);
   }
 
   get acceptedRetries(): number {
@@ -102,15 +101,24 @@ export class DelayedLoad implements AsyncDisposable {
     this.#consumer.isHeld = false;
     const longestMs = Math.max(...levelsMs, 1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10));
     const consumed = () => Promise.resolve([...received.values()]);
-    const arrival = (kind: DeliveryKind, sent: PresenceInput['sent'], look: typeof read) =>
+    const arrival = (sends: readonly Send[], look: typeof read) =>
       history.awaitMessages(
         'the delayed messages and retries have arrived',
-        async () => ({ type: 'presence', kind, sent, served: await look(), group }),
+        async () => ({
+          type: 'messages',
+          sends,
+          stored: await look(),
+          group,
+          tolerates: ['unlisted-sends', 'repeats'],
+        }),
         { deadlineMs: longestMs + redeliveryMs },
       );
     const violations = [
-      ...(await arrival('timer', receipts, drainsStores(this.#plan) ? consumed : read)),
-      ...(await arrival('retry', retries, consumed).finally(() => {
+      ...(await arrival(receipts, drainsStores(this.#plan) ? consumed : read)),
+      ...(await arrival(
+        retries.map(({ key }) => ({ key, kind: 'retry' })),
+        consumed,
+      ).finally(() => {
         for (const { key } of retries) noteAcknowledged(this.#evidenceFolder, key);
       })),
     ];

@@ -1,7 +1,8 @@
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import type { Delivery } from '../../judge/history/ledger.ts';
 import { type Site, nextMaster } from '../site.ts';
-import { drainBroker } from '../../traffic/drain.ts';
+import { drainAs } from '../../traffic/drain.ts';
+import { timedDeliveryOf } from '../../traffic/deliveries.ts';
 
 /** After this long without progress, no more messages are expected. */
 export const stillMs = 5_000;
@@ -19,7 +20,7 @@ export async function messagesOfMaster(
   // A DLedger leader can step down while it is still listed, and then rejects reads.
   const read = async () => {
     const { address } = await site.servingMaster(group);
-    return await drainBroker(site.operator, { topic, brokerName: group, address, consumer: 'verdict' });
+    return await drainAs(timedDeliveryOf, site.operator, { topic, brokerName: group, address, consumer: 'verdict' });
   };
   return await until(`the master of ${group} returns its messages`, read, () => true, deadline);
 }

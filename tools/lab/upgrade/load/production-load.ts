@@ -5,7 +5,6 @@ import { inheritedRelease, type Target } from '../../targets/target.ts';
 import { chooseParts, type WorkloadChoice } from '../../traffic/workload/choose-parts.ts';
 import { consumerGroupFor, messageKinds, type WorkloadPart } from '../../traffic/workload/kinds.ts';
 import { readQueues } from '../../traffic/workload/served-queues.ts';
-import type { WorkloadReading } from '../../judge/workload.ts';
 import { Workload } from '../../traffic/workload/workload.ts';
 import { drainsStores } from '../plan-file.ts';
 import type { UpgradePlan } from '../plan.ts';
@@ -13,6 +12,7 @@ import type { Site } from '../site.ts';
 import type { LoadConsumer } from './load.ts';
 import { isLoss } from '../../judge/checks.ts';
 import type { HistoryRecorder } from '../../run/history-recorder.ts';
+import type { MessagesReading } from '../../judge/history/messages-reading.ts';
 
 export interface ProductionLoadOptions {
   readonly site: Site;
@@ -113,20 +113,22 @@ export class ProductionLoad implements AsyncDisposable {
     await this.workload[Symbol.asyncDispose]();
   }
 
-  async #read(groups: readonly string[]): Promise<Omit<WorkloadReading, 'atMs' | 'wait'>> {
+  async #read(groups: readonly string[]): Promise<Omit<MessagesReading, 'atMs' | 'wait'>> {
     const [{ site, plan }, { sends, deliveries, topics }, readMs] = [this.#options, this.workload, Date.now()];
     const queuesOf = async (brokerName: string) =>
       await readQueues(site.operator, { brokerName, address: (await site.servingMaster(brokerName)).address }, topics);
-    const served = (await Promise.all(groups.map(queuesOf))).flat().flatMap(({ messages }) => messages);
+    const stored = (await Promise.all(groups.map(queuesOf))).flat().flatMap(({ messages }) => messages);
     return {
-      type: 'workload',
+      type: 'messages',
       sends,
       deliveries,
-      served,
+      stored,
+      standing: 'confirmed',
       readMs,
       untilMs: Infinity,
-      needsDelivery: true,
-      isDrained: drainsStores(plan),
+      deliveredUntilMs: Infinity,
+      // Every plan restarts the brokers.
+      tolerates: ['revoked-deliveries', 'repeats', ...(drainsStores(plan) ? ['drained-stores' as const] : [])],
     };
   }
 }

@@ -5,10 +5,10 @@ import { keyOf } from '../../judge/history/contents.ts';
 import type { BackgroundLoop } from '../../traffic/loops.ts';
 import type { Site } from '../site.ts';
 import { delayedConsumers, delayedTopic, retryingGroup } from './load-topic.ts';
-import type { Served } from '../../judge/presence.ts';
 import { servedOf, retryKeyOf } from '../../traffic/deliveries.ts';
 import { followQueues } from '../../traffic/queue-follower.ts';
 import type { ServingBroker } from '../../traffic/workload/served-queues.ts';
+import type { Served } from '../../judge/history/ledger.ts';
 
 const pauseMs = 250;
 /** Retries are further apart than the quiet period of `not written`, as in production, where they wait for up to 2 hours. */

@@ -5,18 +5,18 @@ import {
   type Delivery,
   type Violation,
   keysOf,
+  keyRows,
 } from '../../judge/history/ledger.ts';
 import { absentKeys } from '../../judge/account.ts';
 import { offsetsWithinQueues } from '../../judge/invariants/consumer-offsets.ts';
 import { deliveredMessagesKept } from '../../judge/invariants/delivered.ts';
-import { unboundedLossWindow, acknowledgedOf, sendsText, unreadable } from '../../judge/invariants/checker.ts';
-import { storedWithoutResponse } from '../../judge/invariants/messages.ts';
+import { acknowledgedOf, sendsText, unreadable } from '../../judge/invariants/checker.ts';
+import { storedWithoutResponse, uniquePlaces } from '../../judge/invariants/messages.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import type { Ledger } from '../../traffic/ledger-files.ts';
 import { readerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { withOrigins } from '../../judge/origins.ts';
-import { keyRows, undeliveredKeys } from '../../judge/presence.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember, nextMaster } from '../site.ts';
 import type { UpgradePlan } from '../plan.ts';
@@ -33,6 +33,8 @@ import { keysInEveryLog, keysStoredBy } from '../stores/stored-keys.ts';
 import type { MessageCheck } from './message-check.ts';
 import type { Activity } from '../../traffic/activity.ts';
 import { stillMs, awaitDispatched, messagesOfMaster } from './master-reads.ts';
+import { arrivalsOf } from '../../judge/history/messages-reading.ts';
+import { withoutPlace } from '../../judge/history/rows.ts';
 
 export interface UpgradeLoadOptions {
   readonly site: Site;
@@ -161,7 +163,6 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     await this.off();
     const log = await this.#readable();
     const skipped = await this.#undelivered(log);
-    const delivered = new Set(this.#ledger.tally.deliveredKeys);
     if (!goesOn) await this.#traffic.stop();
     const skippers = await this.#offsetsBeyondTheEnd();
     // Rows from a discarded store get a different group name, because offsets restart in the new store.
@@ -169,15 +170,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const deliveries = this.#ledger.deliveries.map((row) => this.#placed(row, row.readMs));
     // A retired group can no longer be read, so its deliveries stand in for its log.
     const serving = new Set(this.#runningGroups);
-    const whole = [...log, ...deliveries.filter(({ brokerName }) => !serving.has(brokerName))];
-    const messages = {
-      attempts,
-      deliveries,
-      readable: whole,
-      mayLose: [unboundedLossWindow],
-      givesOutSafely: false,
-      filtered: [],
-    };
+    const whole = [...log, ...uniquePlaces(deliveries.filter(({ brokerName }) => !serving.has(brokerName)))];
     // A plan restarts and moves brokers on purpose, so there is no fault-free period in which slaves must have copied
     // offsets.
     const { site, topic, deadline } = this.#options;
@@ -193,20 +186,25 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       deadline,
     });
     const [group, unserved] = [this.#group, unreadable(attempts, whole)];
-    const ledger = { type: 'ledger', messages: { ...messages, replicas, progress: [], calm: [] }, group } as const;
-    // A scenario that sacrifices messages expects certain violations, and sorts them itself.
-    const { violations } = sacrificed === undefined ? this.history.record(ledger) : this.history.preview(ledger);
-    const judged = this.history.record({
-      type: 'presence',
-      kind: 'message',
-      sent: this.attempts,
-      served: whole,
-      wait: 'full',
+    const reading = {
+      type: 'messages',
+      sends: attempts,
+      stored: whole,
+      deliveries,
+      replicas,
       logKeys: keysInEveryLog(site, unserved),
-      delivered: sacrificed === undefined ? delivered : undefined,
       sacrificed,
       group,
-    });
+      wait: 'full',
+      tolerates: ['revoked-deliveries', 'slow-queues'],
+    } as const;
+    // A scenario that sacrifices messages expects certain violations and sorts them itself, so its history gets no places.
+    const judged = this.history.record(
+      sacrificed === undefined
+        ? { ...reading, deliveredUntilMs: Infinity }
+        : { ...reading, stored: whole.map(withoutPlace), deliveries: [], replicas: [] },
+    );
+    const { violations } = sacrificed === undefined ? judged : this.history.preview(reading);
     const absent = absentKeys(judged);
     const lost = unserved.filter(({ key }) => absent.has(key));
     const losses = judged.violations.filter(isLoss);
@@ -223,7 +221,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       losses: losses.filter(({ dependsOnTiming }) => !dependsOnTiming),
       violations: [
         ...losses.filter(({ dependsOnTiming }) => dependsOnTiming),
-        ...violations,
+        ...violations.filter((violation) => !isLoss(violation)),
         ...early.map((one) => withOrigins(one, this.attempts, group)),
         ...skippers,
         ...overdue,
@@ -243,17 +241,13 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   async checkLogs(isHarmful: boolean): Promise<Violation[]> {
     await this.off();
     const served = keyRows(new Set(this.#options.site.brokers.flatMap((member) => Array.from(keysStoredBy(member)))));
-    const reading = {
-      type: 'presence',
-      served,
+    const { violations } = this.history.record({
+      ...arrivalsOf([...this.attempts, ...this.#delayedSends], served),
       wait: 'full',
       group: this.#group,
       sacrificed: keysOf(isHarmful ? this.attempts : this.#drained),
-    } as const;
-    return [
-      ...this.history.record({ ...reading, kind: 'message', sent: this.attempts }).violations,
-      ...this.history.record({ ...reading, kind: 'timer', sent: this.#delayedSends }).violations,
-    ];
+    });
+    return [...violations];
   }
 
   /** No loss is allowed, because every step of a plan is deliberate. */
@@ -316,7 +310,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   async #undelivered(served: readonly Delivery[]): Promise<number> {
     let last = { missing: -1, sinceMs: 0 };
     const poll = () => {
-      const missing = undeliveredKeys({ served, delivered: this.#ledger.tally.deliveredKeys }).size;
+      const missing = keysOf(served).difference(this.#ledger.tally.deliveredKeys).size;
       if (missing !== last.missing) last = { missing, sinceMs: Date.now() };
       return last;
     };

@@ -12,7 +12,9 @@ import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
 import type { Disconnection } from './disconnection-trial.ts';
 import type { Election } from './election-trial.ts';
 import { absentKeys } from '../../../lab/judge/account.ts';
-import { judgePresence, keyRows } from '../../../lab/judge/presence.ts';
+import { arrivalsOf } from '../../../lab/judge/history/messages-reading.ts';
+import { keyRows } from '../../../lab/judge/history/ledger.ts';
+import { judgeMessages } from '../../../lab/judge/messages/messages.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
 export interface GroupFailover {
@@ -105,7 +107,7 @@ export async function runFailoverTrial(
     const missing = successors[i]!.map((slave) => {
       const kept = keysInCommitLog(commitLogFolders(slave), topic, logEnds.get(slave));
       // Not recorded, because the master keeps these messages: the loss is what an election would have cost.
-      return absentKeys(judgePresence({ kind: 'message', sent, served: keyRows(kept), wait: 'full' })).size;
+      return absentKeys(judgeMessages({ ...arrivalsOf(sent, keyRows(kept)), wait: 'full' })).size;
     });
     return {
       group,

@@ -1,7 +1,6 @@
 import { isLoss } from '../../../lab/judge/checks.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
-import { repeatedRows, type Violation } from '../../../lab/judge/history/ledger.ts';
-import type { WorkloadSend } from '../../../lab/judge/workload.ts';
+import { repeatedRows, type Violation, type SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import { type Simulator, SimulatorError } from '../../../lab/host/simulated/simulator.ts';
 import { type Action, faultKind, isFault } from '../action.ts';
 import { type AllowedCounts, allowedCounts } from '../allowed-losses.ts';
@@ -34,7 +33,7 @@ export interface SimulatedRun {
   readonly sifted?: readonly SiftedViolation[];
   readonly played: readonly PlayedAction[];
   readonly timeline: readonly Timed[];
-  readonly sends: readonly WorkloadSend[];
+  readonly sends: readonly SendAttempt[];
   /** The number of acknowledged messages on which no check has decided. */
   readonly unchecked: number;
   /** The required checks that had no evidence. */

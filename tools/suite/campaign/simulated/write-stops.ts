@@ -1,12 +1,12 @@
 // How long the faults of a simulated run stopped writes.
-import type { WorkloadSend } from '../../../lab/judge/workload.ts';
 import { type Action, caseIdsOf, idle, isFault } from '../action.ts';
 import type { PlayedAction } from './simulate.ts';
+import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 
 /** The name of a round, and its longest stop. Null if the run ended during a stop. */
 export type WriteStop = readonly [round: string, ms: number | null];
 
-type Send = Pick<WorkloadSend, 'sentMs' | 'answeredMs' | 'outcome'>;
+type Send = Pick<SendAttempt, 'sentMs' | 'answeredMs' | 'outcome'>;
 
 /**
  * A stop lasts from a send until it or any later send is acknowledged. A round is the faults before a check, and ends with that check.

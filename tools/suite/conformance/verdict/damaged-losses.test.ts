@@ -15,7 +15,6 @@ import { keysOf, storedBy } from '../../../lab/judge/history/ledger.ts';
 import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
 import type { Allowance } from '../../../lab/judge/history/reading.ts';
 import { judgeHistory, type Reading } from '../../../lab/judge/judge.ts';
-import type { StoredEvidence } from '../../../lab/judge/stored.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
@@ -24,7 +23,8 @@ import { lossOf } from '../../report/loss.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import { reasonOf, remarksOn } from '../../report/verdict.ts';
-import { withoutMessages } from '../fixture/damage.ts';
+import { isOfLedger, type LedgerReading, withoutMessages } from '../fixture/damage.ts';
+import { hasPlace, isReceipt } from '../../../lab/judge/history/rows.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -47,27 +47,18 @@ function recorded(name: string) {
 
 /** The master serves nothing of one queue, although its log has every message. */
 const withoutQueue = (reading: Reading): Reading =>
-  reading.type === 'stored'
+  isOfLedger(reading)
     ? {
         ...reading,
-        acceptsUnserved: false,
-        master: {
-          ...reading.master,
-          readable: reading.master.readable.filter(({ queueId }) => queueId !== 0),
-          logKeys: keysOf(reading.ledger.attempts),
-        },
+        tolerates: ['slow-queues'],
+        stored: reading.stored.filter(({ queueId }) => queueId !== 0),
+        logKeys: keysOf(reading.sends),
       }
     : reading;
 
 const altered = (reading: Reading): Reading =>
-  reading.type === 'stored'
-    ? {
-        ...reading,
-        master: {
-          ...reading.master,
-          readable: reading.master.readable.map((row) => Object.assign({ altered: 'without their tags' }, row)),
-        },
-      }
+  isOfLedger(reading)
+    ? { ...reading, stored: reading.stored.map((row) => Object.assign({ altered: 'without their tags' }, row)) }
     : reading;
 
 for (const name of testVariants([
@@ -92,8 +83,9 @@ for (const name of testVariants([
     const isFound = (key: string) => fates.get(key)?.class === 'found';
     // The message next to a lost tail cannot be told from that tail.
     const sends = history.readings
-      .findLast((one) => one.type === 'stored')!
-      .ledger.attempts.filter(({ key }) => fates.has(key));
+      .findLast(isOfLedger)!
+      .sends.filter(isReceipt)
+      .filter(({ key }) => fates.has(key));
     const lostMs = sends.filter(({ key }) => !isFound(key)).map(({ answeredMs }) => answeredMs);
     const adjacent = keysOf(sends.filter(({ answeredMs }) => Math.abs(answeredMs - lostMs[0]!) < 200));
     const others = [...fates.keys()].filter((key) => isFound(key) && !adjacent.has(key));
@@ -119,9 +111,7 @@ for (const name of testVariants([
 test('a lone master explains nothing once the controllers have agreed to the smaller set', () => {
   const { judged, before } = recorded('lone-master-acknowledges');
   const withTimeline = (edit: (events: readonly Timed[]) => Timed[]) =>
-    judged((one) =>
-      one.type === 'stored' ? { ...one, group: { ...one.group, history: edit(one.group.history) } } : one,
-    );
+    judged((one) => (isOfLedger(one) ? { ...one, group: { ...one.group, history: edit(one.group.history) } } : one));
   const agreed = withTimeline((events) => {
     const fault = events.findIndex(({ kind }) => kind === 'fault');
     const last = recordsOf(events.slice(0, fault), 'broker-a').at(-1)!;
@@ -133,11 +123,13 @@ test('a lone master explains nothing once the controllers have agreed to the sma
 
 test("a master's power loss does not excuse what its elected slave had", () => {
   const { history, without } = recorded('table-power-loss');
-  const { group, ledger } = history.readings[0] as StoredEvidence;
+  const { group, sends } = history.readings[0] as LedgerReading;
   const [{ afterMs }] = new Allowances(group).periods as unknown as [Allowance];
-  const tail = ledger.attempts.filter(
-    ({ key, outcome, answeredMs }) => outcome === 'SEND_OK' && answeredMs > afterMs && group.copies[0]!.keys.has(key),
-  );
+  const tail = sends
+    .filter(isReceipt)
+    .filter(
+      ({ key, outcome, answeredMs }) => outcome === 'SEND_OK' && answeredMs > afterMs && group.copies[0]!.keys.has(key),
+    );
   const { verdict, messages } = without(keysOf(tail));
   assert.deepEqual([verdict, messages!.lost, messages!.allowed], ['fail', 444, 0]);
 });
@@ -145,7 +137,7 @@ test("a master's power loss does not excuse what its elected slave had", () => {
 test('a message is never both allowed and lost', () => {
   const { judged, before } = recorded('healthy-surviving-copy');
   const strict = judged((one) =>
-    one.type === 'stored' ? { ...one, group: { ...one.group, tolerance: { of: 'nothing' } } } : one,
+    isOfLedger(one) ? { ...one, group: { ...one.group, tolerance: { of: 'nothing' } } } : one,
   );
   const { allowed } = before.messages!;
   assert.deepEqual(
@@ -164,11 +156,12 @@ test('a loss in the final audit hides neither the failed step nor what was left 
 
 test('a known issue does not cover a message that was served after its last fault', () => {
   const { history, judged } = recorded('slave-acknowledges-unflushed-data');
-  const [reading] = history.readings as [StoredEvidence];
+  const [reading] = history.readings as [LedgerReading];
   const ofFirst = keysOf(
-    reading.ledger.attempts.filter((one) => storedBy(one, reading.group.brokers) === 'broker-a-0'),
+    reading.sends.filter(isReceipt).filter((one) => storedBy(one, reading.group.brokers) === 'broker-a-0'),
   );
-  const tail = reading.master.readable
+  const tail = reading.stored
+    .filter(hasPlace)
     .filter(({ key }) => ofFirst.has(key))
     .sort((a, b) => a.physicalOffset - b.physicalOffset)
     .slice(-20);

@@ -4,11 +4,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { type Check, isSafetyViolation } from '../../../lab/judge/checks.ts';
-import { progressOf } from '../../../lab/judge/invariants/pending.ts';
-import type { PopStep } from '../../../lab/judge/invariants/pop.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import type { PendingEvidence } from '../../../lab/judge/pending.ts';
-import type { StoredEvidence } from '../../../lab/judge/stored.ts';
 import { lossOf } from '../../report/loss.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
 import { identityOf } from '../../report/scenarios/scenario-names.ts';
@@ -17,7 +13,10 @@ import { exitCodeOf } from './exit-code.ts';
 import { readRecording, recordingFiles, restore } from '../fixture/recording.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { type Reading, Judge } from '../../../lab/judge/judge.ts';
-import { withoutMessages } from '../fixture/damage.ts';
+import { isOfLedger, type LedgerReading, withoutMessages } from '../fixture/damage.ts';
+import type { MessagesReading } from '../../../lab/judge/history/messages-reading.ts';
+import { deliveryKindOf, isReceipt } from '../../../lab/judge/history/rows.ts';
+import { progressOf } from '../../../lab/judge/messages/held-messages.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -36,8 +35,14 @@ type Run = (typeof runs)[number];
 const judged = ({ result, record }: Run, checks: readonly Reading[]) =>
   withMessageVerdict(result, { ...record, readings: checks });
 const exitCode = (run: Run, checks: readonly Reading[]) => exitCodeOf({ scenarios: [judged(run, checks)] });
-const kindOf = (check: Reading) =>
-  check.type === 'pending' ? check.history.kind : check.type === 'presence' ? `presence of ${check.kind}` : check.type;
+
+function kindOf(check: Reading): string {
+  if (check.type !== 'messages') return check.type;
+  const kind = deliveryKindOf(check.sends[0] ?? { key: '' });
+  if (check.followUps !== undefined) return kind;
+  return isOfLedger(check) ? 'stored' : `presence of ${kind}`;
+}
+
 const except = <Row extends { readonly key: string }>(rows: readonly Row[], key: string) =>
   rows.filter((row) => row.key !== key);
 
@@ -51,8 +56,8 @@ function foundKeys(check: Reading): string[] {
 const checks = runs.flatMap((run) => run.record.readings.map((check, index) => ({ run, check, index })));
 const inEveryKind = (kind: string) =>
   checks.find(({ run, check }) => run.name === 'healthy-every-kind' && kindOf(check) === kind)!;
-const stored = inEveryKind('stored') as { run: Run; check: StoredEvidence; index: number };
-const pop = inEveryKind('pop') as { run: Run; check: PendingEvidence; index: number };
+const stored = inEveryKind('stored') as { run: Run; check: LedgerReading; index: number };
+const pop = inEveryKind('pop') as { run: Run; check: MessagesReading; index: number };
 
 for (const kind of [
   'stored',
@@ -84,23 +89,22 @@ for (const kind of [
 
 test('a stored message that no consumer got never passes', () => {
   const { run, check, index } = stored;
-  const keys = check.ledger.attempts
+  const keys = check.sends
+    .filter(isReceipt)
     .filter(({ outcome, answeredMs }) => outcome === 'SEND_OK' && answeredMs < check.deliveredUntilMs!)
     .map(({ key }) => key);
   const property = fc.property(fc.constantFrom(...keys), (key) => {
-    const ledger = { ...check.ledger, deliveries: except(check.ledger.deliveries, key) };
-    assert.equal(exitCode(run, run.record.readings.with(index, { ...check, ledger })), 1);
+    const deliveries = except(check.deliveries!, key);
+    assert.equal(exitCode(run, run.record.readings.with(index, { ...check, deliveries })), 1);
   });
   fc.assert(property, { numRuns: 12 });
 });
 
 test('a delivered message without an acknowledgement is reported once when it vanishes', () => {
-  const { key } = stored.check.ledger.deliveries[0]!;
-  const lost = withoutMessage(stored.check, key) as StoredEvidence;
-  const attempts = lost.ledger.attempts.map((one) =>
-    one.key === key ? Object.assign({}, one, { outcome: 'unknown' }) : one,
-  );
-  const vanished = { ...lost, ledger: { ...lost.ledger, attempts, givesOutSafely: true } };
+  const { key } = stored.check.deliveries![0]!;
+  const lost = withoutMessage(stored.check, key) as LedgerReading;
+  const sends = lost.sends.map((one) => (one.key === key ? Object.assign({}, one, { outcome: 'unknown' }) : one));
+  const vanished = { ...lost, sends, givesOutSafely: true };
   const judge = new Judge();
   const isReported = () =>
     judge.next({ ...vanished, skipsReported: true }).violations.some(({ check }) => check === 'given-out-stays');
@@ -109,15 +113,14 @@ test('a delivered message without an acknowledgement is reported once when it va
 
 test('a run never passes without the answer of a replica, or with that of a replaced master', () => {
   const { run, check, index } = stored;
-  const { ledger, master } = check;
-  const codeWith = (change: Partial<StoredEvidence>) =>
+  const codeWith = (change: Partial<LedgerReading>) =>
     exitCode(run, run.record.readings.with(index, { ...check, ...change }));
   assert.deepEqual(
-    [0, 1].map((i) => codeWith({ ledger: { ...ledger, replicas: ledger.replicas.toSpliced(i, 1) } })),
+    [0, 1].map((i) => codeWith({ replicas: check.replicas!.toSpliced(i, 1) })),
     [2, 2],
   );
-  assert.equal(codeWith({ master: { ...master, standing: 'replaced' } }), 2);
-  assert.equal(codeWith({ master: { ...master, readable: [] } }), 1);
+  assert.equal(codeWith({ standing: 'replaced' }), 2);
+  assert.equal(codeWith({ stored: [] }), 1);
   assert.equal(codeWith({}), 0);
 });
 
@@ -145,10 +148,10 @@ test('a run never passes without the checks of one kind of message, or if its co
 test('a loss is not allowed if the failover was not observed', () => {
   const run = runs.find(({ name }) => name === 'healthy-surviving-copy')!;
   const unobserved = run.record.readings.map((check) => {
-    const history = (check as StoredEvidence).group.history.filter(
+    const history = (check as LedgerReading).group.history.filter(
       (event) => !('masterEpoch' in event) || event.masterEpoch === 1,
     );
-    return Object.assign({}, check, { group: { ...(check as StoredEvidence).group, history } });
+    return Object.assign({}, check, { group: { ...(check as LedgerReading).group, history } });
   });
   assert.equal(judged(run, unobserved).messages!.lost, judged(run, run.record.readings).messages!.allowed);
   assert.equal(exitCode(run, unobserved), 1);
@@ -156,21 +159,13 @@ test('a loss is not allowed if the failover was not observed', () => {
 
 test('a POP message that is not redelivered long after later ones is lost, even on an overloaded machine', () => {
   const { run, check, index } = pop;
-  const all = check.history.steps as readonly PopStep[];
-  const { key } = progressOf(check.history, [])
-    .filter(({ wasHeld }) => wasHeld)
-    .sort((a, b) => a.dueMs - b.dueMs)[0]!;
-  const given = all.find((step) => step.key === key && step.what === 'given')!;
-  const history = {
-    kind: 'pop',
-    steps: all.filter((step) => step.key !== key || step.what === 'sent' || step === given),
-  } as const;
-  const readAt = (atMs: number): PendingEvidence => ({
-    ...check,
-    history,
-    wait: 'overloaded',
-    read: { log: [], atMs },
-  });
+  const all = check.followUps!;
+  const [key] = [...progressOf(check)]
+    .filter(([, { wasHeld }]) => wasHeld)
+    .sort(([, a], [, b]) => a.dueMs - b.dueMs)[0]!;
+  const given = all.find((followUp) => followUp.key === key && followUp.what === 'given')!;
+  const followUps = all.filter((followUp) => followUp.key !== key || followUp === given);
+  const readAt = (readMs: number): MessagesReading => ({ ...check, followUps, wait: 'overloaded', stored: [], readMs });
   assert.equal(judgeCheck(readAt(given.untilMs!)).fates.get(key)!.class, 'unchecked');
   const late = readAt(check.atMs + 30_000);
   assert.ok(judgeCheck(late).violations.some(isSafetyViolation));

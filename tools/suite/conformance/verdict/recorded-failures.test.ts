@@ -19,6 +19,7 @@ import { readHistory } from '../../../lab/run/history-file.ts';
 import { Judge } from '../../../lab/judge/judge.ts';
 import { renderHtml } from '../../report/html/page.ts';
 import { busyText } from './busy.ts';
+import { isOfLedger } from '../fixture/damage.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -28,7 +29,7 @@ function replayedOn(target: string, name: string) {
   const place = restore(recording, runFolder);
   const { readings: checks } = readHistory(place);
   // A recording has the timeline only inside its checks.
-  const { history } = checks.findLast((check) => check.type === 'stored')!.group;
+  const { history } = checks.findLast(isOfLedger)!.group;
   writeFileSync(path.join(place, 'timeline.ndjson'), history.map((event) => `${JSON.stringify(event)}\n`).join(''));
   return { recording, runFolder, checks, result: replay(recording, runFolder) };
 }

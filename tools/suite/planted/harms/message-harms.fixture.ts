@@ -1,14 +1,13 @@
 // Changes recorded readings into those of a server that harms a message. A harm touches only what a reading has observed.
-import { progressOf, type PendingHistory } from '../../../lab/judge/invariants/pending.ts';
 import type { Reading } from '../../../lab/judge/judge.ts';
-import type { Served } from '../../../lab/judge/presence.ts';
 import type { TappedDelivery } from '../../../lab/judge/program/traffic.ts';
-import type { WorkloadSend } from '../../../lab/judge/workload.ts';
 import { clientRecoveryMs } from '../../../lab/judge/deadlines.ts';
-import { keysOf } from '../../../lab/judge/history/ledger.ts';
+import { keysOf, type Send, type Served } from '../../../lab/judge/history/ledger.ts';
 import { messageKinds } from '../../../lab/traffic/workload/kinds.ts';
 import { withoutMessages } from '../../conformance/fixture/damage.ts';
 import type { ProgramEvidence } from '../../../lab/judge/program/evidence.ts';
+import { deliveryKindOf } from '../../../lab/judge/history/rows.ts';
+import { progressOf } from '../../../lab/judge/messages/held-messages.ts';
 
 /** Returns null if the readings have nothing that the harm would show in. */
 export type Harm = (readings: readonly Reading[]) => readonly Reading[] | null;
@@ -19,7 +18,7 @@ type Row = Served & {
   readonly contents?: readonly number[];
 };
 type Change = <One extends Row>(rows: readonly One[]) => One[];
-type Kind = 'ordinary' | PendingHistory['kind'];
+type Kind = 'ordinary' | 'timer' | 'transaction' | 'retry' | 'pop';
 
 export const lost = ofOne('ordinary', (reading, key) =>
   withoutMessages(withServed(reading, except(key)), new Set([key])),
@@ -37,6 +36,40 @@ export const invented = ofOne('ordinary', (reading, key) =>
     return model === undefined ? [...rows] : [...rows, { ...model, key: 'invented', queueOffset: 1e9 }];
   }),
 );
+
+/** The master stores the message again, at the end of its queue, although no send was repeated for that. */
+export const duplicated = ofOne('ordinary', (reading, key) =>
+  withServed(reading, (rows) => {
+    const model = rows.find((row) => row.key === key && row.queueOffset !== undefined);
+    return model === undefined ? [...rows] : [...rows, { ...model, queueOffset: 1e9, physicalOffset: 1e12 }];
+  }),
+);
+
+/** A timer or delayed message reaches its topic and its consumer 5 s before it is due. Null if no reading has such times. */
+export const firesEarly: Harm = (readings) => {
+  const timers = readings.flatMap(timedTimersOf);
+  const { key, dueMs } = timers[Math.floor(timers.length / 5)] ?? {};
+  if (dueMs === undefined) return null;
+  const earlyMs = dueMs - 5_000;
+  const early = <One extends Row>(rows: readonly One[], time: object) =>
+    rows.map((row) => (row.key === key ? { ...row, ...time } : row));
+  return readings.map((reading) => {
+    if (reading.type !== 'program-traffic') return withServed(reading, (rows) => early(rows, { storedMs: earlyMs }));
+    const { traffic } = reading;
+    return { ...reading, traffic: { ...traffic, deliveries: early(traffic.deliveries, { atMs: earlyMs }) } };
+  });
+};
+
+/** The timer and delayed messages for which a reading has the time of their arrival. */
+function timedTimersOf(reading: Reading): readonly Send[] {
+  const among = (sends: readonly Send[], arrivals: readonly Served[]) => {
+    const arrived = keysOf(arrivals);
+    return sends.filter(({ key, dueMs }) => dueMs !== undefined && arrived.has(key));
+  };
+  if (reading.type === 'program-traffic') return among(reading.traffic.sends, reading.traffic.deliveries);
+  if (reading.type !== 'messages') return [];
+  return among(reading.sends, reading.stored?.filter(({ storedMs }) => storedMs !== undefined) ?? []);
+}
 
 /** The message changes places with a later one of its queue. */
 export const reordered = ofOne('ordinary', (reading, key) =>
@@ -57,9 +90,9 @@ export const reordered = ofOne('ordinary', (reading, key) =>
 export const undelivered = ofOne('ordinary', withoutDelivery);
 
 /** The master keeps a POP or retried message in its topic, and holds any other back for ever. */
-export function neverArrives(kind: PendingHistory['kind']): Harm {
+export function neverArrives(kind: Exclude<Kind, 'ordinary'>): Harm {
   return ofOne(kind, (reading, key) => {
-    if (reading.type === 'pending' || reading.type === 'presence') return withoutMessages(reading, new Set([key]));
+    if (reading.type === 'messages' && reading.untilMs === undefined) return withoutMessages(reading, new Set([key]));
     if (reading.type === 'program-traffic' && kind === 'retry')
       return withServed(
         withoutDelivery(reading, key, ({ reconsumeTimes }) => reconsumeTimes === 0),
@@ -104,23 +137,17 @@ function ofOne(kind: Kind, change: (reading: Reading, key: string) => Reading): 
 function keysOfKind(reading: Reading, kind: Kind): string[] {
   const acknowledged = (rows: readonly { readonly key: string; readonly outcome?: string }[]) =>
     rows.filter(({ outcome = 'SEND_OK' }) => outcome === 'SEND_OK').map(({ key }) => key);
-  if (reading.type === 'stored') return kind === 'ordinary' ? acknowledged(reading.ledger.attempts) : [];
-  if (reading.type === 'presence') {
-    const own = reading.kind === 'message' ? 'ordinary' : reading.kind === 'scheduled' ? 'timer' : reading.kind;
-    return own === kind ? acknowledged(reading.sent) : [];
-  }
-  if (reading.type === 'pending')
-    return reading.history.kind === kind
-      ? acknowledged(progressOf(reading.history, []).filter((one) => one.wasHeld && !one.isWithdrawn))
-      : [];
-  if (reading.type === 'workload') {
-    const isOfKind = (send: WorkloadSend) =>
-      kind === 'transaction' ? send.decision === 'COMMIT_MESSAGE' : send.kind === kind;
-    return acknowledged(
-      kind === 'retry'
-        ? (reading.failed ?? []).filter(({ topic }) => topic !== messageKinds.pop.topic)
-        : reading.sends.filter((send) => isOfKind(send) && !reading.failed?.some(({ key }) => key === send.key)),
-    );
+  if (reading.type === 'messages') {
+    const { sends, failed = [], untilMs } = reading;
+    if (kind === 'retry' && untilMs !== undefined)
+      return acknowledged(failed.filter(({ topic }) => topic !== messageKinds.pop.topic));
+    const progress = progressOf(reading);
+    const failedKeys = keysOf(failed);
+    const mustArrive = ({ key, decision }: Send) => {
+      const { wasHeld = true, isRecalled } = progress.get(key) ?? {};
+      return wasHeld && !isRecalled && decision !== 'ROLLBACK_MESSAGE' && !failedKeys.has(key);
+    };
+    return acknowledged(sends.filter((send) => harmedKindOf(send) === kind && mustArrive(send)));
   }
   if (reading.type !== 'program-traffic') return [];
   const { sends, deliveries } = reading.traffic;
@@ -135,26 +162,25 @@ function keysOfKind(reading: Reading, kind: Kind): string[] {
   return acknowledged(byKind[kind]).filter((key) => received.has(key));
 }
 
+function harmedKindOf(send: Send): string {
+  const kind = deliveryKindOf(send);
+  if (kind === 'message') return send.kind ?? 'ordinary';
+  return kind === 'scheduled' ? 'timer' : kind;
+}
+
 function except(key: string): Change {
   return (rows) => rows.filter((row) => row.key !== key);
 }
 
 function withServed(reading: Reading, change: Change): Reading {
-  if (reading.type === 'stored')
-    return { ...reading, master: { ...reading.master, readable: change(reading.master.readable) } };
-  if (reading.type === 'ledger')
-    return { ...reading, messages: { ...reading.messages, readable: change(reading.messages.readable) } };
-  if (reading.type === 'presence') return { ...reading, served: reading.served && change(reading.served) };
-  if (reading.type === 'workload') return { ...reading, served: change(reading.served) };
+  if (reading.type === 'messages') return { ...reading, stored: reading.stored && change(reading.stored) };
   return reading.type === 'program-traffic' ? { ...reading, log: change(reading.log) } : reading;
 }
 
 /** @param stays selects the deliveries to a program that still happen */
 function withoutDelivery(reading: Reading, key: string, stays?: (delivery: TappedDelivery) => boolean): Reading {
-  if (reading.type === 'stored')
-    return { ...reading, ledger: { ...reading.ledger, deliveries: except(key)(reading.ledger.deliveries) } };
-  if (reading.type === 'presence') return { ...reading, delivered: reading.delivered?.difference(new Set([key])) };
-  if (reading.type === 'workload') return { ...reading, deliveries: except(key)(reading.deliveries) };
+  if (reading.type === 'messages')
+    return { ...reading, deliveries: reading.deliveries && except(key)(reading.deliveries) };
   if (reading.type !== 'program-traffic') return reading;
   const { traffic, events, period } = reading;
   const { names, fields = {} } = traffic.sends.find((send) => send.key === key)!;

@@ -50,7 +50,10 @@ const table = {
   'trial election and rollback': {
     recordings: ['rehearsal'],
     // The workload is the last part of the check after the upgrade.
-    part: ({ histories: [own] }) => [0, own!.readings.findIndex(({ type }) => type === 'workload') + 1],
+    part: ({ histories: [own] }) => [
+      0,
+      own!.readings.findIndex((reading) => reading.type === 'messages' && reading.untilMs !== undefined) + 1,
+    ],
     conclude: ofRehearsal,
   },
   'trial disconnection': { recordings: ['rehearsal'], part: () => [1, 0], conclude: ofRehearsal },

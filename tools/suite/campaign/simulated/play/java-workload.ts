@@ -4,7 +4,6 @@ import { PropertyName } from '../../../../../reference-impl/message/properties.t
 import type { SimulatorEvent } from '../../../../lab/host/simulated/protocol.ts';
 import type { Simulation } from '../../../../lab/host/simulated/simulation.ts';
 import { alterationOf, bornInClient, derivedContents, keyOf } from '../../../../lab/judge/history/contents.ts';
-import type { WorkloadSend } from '../../../../lab/judge/workload.ts';
 import { senderIntervals } from '../../../../lab/traffic/sender.ts';
 import { drawSend } from '../../../../lab/traffic/workload/draw.ts';
 import { consumerGroupFor, type MessageKind, messageKinds } from '../../../../lab/traffic/workload/kinds.ts';
@@ -12,6 +11,7 @@ import { popPace } from '../../../../lab/traffic/workload/pop-consumer.ts';
 import { Workload, type WorkloadOptions } from '../../../../lab/traffic/workload/workload.ts';
 import { subscriptionGroupDefaults } from '../../../../../tools/lab/assertions/metadata/copied-tables.ts';
 import { consumerGroupOf, startBackgroundConsumer } from '../../../../lab/traffic/background-consumer.ts';
+import type { SendAttempt } from '../../../../lab/judge/history/ledger.ts';
 
 const pushGroup = consumerGroupFor('ordinary');
 const offsetReader = 'offsets';
@@ -92,7 +92,7 @@ export class JavaWorkload extends Workload {
         queueOffset: queueOffset === undefined ? null : queueOffset + i,
         offsetMsgId: offsetMsgId?.split(',')[i] ?? null,
       };
-      const send: WorkloadSend = { ...shared, ...place, key, code: null, kind, dueMs: hold?.dueMs, decision };
+      const send: SendAttempt = { ...shared, ...place, key, code: null, kind, dueMs: hold?.dueMs, decision };
       this.ledger.attempted(send);
     }
   }

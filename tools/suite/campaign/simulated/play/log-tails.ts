@@ -2,12 +2,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { hostHex, offsetMsgId } from '../../../../../reference-impl/message/ids.ts';
 import { decodeRecords } from '../../../../../reference-impl/message/record.ts';
 import { keyOf } from '../../../../lab/judge/history/contents.ts';
-import { keysOf, physicalOffsetOf } from '../../../../lab/judge/history/ledger.ts';
+import { keysOf, physicalOffsetOf, type SendAttempt } from '../../../../lab/judge/history/ledger.ts';
 import type { SurvivingCopy } from '../../../../lab/judge/history/reading.ts';
-import type { WorkloadReading, WorkloadSend } from '../../../../lab/judge/workload.ts';
 import { messageKinds } from '../../../../lab/traffic/workload/kinds.ts';
 import { keysInDledgerLog, segmentFiles } from '../../../../lab/traffic/commit-log.ts';
 import { inflated, servedOf } from '../../../../lab/traffic/deliveries.ts';
+import type { MessagesReading } from '../../../../lab/judge/history/messages-reading.ts';
 
 export interface ReplicaFiles {
   readonly name: string;
@@ -48,8 +48,8 @@ export class LogTails {
   /** What the master's log has, and for which messages it lacks a later record, such as a due timer's or a POP checkpoint. */
   compareWith(
     master: ReplicaFiles,
-    sends: readonly WorkloadSend[],
-  ): Pick<WorkloadReading, 'logged' | 'truncated' | 'retried' | 'erasedRetries'> {
+    sends: readonly SendAttempt[],
+  ): Pick<MessagesReading, 'logKeys' | 'truncated' | 'retried' | 'erasedRetries'> {
     const kept = recordsOf(master, 0);
     const places = new Set([
       ...kept.map(({ place }) => place),
@@ -62,10 +62,10 @@ export class LogTails {
     const popped = new Set(gone.flatMap(({ poppedOffsets }) => poppedOffsets));
     const withoutCheckpoint = sends.filter(({ kind, queueOffset }) => kind === 'pop' && popped.has(queueOffset!));
     const truncated = keysOf([...gone, ...withoutCheckpoint]);
-    if (master.dledgerFolder !== undefined) return { logged: keysInDledgerLog([master.dledgerFolder]), truncated };
+    if (master.dledgerFolder !== undefined) return { logKeys: keysInDledgerLog([master.dledgerFolder]), truncated };
     const retried = keysOf(kept.filter(({ message }) => message.reconsumeTimes > 0));
     const erasedRetries = new Map([...this.#retries.values()].filter(([key]) => !retried.has(key)));
-    return { logged: keysOf(kept), truncated, retried, erasedRetries };
+    return { logKeys: keysOf(kept), truncated, retried, erasedRetries };
   }
 }
 

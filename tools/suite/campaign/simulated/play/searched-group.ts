@@ -57,10 +57,10 @@ export class SearchedGroup implements AsyncDisposable {
   private constructor(host: SimulatedHost, trial: Trial) {
     [this.host, this.trial, this.#deadlines] = [host, trial, trial.options.profile.deadlines];
     trial.cluster.overlapsFaults = true;
-    trial.history.onJudgement = ({ fates, violations }) => {
+    trial.history.onJudgement.add(({ fates, violations }) => {
       for (const [key, fate] of fates) if (fate.class !== 'unchecked') this.fates.set(key, fate);
       this.#violations.push(...violations);
-    };
+    });
   }
 
   /** Starts the servers. */
@@ -230,19 +230,19 @@ export class SearchedGroup implements AsyncDisposable {
     };
     if (trial.isElected) this.#missingCopies = monitorCopies(host.simulation, trial.replicas.map(filesOf));
     trial.with(WorkloadCheck).readLogs = (master, sends) => tails.compareWith(filesOf(master), sends);
-    trial.with(StoreDamages).onDamage = (server, damages) => {
+    trial.with(StoreDamages).onDamage.add((server, damages) => {
       this.tell(server, { do: 'sync-disk', sparesLogs: false });
       this.tell(server, { do: 'note', text: `Restarts with ${damageText(damages)}` });
-    };
-    cluster.onFault = (server, fault) => {
+    });
+    cluster.onFault.add((server, fault) => {
       this.tell(server, { do: 'note', text: `Fault: ${fault}` });
       if (server.role === 'broker' && fault === 'power-loss') tails.noteEndangered(filesOf(server));
-    };
-    cluster.afterFault = (server, fault) => {
+    });
+    cluster.afterFault.add((server, fault) => {
       if (!faults[fault].endsProcess || !trial.faults.of(server).wasMaster) return;
       const others = trial.replicas.filter((one) => one !== server && (this.record?.inSync.includes(one.name) ?? true));
       trial.with(SurvivingCopies).all.push(...others.map((slave) => tails.copyOf(filesOf(slave))));
-    };
+    });
     host.simulation.on('truncates', ({ server }) => tails.noteEndangered(filesOf(cluster.server(server))));
     host.simulation.on('exit', ({ server: name }) => {
       const server = trial.replicas.find((one) => one.name === name);

@@ -1,17 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { offsetMsgId } from '../../../reference-impl/message/ids.ts';
-import type { Settings } from '../../base/input/settings-file.ts';
-import type { TimedDelivery } from './invariants/timers.ts';
-import { type MessageKind, parseLeftOut, partsFor } from '../traffic/workload/kinds.ts';
-import { type WorkloadReading, wronglyServed, type WorkloadSend } from './workload.ts';
-import { keysOf } from './history/ledger.ts';
-import { allAck, begins, failover, fault } from './history/timeline.fixture.ts';
-import type { Timed } from './history/events.ts';
-import { judgeHistory } from './judge.ts';
+import { offsetMsgId } from '../../../../reference-impl/message/ids.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
+import type { TimedDelivery } from '../invariants/timers.ts';
+import { type MessageKind, parseLeftOut, partsFor } from '../../traffic/workload/kinds.ts';
+import type { MessagesReading } from '../history/messages-reading.ts';
+import { checkMessages } from '../invariants/checker.ts';
+import { keysOf, type SendAttempt } from '../history/ledger.ts';
+import { allAck, begins, failover, fault } from '../history/timeline.fixture.ts';
+import type { Timed } from '../history/events.ts';
+import { judgeHistory } from '../judge.ts';
 
 /** The message number `n` of its kind is sent at `n` seconds. */
-const sent = (kind: MessageKind, n: number, more: Partial<WorkloadSend> = {}) =>
+const sent = (kind: MessageKind, n: number, more: Partial<SendAttempt> = {}) =>
   ({
     key: `${kind}-${n}`,
     kind,
@@ -24,20 +25,22 @@ const sent = (kind: MessageKind, n: number, more: Partial<WorkloadSend> = {}) =>
     answeredMs: n * 1000,
     outcome: 'SEND_OK',
     ...more,
-  }) as WorkloadSend;
-const stored = (...sends: WorkloadSend[]) =>
+  }) as SendAttempt;
+const stored = (...sends: SendAttempt[]) =>
   sends.map((send) =>
     Object.assign({ physicalOffset: send.queueOffset! * 100, storedMs: send.dueMs ?? send.sentMs }, send),
   ) as unknown as TimedDelivery[];
 
 /** The violations and the account after a series of checks, the last of which may not have had its time. */
-function checked(sends: WorkloadSend[], readings: Partial<WorkloadReading>[], hasWaited = true) {
+function checked(sends: SendAttempt[], readings: Partial<MessagesReading>[], hasWaited = true) {
   const common = {
-    type: 'workload',
+    type: 'messages',
+    standing: 'confirmed',
+    tolerates: ['revoked-deliveries', 'repeats-after-faults'],
     skipsReported: true,
     sends,
     deliveries: [],
-    served: [],
+    stored: [],
     atMs: 0,
     readMs: 60_000,
     untilMs: 60_000,
@@ -59,7 +62,7 @@ test('a message that an earlier check found is lost if it disappears, unless its
   const after = (expiredBelow: number) =>
     checked(
       [first, second],
-      [{ served: stored(first, second) }, { expiredBelow, deliveries }, { expiredBelow, deliveries }],
+      [{ stored: stored(first, second) }, { expiredBelow, deliveries }, { expiredBelow, deliveries }],
     );
   assert.deepEqual(after(50), { found: 1, lost: 1, unchecked: 0, violations: ['no-acknowledged-loss'] });
   assert.deepEqual(after(150).violations, []);
@@ -67,16 +70,16 @@ test('a message that an earlier check found is lost if it disappears, unless its
 });
 
 test('on an overloaded machine, a message is lost if its queue has passed it, and otherwise unchecked', () => {
-  assert.equal(checked([first, second], [{ served: stored(second) }], false).lost, 1);
-  assert.equal(checked([first, second], [{ served: stored(first) }], false).unchecked, 1);
+  assert.equal(checked([first, second], [{ stored: stored(second) }], false).lost, 1);
+  assert.equal(checked([first, second], [{ stored: stored(first) }], false).unchecked, 1);
 });
 
 test('a missing timer message is told apart by what the timer did', () => {
   const [early, late] = [sent('timer', 0, { dueMs: 2_000 }), sent('timer', 1, { dueMs: 3_000 })];
   const ids = [
     {},
-    { served: stored(late) },
-    { served: stored(late), truncated: keysOf([early]) },
+    { stored: stored(late) },
+    { stored: stored(late), truncated: keysOf([early]) },
     { untilMs: 1_500 },
   ].map((own) => checked([early, late], [own]).violations.join());
   assert.deepEqual(ids, [
@@ -90,8 +93,8 @@ test('a missing timer message is told apart by what the timer did', () => {
 test('open transactions and POP redeliveries are left to a later check, but not by the last', () => {
   const sends = [sent('transactional', 50, { decision: 'COMMIT_MESSAGE' }), sent('pop', 50)];
   const served = stored(sends[1]!);
-  assert.deepEqual(checked(sends, [{ served }]), { found: 0, lost: 0, unchecked: 2, violations: [] });
-  assert.deepEqual(checked(sends, [{ served, untilMs: Infinity }]).violations, [
+  assert.deepEqual(checked(sends, [{ stored: served }]), { found: 0, lost: 0, unchecked: 2, violations: [] });
+  assert.deepEqual(checked(sends, [{ stored: served, untilMs: Infinity }]).violations, [
     'committed-delivered stalled',
     'pop-delivered stalled',
   ]);
@@ -99,7 +102,7 @@ test('open transactions and POP redeliveries are left to a later check, but not 
 
 test('moved and rolled-back messages must not be served', () => {
   const undone = sent('transactional', 0, { decision: 'ROLLBACK_MESSAGE' });
-  const found = wronglyServed({ sends: [first, undone], served: stored({ ...first, queueOffset: 7 }, undone) });
+  const found = checkMessages({ sends: [first, undone], stored: stored({ ...first, queueOffset: 7 }, undone) });
   assert.deepEqual(
     found.map(({ check }) => check),
     ['one-value-per-place', 'rolled-back-never'],
@@ -117,7 +120,7 @@ test('a consumer may skip only the offset at which it had read a message that an
     const deliveries = [{ ...stored(first)[0]!, key: 'unconfirmed', readMs, address }];
     const { found, lost } = checked(
       [first, second],
-      [{ group, served: stored(first, second), deliveries, needsDelivery: true }],
+      [{ group, stored: stored(first, second), deliveries, deliveredUntilMs: Infinity }],
     );
     assert.equal(found, 0);
     return lost;
@@ -127,8 +130,8 @@ test('a consumer may skip only the offset at which it had read a message that an
 
 test('a message that no consumer got is lost at the next check, whether or not its file has expired', () => {
   const served = stored(first, second);
-  for (const next of [{ served }, { expiredBelow: 1e6 }, { expiredBelow: 1e6, needsDelivery: true }])
-    assert.deepEqual(checked([first, second], [{ served }, next]), {
+  for (const next of [{ stored: served }, { expiredBelow: 1e6 }, { expiredBelow: 1e6, deliveredUntilMs: Infinity }])
+    assert.deepEqual(checked([first, second], [{ stored: served }, next]), {
       found: 0,
       lost: 2,
       unchecked: 0,
@@ -138,17 +141,19 @@ test('a message that no consumer got is lost at the next check, whether or not i
 
 test('a served message without a send is invented, unless its send may still be in flight', () => {
   const withStranger = (n: number, untilMs = 60_000) =>
-    checked([], [{ served: stored(sent('quiet', n)), untilMs }]).violations.join();
+    checked([], [{ stored: stored(sent('quiet', n)), untilMs }]).violations.join();
   assert.deepEqual(
     [withStranger(1), withStranger(59), withStranger(59, Infinity)],
     ['nothing-invented', '', 'nothing-invented'],
   );
 });
 
-test('a timer that is stored twice is found, and counted as a duplicate', () => {
+test('a timer that is stored twice is found, counted, and a violation unless repeats are tolerated', () => {
   const timer = sent('timer', 0, { dueMs: 2_000 });
   const served = stored(timer, { ...timer, queueOffset: 1 });
-  assert.deepEqual(checked([timer], [{ served }]), { found: 1, lost: 0, unchecked: 0, violations: [], duplicated: 1 });
+  const account = { found: 1, lost: 0, unchecked: 0, duplicated: 1 };
+  assert.deepEqual(checked([timer], [{ stored: served }]), { ...account, violations: ['timer-once'] });
+  assert.deepEqual(checked([timer], [{ stored: served, tolerates: ['repeats'] }]), { ...account, violations: [] });
 });
 
 test('release 4 gets only its own kinds, and a misspelt kind is refused', () => {
@@ -158,7 +163,7 @@ test('release 4 gets only its own kinds, and a misspelt kind is refused', () => 
 
 test('the last reading requires that the pull consumers have every served message, intact', () => {
   const after = (deliveries: TimedDelivery[]) =>
-    checked([first, second], [{ served: stored(first, second), deliveries, needsDelivery: true }]);
+    checked([first, second], [{ stored: stored(first, second), deliveries, deliveredUntilMs: Infinity }]);
   assert.deepEqual(after(stored(first, second)).violations, []);
   assert.deepEqual(after(stored(second)), { found: 1, lost: 1, unchecked: 0, violations: ['no-skip'] });
   assert.deepEqual(after([...stored(first), { ...stored(second)[0]!, altered: 'without their tags' }]).violations, [
@@ -177,15 +182,15 @@ test('a failover excuses neither a message that was found after it, nor a stored
   } as const;
   const popped = sent('pop', 0);
   assert.equal(checked([first], [{ group }]).lost, 0);
-  assert.equal(checked([first], [{ group }, { group, served: stored(first) }, { group }]).lost, 1);
-  assert.equal(checked([popped], [{ group, served: stored(popped) }]).lost, 1);
+  assert.equal(checked([first], [{ group }, { group, stored: stored(first) }, { group }]).lost, 1);
+  assert.equal(checked([popped], [{ group, stored: stored(popped) }]).lost, 1);
 });
 
 const idAt = (port: number, offset: number) => offsetMsgId(`7F0000010000000${port}`, offset);
 
 test('a retry may be lost only where a message that was sent at the same moment may', () => {
   const periods = [{ event: 'failover', broker: 'b', afterMs: 10_000, untilMs: 20_000, atMs: 20_000 }] as const;
-  const lostOf = (readMs: number, master: string, log: Partial<WorkloadReading> = { retried: new Set() }) => {
+  const lostOf = (readMs: number, master: string, log: Partial<MessagesReading> = { retried: new Set() }) => {
     const group = {
       name: 'a',
       history: [{ kind: 'claim', group: 'a', broker: master, masterEpoch: 1, atMs: 0 }],
@@ -198,13 +203,13 @@ test('a retry may be lost only where a message that was sent at the same moment 
     } as const;
     const reading = {
       group,
-      served: stored(first),
-      logged: keysOf([first]),
+      stored: stored(first),
+      logKeys: keysOf([first]),
       erasedRetries: new Map([[first.key, idAt(master === 'b' ? 1 : 2, 500)]]),
       ...log,
       failed: [{ ...stored(first)[0]!, readMs }],
     };
-    return checked([first], [reading, { ...reading, needsDelivery: true }]).lost;
+    return checked([first], [reading, { ...reading, deliveredUntilMs: Infinity }]).lost;
   };
   assert.equal(lostOf(11_000, 'b'), 0);
   assert.equal(lostOf(9_000, 'b'), 1);
@@ -232,13 +237,13 @@ function isRetryLost(erasedId: string | null, events: Timed[], settings: Setting
   const kept = sent('ordinary', 9, { sentMs: 99_010, answeredMs: 99_015, offsetMsgId: idAt(1, 900) });
   const reading = {
     group,
-    served: stored(first, kept),
+    stored: stored(first, kept),
     deliveries: stored(kept),
     failed: [{ ...stored(first)[0]!, readMs: 99_000 }],
-    logged: keysOf([first, kept]),
+    logKeys: keysOf([first, kept]),
     retried: new Set<string>(),
     erasedRetries: new Map<string, string>(erasedId === null ? [] : [[first.key, erasedId]]),
-    needsDelivery: true,
+    deliveredUntilMs: Infinity,
     readMs: 200_000,
     untilMs: Infinity,
   };

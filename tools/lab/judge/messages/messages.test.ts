@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { absentKeys } from './account.ts';
-import { judgePresence, keyRows } from './presence.ts';
+import { absentKeys } from '../account.ts';
+import { keyRows } from '../history/ledger.ts';
+import { judgeMessages } from './messages.ts';
 
 // Each letter is a key. The messages a and b were acknowledged.
 for (const [title, served, delivered, inLog, absent, checks] of [
@@ -19,8 +20,14 @@ for (const [title, served, delivered, inLog, absent, checks] of [
   ],
 ] as const)
   test(title, () => {
-    const seen = { served: keyRows(served), delivered: new Set(delivered), logKeys: new Set(inLog) };
-    const judgement = judgePresence({ kind: 'message', sent: keyRows('ab'), wait: 'full', ...seen });
+    const seen = { stored: keyRows(served), deliveries: keyRows(delivered), logKeys: new Set(inLog) };
+    const judgement = judgeMessages({
+      sends: keyRows('ab'),
+      wait: 'full',
+      deliveredUntilMs: Infinity,
+      tolerates: ['unlisted-sends', 'slow-queues'],
+      ...seen,
+    });
     assert.deepEqual(
       [absentKeys(judgement), judgement.violations.map(({ check }) => check)],
       [new Set(absent), checks],
