@@ -1,4 +1,4 @@
-# Scenarios whose plans were rewritten, but expand to the same actions and conditions. Each keeps the hash under which its
+# Scenarios whose plans or steps were rewritten, but have the same actions and conditions. Each keeps the hash under which its
 # results were published, until the scenario or its plan changes.
 '30b4ab930236': '269cae851a19' # upgrade-5.1.0-slave-behind
 'e5826fbceae2': '0b0884ea1e43' # upgrade-5.1.0
@@ -84,3 +84,5 @@
 'd26fa909dcc4': '57f19ebe82a6' # rollback-of-plan/controllers-out-of-nameservers
 '9c5335a47e7b': '9a10b56d0d70' # rollback-of-plan/controllers-into-nameservers
 'c41b141ec3c2': '12a855418b31' # rollback-of-plan/controllers-to-three
+'e85ee5fda953': '1c7a9853a5d7' # slave-restarts-under-workload
+'200749c3fe34': 'eaab4996dceb' # the same, with the profile of Switchlab's own server
