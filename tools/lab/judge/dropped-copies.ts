@@ -4,8 +4,8 @@ import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import { type MasterTerm, masterTerms } from './history/master-terms.ts';
 import type { Timed } from './history/events.ts';
 import { faultPeriods, type FaultPeriod } from './history/fault-periods.ts';
-import type { Allowance, Durability } from './history/reading.ts';
-import { type LossWindow, arrivalMs } from './invariants/checker.ts';
+import type { Allowance, Durability, LossWindow } from './history/reading.ts';
+import { arrivalMs } from './invariants/checker.ts';
 import type { SendReceipt } from './history/ledger.ts';
 import { ReplicaDuties } from './replica-duties.ts';
 

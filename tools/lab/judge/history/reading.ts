@@ -2,7 +2,6 @@
 // docs/development/history.md describes them.
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { LossEvent } from '../account.ts';
-import type { LossWindow } from '../invariants/checker.ts';
 import type { Timed } from './events.ts';
 
 export interface BaseReading {
@@ -52,6 +51,14 @@ export const durabilityKeys = [
 export interface SurvivingCopy {
   readonly broker: string;
   readonly keys: ReadonlySet<string>;
+}
+
+/** A period whose acknowledged messages the group's settings allow to be lost. */
+export interface LossWindow {
+  /** Limits the window to messages stored by this broker. If absent, it covers all brokers. */
+  readonly broker?: string;
+  readonly afterMs: number;
+  readonly untilMs: number;
 }
 
 /** A period in which a broker's messages may be lost, provided that the event happened to it. */

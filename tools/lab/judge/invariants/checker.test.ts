@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { correctRun } from './correct-run.fixture.ts';
-import { checkMessages, type LossWindow } from './checker.ts';
+import type { LossWindow } from '../history/reading.ts';
+import { checkMessages } from './checker.ts';
 import type { SendAttempt, Delivery } from '../history/ledger.ts';
 
 const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max: 100 }) });

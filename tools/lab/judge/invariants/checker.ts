@@ -30,14 +30,7 @@ import type { Tally } from './tally.ts';
 import { recalledNever, timerNotEarly } from './timers.ts';
 import { askedInTime, rolledBackNever } from './transactions.ts';
 import { type Check, checksIf } from '../checks.ts';
-
-/** A period whose acknowledged messages the group's settings allow to be lost. */
-export interface LossWindow {
-  /** Limits the window to messages stored by this broker. If absent, it covers all brokers. */
-  readonly broker?: string;
-  readonly afterMs: number;
-  readonly untilMs: number;
-}
+import type { LossWindow } from '../history/reading.ts';
 
 export interface CheckResult {
   /** Acknowledged messages that are not readable, including those whose loss is allowed. */

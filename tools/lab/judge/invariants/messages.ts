@@ -78,7 +78,8 @@ export function offsetsAscend(stored: readonly Delivery[]): Violation[] {
   const disordered = stored.filter((row, i) => {
     const before = stored[i - 1];
     return (
-      before?.address === row.address &&
+      before !== undefined &&
+      before.address === row.address &&
       before.topic === row.topic &&
       before.queueId === row.queueId &&
       before.queueOffset >= row.queueOffset

@@ -6,7 +6,7 @@ import { keysOf, type Send, type Served } from '../../../lab/judge/history/ledge
 import { messageKinds } from '../../../lab/traffic/workload/kinds.ts';
 import { withoutMessages } from '../../conformance/fixture/damage.ts';
 import type { ProgramEvidence } from '../../../lab/judge/program/evidence.ts';
-import { deliveryKindOf } from '../../../lab/judge/history/rows.ts';
+import { deliveryKindOf, isAcknowledged } from '../../../lab/judge/history/rows.ts';
 import { progressOf } from '../../../lab/judge/messages/held-messages.ts';
 
 /** Returns null if the readings have nothing that the harm would show in. */
@@ -60,11 +60,11 @@ export const firesEarly: Harm = (readings) => {
   });
 };
 
-/** The timer and delayed messages for which a reading has the time of their arrival. */
+/** The acknowledged timer and delayed messages for which a reading has the time of their arrival. */
 function timedTimersOf(reading: Reading): readonly Send[] {
   const among = (sends: readonly Send[], arrivals: readonly Served[]) => {
     const arrived = keysOf(arrivals);
-    return sends.filter(({ key, dueMs }) => dueMs !== undefined && arrived.has(key));
+    return sends.filter(isAcknowledged).filter(({ key, dueMs }) => dueMs !== undefined && arrived.has(key));
   };
   if (reading.type === 'program-traffic') return among(reading.traffic.sends, reading.traffic.deliveries);
   if (reading.type !== 'messages') return [];
