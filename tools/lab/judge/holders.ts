@@ -2,10 +2,9 @@
 //
 // A replica had to hold it if `ReplicaDuties` says so, or if it was seen with a copy. It kept it unless it dropped its copy
 // (`dropped-copies.ts`), or the group could not turn to it.
-import type { Allowance, GroupEvidence } from './history/reading.ts';
+import type { Allowance, GroupEvidence, LossWindow } from './history/reading.ts';
 import { type FaultPeriod, faultPeriods } from './history/fault-periods.ts';
 import type { LossEvent } from './account.ts';
-import type { LossWindow } from './invariants/checker.ts';
 import { type MasterTerm, masterTerms, recordsOf } from './history/master-terms.ts';
 import { isProcessFault, type RecordEvent, type Timed } from './history/events.ts';
 import type { SendReceipt } from './history/ledger.ts';
