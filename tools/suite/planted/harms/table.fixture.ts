@@ -70,7 +70,10 @@ const tooEarly = because('the master fails before its slaves must have copied an
 /** The harms that cannot occur in a runner, and why. */
 export const inapplicable: Readonly<Record<RunnerName, Partial<Record<HarmName, string>>>> = {
   scenario: {},
-  'matrix cell': because('a cell sends only ordinary and delayed messages', ...held.slice(1)),
+  'matrix cell': {
+    ...because('a cell sends only ordinary and delayed messages', ...held.slice(1)),
+    ...because('not checked: the audit records no due times of its delayed messages', 'a timer fires early'),
+  },
   rehearsal: {},
   'trial election and rollback': {},
   'trial disconnection': {
