@@ -5,7 +5,7 @@ import { Allowances, replicationLagMs } from '../../judge/allowance.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { reportLostMasters } from '../roles/lost-masters.ts';
 import type { Tolerance } from '../../judge/history/reading.ts';
-import { groupEvidence, noLoss, bySettings } from './message-evidence.ts';
+import { groupEvidence, noLoss } from './message-evidence.ts';
 import { WorkloadCheck } from './workload-check.ts';
 import { allEnded } from '../../../base/waiting/all-ended.ts';
 
@@ -46,10 +46,6 @@ export async function assertMessagesKept(trial: Trial, tolerance = noLoss): Prom
   // Report a loss first: a lost message is also undelivered, and the loss is the cause.
   assertNoViolations(violations, trial.options.evidenceFolder, overload);
   if (undelivered !== undefined) throw undelivered;
-}
-
-export async function assertProtectedMessagesKept(trial: Trial): Promise<void> {
-  await assertMessagesKept(trial, bySettings);
 }
 
 /** Asserts that later masters lose nothing, even if the settings would allow it. */
