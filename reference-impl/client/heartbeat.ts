@@ -3,6 +3,7 @@
 //   codeSet [i32], expressionType, subString, subVersion ms, tagsSet [text], topic}], unitMode}]
 //   | heartbeatFingerprint i32 (new) | producerDataSet [{groupName}] | withoutSub boolean (new)
 // Source: HeartbeatData, 4.9.7 and 5.3.3.
+import { javaHashCode } from '../base/bytes.ts';
 import type { Release } from '../base/release.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { writeFastjson } from '../base/fastjson-writer.ts';
@@ -19,25 +20,50 @@ export interface ConsumerBeat {
 }
 
 /** The heartbeat of a pull consumer that subscribes to one topic. */
-export function consumerHeartbeat(
-  { clientId, consumerGroup, topic, subVersion, expression }: ConsumerBeat,
+export function consumerHeartbeat(beat: ConsumerBeat, release: Release): RequestInit {
+  const { topic, subVersion, expression } = beat;
+  const filter = expression === undefined ? {} : { expressionType: 'SQL92', subString: expression };
+  const subscription = { ...subscriptionOf(topic, subVersion), ...filter };
+  return heartbeatOfConsumer(beat, 'CONSUME_ACTIVELY', [subscription], release);
+}
+
+/** The heartbeat of a push consumer that subscribes to some tags of one topic, and to its group's retry topic. */
+export function pushConsumerHeartbeat(
+  beat: Omit<ConsumerBeat, 'expression'> & { readonly tags: readonly string[] },
   release: Release,
 ): RequestInit {
-  const subscription = {
+  const { consumerGroup, topic, subVersion, tags } = beat;
+  const subscriptions = [
+    subscriptionOf(topic, subVersion, tags),
+    subscriptionOf(`%RETRY%${consumerGroup}`, subVersion),
+  ];
+  return heartbeatOfConsumer(beat, 'CONSUME_PASSIVELY', subscriptions, release);
+}
+
+function subscriptionOf(topic: string, subVersion: number, tags: readonly string[] = []): object {
+  return {
     classFilterMode: false,
-    codeSet: [],
-    expressionType: expression === undefined ? 'TAG' : 'SQL92',
-    subString: expression ?? '*',
+    codeSet: tags.map((tag) => javaHashCode(tag)),
+    expressionType: 'TAG',
+    subString: tags.length === 0 ? '*' : tags.join(' || '),
     subVersion,
-    tagsSet: [],
+    tagsSet: tags,
     topic,
   };
+}
+
+function heartbeatOfConsumer(
+  { clientId, consumerGroup }: ConsumerBeat,
+  consumeType: string,
+  subscriptionDataSet: readonly object[],
+  release: Release,
+): RequestInit {
   const consumer = {
     consumeFromWhere: 'CONSUME_FROM_LAST_OFFSET',
-    consumeType: 'CONSUME_ACTIVELY',
+    consumeType,
     groupName: consumerGroup,
     messageModel: 'CLUSTERING',
-    subscriptionDataSet: [subscription],
+    subscriptionDataSet,
     unitMode: false,
   };
   return heartbeat({ clientId, consumers: [consumer], producerGroups: [] }, release);

@@ -11,7 +11,7 @@ import { RefusedError } from './refused.ts';
 /**
  * Bits of a pull's `sysFlag`: 0x1 commit the offset, 0x2 may be suspended, 0x4 the request carries the subscription.
  */
-const PullSysFlag = { SUSPEND: 0x2, SUBSCRIPTION: 0x4 } as const;
+const PullSysFlag = { COMMIT_OFFSET: 0x1, SUSPEND: 0x2, SUBSCRIPTION: 0x4 } as const;
 
 export type PullStatus = 'FOUND' | 'NO_NEW_MSG' | 'NO_MATCHED_MSG' | 'OFFSET_ILLEGAL';
 
@@ -36,6 +36,8 @@ export interface PullRequest {
   readonly subscription?: string | null;
   /** Default: `TAG`. */
   readonly expressionType?: 'TAG' | 'SQL92';
+  /** The offset that the pull also commits, if it is above 0. */
+  readonly commitOffset?: number;
 }
 
 export interface PullResult {
@@ -54,12 +56,14 @@ export const TOOLS_CONSUMER = 'TOOLS_CONSUMER';
 /** Sends one pull request. Throws `RefusedError` if the response code is not a pull status. */
 export async function pull(remoting: RemotingClient, address: string, request: PullRequest): Promise<PullResult> {
   const suspend = request.suspendTimeoutMillis > 0 ? PullSysFlag.SUSPEND : 0;
+  const { commitOffset = 0 } = request;
+  const commit = commitOffset > 0 ? PullSysFlag.COMMIT_OFFSET : 0;
   const header = {
     subscription: '*',
     expressionType: 'TAG',
     ...request,
-    sysFlag: (request.subscription === null ? 0 : PullSysFlag.SUBSCRIPTION) | suspend,
-    commitOffset: 0,
+    sysFlag: (request.subscription === null ? 0 : PullSysFlag.SUBSCRIPTION) | suspend | commit,
+    commitOffset,
     subVersion: 0,
   };
   // The broker checks suspended pulls every 5 s, so the response can arrive up to 5 s after the deadline.

@@ -62,7 +62,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/traffic': [...base, ...clients, ...model('known-issues'), ...lab('judge machine')],
   'tools/lab/trial': belowTrial,
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
-  'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],
+  'tools/lab/audit': [...belowTrial, ...server('store'), ...lab('trial assertions')],
   'tools/lab/actions': [...belowTrial, ...server('store'), ...lab('trial assertions')],
   'tools/lab/upgrade': [...belowTrial, ...server('admin'), ...lab('trial assertions audit')],
   'tools/lab/stock-clients': [...belowTrial, ...server('filter store'), ...lab('trial assertions audit')],

@@ -45,6 +45,7 @@ import { NewTopics } from './metadata/new-topics.ts';
 import { assertOversizedMessageRefused } from './messages/oversized-message.ts';
 import { assertStoreTimeAhead } from './clock-jump.ts';
 import { assertOneVotePerTerm } from './controllers/one-vote-per-term.ts';
+import { watchedGroup } from './group/group-check.ts';
 import { divergentControllers } from './controllers/controller-logs.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import * as logs from './replication/replica-logs.ts';
@@ -143,7 +144,7 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
 const ofControllers: Readonly<Record<string, Holds>> = {
   'forms one group with one leader': assertOneControllerGroup,
   'has the same log': async (trial) =>
-    assertNoViolations(await divergentControllers(trial), trial.options.evidenceFolder),
+    assertNoViolations(await divergentControllers(watchedGroup(trial)), trial.options.evidenceFolder),
   'has no leader': assertNoControllerLeader,
   'stays out of the group': each(assertControllerStaysOut),
   'votes once in a term': each(assertOneVotePerTerm),

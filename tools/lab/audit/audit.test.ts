@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
 import { DiscardedLogDetector } from './kept-logs.ts';
 import { routeGaps, routeGapViolations } from './route-gaps.ts';
-import type { Trial } from '../trial/trial.ts';
+import type { WatchedGroup } from '../assertions/group/watched-group.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import type { Timed } from '../judge/history/events.ts';
@@ -193,16 +193,14 @@ test('frequent elections count as flapping unless faults or operator requests ex
 });
 
 test('the route check fails if a NameServer has no route for a topic that the master has', async () => {
-  const observer = { history: [], routesOf: () => Promise.reject(new Error('No topic route info')) };
-  const listedMaster = () => Promise.resolve({ address: 'a:1' });
-  const operator = { topicConfigs: () => Promise.resolve({ [changedTopic]: { writeQueueNums: 5 } }) };
-  const within = () => ({ deadlineMs: 20, pollMs: 1 });
-  const trial = {
-    operator,
-    within,
-    listedMaster,
-    running: [],
-    cluster: { observer, running: () => [] },
-  } as unknown as Trial;
-  await assert.rejects(wrongRoutes(trial), /No topic route info/);
+  const master = { name: 'a', role: 'broker', address: 'a:1', state: 'ended' };
+  const observer = {
+    history: [],
+    operator: { topicConfigs: () => Promise.resolve({ [changedTopic]: { writeQueueNums: 5 } }) },
+    master: () => Promise.resolve(master),
+    running: () => [],
+    routesOf: () => Promise.reject(new Error('No topic route info')),
+  };
+  const watched = { observer, servers: [master], deadlines: { switch: 20 } } as unknown as WatchedGroup;
+  await assert.rejects(wrongRoutes(watched), /No topic route info/);
 });

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { SurvivingCopies } from '../assertions/messages/surviving-copies.ts';
 import { isGrave } from '../judge/checks.ts';
@@ -6,7 +5,7 @@ import type { Violation } from '../judge/history/ledger.ts';
 import { faultFreePeriodsOf } from '../assertions/messages/fault-free-periods.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
-import { awaitCaughtUp, logFolder } from '../assertions/replication/replica-logs.ts';
+import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { ConditionFailure, ignoreUnlessLabBug, type Inconclusive, NotYet } from '../../base/errors.ts';
 import { allEnded } from '../../base/waiting/all-ended.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -15,77 +14,57 @@ import { type AssignedEnding, type Ending, endings } from '../settings/endings.t
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './audit-phase.ts';
 import { EndingMessages } from './ending-messages.ts';
-import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
 import { KnownFindings, notingIssues } from './known-findings.ts';
 import { type AvoidsTrigger, knownLossReason, noteLeftOut } from './loss-triggers.ts';
 import { auditNotes } from './notes.ts';
 import { ScenarioMessages } from './scenario-messages.ts';
-import { OperatorChanges } from './changes/operator-changes.ts';
-import { checkLookupById } from './found-by-id.ts';
-import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
-import { checkLookupByTime } from './found-by-time.ts';
-import { checkChangedFilter } from './changes/changed-filter.ts';
 import { ChangedSettings } from './changes/changed-settings.ts';
-import { uncopiedChanges } from './changes/copied-changes.ts';
-import { canCheck, targetsOf } from './declared-capabilities.ts';
-import { checkSlowReader } from './slow-reader.ts';
-import { conflictingControllers, divergentControllers } from '../assertions/controllers/controller-logs.ts';
-import { lostReplies } from './replies.ts';
+import { canCheck } from './declared-capabilities.ts';
+import { GroupAudit } from './group-audit.ts';
+import { replicasOf } from '../assertions/group/watched-group.ts';
 import { loseRestartedMaster, restartAll } from './restart.ts';
-import { routeGapViolations } from './route-gaps.ts';
-import { checkSlaveQueueEnds } from './slave-ends.ts';
 import { hasSuccessor, failOverTwice } from './succession.ts';
-import { wrongRoutes } from './listed-routes.ts';
-import { checkLongPollWakeup } from './long-polling.ts';
 import type { FailedStep } from '../judge/credit/credit.ts';
 import type { KnownLosses } from './known-losses.ts';
 import { flushedByMs } from '../judge/invariants/offset-flush.ts';
 import { GroupCheck, watchedGroup } from '../assertions/group/group-check.ts';
-import type { Probe } from '../judge/probes.ts';
-import { compareReplicas } from '../assertions/replication/replica-comparison.ts';
-import { lostChanges } from './changes/lost-changes.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
+import type { FaultName } from '../faults/faults.ts';
 import { roleAndFault } from '../cluster/fault-list.ts';
 
 /** A master that responds sooner than this has waited for its slaves. After this time it may have given up on one. */
 const slaveAnswerMs = 900;
 
 /**
- * Checks the invariants that hold for a broker group in every scenario. Recording starts with the traffic, and the
- * checks run after the last step.
+ * Ends a scenario or a simulated run: applies `GroupAudit` and the checks of its messages, heals the cluster, and makes the final
+ * restarts. Recording starts with the traffic, and the checks run after the last step.
  */
 export class Audit {
   readonly #trial: Trial;
-  readonly #changes: OperatorChanges;
+  readonly #checks: GroupAudit;
   readonly #known: KnownFindings;
-  readonly #logs = new DiscardedLogDetector();
   /** The texts of violations that have already been thrown. */
   readonly #reported = new Set<string>();
-  readonly #leftOut = new Set<string>();
-  #hasRaftLogs?: boolean;
 
   constructor(trial: Trial) {
     this.#trial = trial;
-    const brokers = targetsOf(trial, trial.replicas);
+    const group = watchedGroup(trial);
+    const replicas = replicasOf(group);
     this.#known = new KnownFindings({
-      brokers,
+      brokers: replicas.flatMap(({ targets }) => targets),
       evidenceFolder: trial.options.evidenceFolder,
       onIssue: notingIssues(trial.observe),
     });
-    this.#changes = new OperatorChanges({
-      observer: trial.cluster.observer,
-      group: trial.group,
-      waitsForSlavesMs:
-        trial.isElected && canCheck(trial, trial.replicas, 'synchronous-metadata') ? slaveAnswerMs : null,
-      hasRelease4: brokers.some(({ release }) => release === 'old'),
-      postponesMessageTypes: this.#known.postponesMessageTypes,
+    const waitsForSlaves = trial.isElected && canCheck(group, replicas, 'synchronous-metadata');
+    this.#checks = new GroupAudit(() => watchedGroup(trial), this.#known, {
+      waitsForSlavesMs: waitsForSlaves ? slaveAnswerMs : null,
       offsetFlushMs: brokerIntervalMs(trial, 'flushConsumerOffsetInterval'),
     });
   }
 
   async begin(): Promise<void> {
-    this.#trial.cluster.afterFault.add((server, fault) => this.#trial.with(SurvivingCopies).record(server, fault));
-    this.#logs.record(this.#logOwners);
-    await this.#changes.begin();
+    this.#trial.cluster.afterFault.add(this.#recordCopies);
+    await this.#checks.begin();
   }
 
   /**
@@ -94,11 +73,7 @@ export class Audit {
    */
   async check(assigned: readonly AssignedEnding[] | null): Promise<void> {
     const { hasTraffic } = this.#trial;
-    const lasting = [
-      ...this.#inHistory(),
-      ...this.#judged(this.#logs.replaced(this.#logOwners)),
-      ...this.#stolenQueues,
-    ];
+    const lasting = [...this.#inHistory(), ...this.#checks.discardedLogs(), ...this.#checks.stolenQueues()];
     if (!hasTraffic || !(await this.#isServed())) {
       if (hasTraffic) this.#skips(assigned, 'no master is running');
       this.#assertNone(lasting);
@@ -106,30 +81,12 @@ export class Audit {
       return await this.#compareReplicas();
     }
     this.#assertNone(await this.#remainingLosses(true));
-    const { failureReason: unmade } = this.#changes;
-    if (unmade !== null) this.#leavesOut(`an operator could not change topics and groups: ${unmade}`);
-    const { operator, group } = this.#trial;
-    const { address } = await this.#trial.listedMaster();
-    const readsRaftLogs = this.#readsRaftLogs();
-    const hasTopic = await this.#hasTopic(address);
-    const now = await allEnded([
-      this.#forgotten(),
-      wrongRoutes(this.#trial),
-      checkLongPollWakeup(operator, group, address).then(this.#judged),
-      ...(readsRaftLogs ? [divergentControllers(this.#trial)] : []),
-      ...(hasTopic
-        ? [
-            checkLookupByKey(this.#trial),
-            checkLookupById(this.#trial),
-            checkSlaveQueueEnds(this.#trial),
-            checkLookupByTime(this.#trial, address),
-            checkChangedFilter(this.#trial, address).then(this.#judged),
-          ]
-        : []),
-    ]);
+    const now = await allEnded([this.#checks.lostChanges(), this.#checks.checkServing()]);
     this.#assertNone([...lasting, ...now.flat()]);
+    await this.#checkClients();
     await this.#end(assigned);
-    this.#assertNone(await this.#changes.changeMessageTypes());
+    this.#checks.noteUncheckedClients();
+    this.#assertNone(await this.#checks.changes.changeMessageTypes());
   }
 
   /**
@@ -138,15 +95,15 @@ export class Audit {
    */
   async checkSafety(): Promise<void> {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
-    if (found === null) this.#leavesOut(auditNotes.unreadMessages);
+    if (found === null) this.#checks.leavesOut(auditNotes.unreadMessages);
     const others = [...this.#trial.with(EndingMessages).losses, ...(await this.#remainingLosses(false))];
-    const conflicts = this.#trial.hasTraffic && this.#readsRaftLogs() ? await conflictingControllers(this.#trial) : [];
+    const conflicts = this.#trial.hasTraffic ? await this.#checks.conflictingControllers() : [];
     const all = [
       ...(found?.violations ?? []),
       ...conflicts,
       ...others,
       ...this.#inHistory(true),
-      ...this.#stolenQueues,
+      ...this.#checks.stolenQueues(),
     ];
     this.#assertNone(all.filter((one) => isGrave(one) && !this.#reported.has(one.text)));
   }
@@ -188,9 +145,10 @@ export class Audit {
     });
   }
 
-  /** The answer is kept, so that the report notes a skipped check only once. */
-  #readsRaftLogs(): boolean {
-    return (this.#hasRaftLogs ??= canCheck(this.#trial, this.#trial.controllers, 'dledger-index-files'));
+  /** A known loss can leave a store on which anything else would be its consequence. */
+  async #checkClients(): Promise<void> {
+    if (this.#hasFailed) this.#checks.leavesOut('the requests of an application, because messages were lost');
+    else this.#assertNone(await this.#checks.checkClients());
   }
 
   #assertNone(violations: readonly Violation[], after?: Ending, overload?: Inconclusive): void {
@@ -203,7 +161,7 @@ export class Audit {
   /** Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations. */
   async #assertMessagesKept(others: readonly Violation[] = [], after?: Ending): Promise<void> {
     const { address } = await this.#trial.listedMaster();
-    if (await this.#hasTopic(address)) {
+    if (await this.#checks.hasTopic(address)) {
       const { violations, overload } = await this.#trial.with(ScenarioMessages).served();
       this.#assertNone([...violations, ...others], after, overload);
     } else this.#assertNone(others, after);
@@ -211,7 +169,7 @@ export class Audit {
 
   async #end(assigned: readonly AssignedEnding[] | null): Promise<void> {
     if (assigned === null) {
-      this.#leavesOut('a restart of all servers, and further failovers');
+      this.#checks.leavesOut('a restart of all servers, and further failovers');
       return await this.#compareReplicas();
     }
     // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not come back.
@@ -221,19 +179,16 @@ export class Audit {
       await this.#heal();
       await this.#assertMessagesKept();
       await this.#compareReplicas();
+      await this.#checkClients();
       if (assigned.length === 0) return;
-      await this.#changes.restore();
-      this.#assertNone(await this.#forgotten());
-      const found = await allEnded([
-        checkSlowReader(this.#trial),
-        lostReplies(this.#trial),
-        uncopiedChanges(this.#trial, this.#changes, this.#known),
-      ]);
-      this.#assertNone(found.flat());
+      await this.#checks.changes.restore();
+      this.#assertNone(await this.#checks.lostChanges());
+      this.#assertNone(await this.#checks.uncopiedChanges());
       if (this.#trial.isElected) await awaitCaughtUp(this.#trial);
       this.#trial.with(ScenarioMessages).noteReplicated();
     });
-    for (const one of assigned) await this.#endBy(one);
+    for (const ending of assigned) await this.#endBy(ending);
+    if (assigned.length > 0) await inAuditPhase('an application uses the last master', () => this.#checkClients());
   }
 
   async #endBy(assigned: AssignedEnding): Promise<void> {
@@ -246,7 +201,7 @@ export class Audit {
         ending === 'succession'
           ? await failOverTwice(this.#trial, this.#avoids)
           : await this.#restart(ending, assigned.awaitsOffsetFlush);
-      await this.#assertMessagesKept([...this.#inHistory(), ...found, ...(await this.#forgotten())], ending);
+      await this.#assertMessagesKept([...this.#inHistory(), ...found, ...(await this.#checks.lostChanges())], ending);
     });
     if (ending === 'succession') return;
     await inAuditPhase('the master is lost after a restart of all servers', async () => {
@@ -254,6 +209,9 @@ export class Audit {
       await this.#assertMessagesKept([...this.#inHistory(), ...found], ending);
     });
   }
+
+  readonly #recordCopies = (server: PlannedServer, fault: FaultName) =>
+    this.#trial.with(SurvivingCopies).record(server, fault);
 
   readonly #avoids: AvoidsTrigger = (trigger) => {
     const isAvoided = this.#known.avoids(trigger);
@@ -280,7 +238,7 @@ export class Audit {
     // Flush the traffic's offsets first. Otherwise their flush would also persist the last change, even if the broker
     // failed to mark it dirty.
     if (awaitsFlush) await this.#awaitOffsetFlush();
-    await this.#changes.beginRestart();
+    await this.#checks.changes.beginRestart();
     if (awaitsFlush && ending === 'killed') await this.#awaitOffsetFlush();
     const found = await restartAll(this.#trial, ending === 'planned' ? 'terminated' : 'killed', this.#avoids);
     return [...undone, ...found, ...(await settings.forgotten())];
@@ -317,25 +275,8 @@ export class Audit {
     const { observer } = this.#trial.cluster;
     const master = await observer.master(this.#trial.group).catch(ignoreUnlessLabBug);
     const isServed = observer.running('broker').some(({ name }) => name === master?.name);
-    if (!isServed) this.#leavesOut('tables and routes, because no master is running');
+    if (!isServed) this.#checks.leavesOut('tables and routes, because no master is running');
     return isServed;
-  }
-
-  /**
-   * A new master that could not copy the metadata tables lacks the traffic's topic. Some scenarios cause this on
-   * purpose.
-   */
-  async #hasTopic(address: string): Promise<boolean> {
-    const { operator, traffic } = this.#trial;
-    const isThere = (await operator.topicConfigs(address))[traffic.topic] !== undefined;
-    if (!isThere) this.#leavesOut('message lookups, because the master lacks their topic');
-    return isThere;
-  }
-
-  #leavesOut(what: string): void {
-    if (this.#leftOut.has(what)) return;
-    this.#leftOut.add(what);
-    this.#trial.observe(auditNotes.notChecked, what, `not checked in the final audit: ${what}`);
   }
 
   /**
@@ -354,10 +295,6 @@ export class Audit {
     }
   }
 
-  #forgotten(): Promise<readonly Violation[]> {
-    return lostChanges(this.#trial, this.#changes, this.#known);
-  }
-
   /** A failure may have stopped the group or damaged a replica, so neither is judged after one. */
   get #hasFailed(): boolean {
     return this.knownLosses.failedStep !== undefined || this.knownLosses.setAside.length > 0;
@@ -367,29 +304,13 @@ export class Audit {
     if (this.#hasFailed || this.#trial.activities.length === 0) return;
     const after = this.#trial.faults.all.map(roleAndFault).join(', ');
     const readsEpochs = !this.#trial.hasDamagedEpochFile;
-    if (!readsEpochs) this.#leavesOut('the epoch lists, because a step has damaged an epoch file');
-    const { violations, overload } = await compareReplicas(watchedGroup(this.#trial), after, { readsEpochs });
+    if (!readsEpochs) this.#checks.leavesOut('the epoch lists, because a step has damaged an epoch file');
+    const { violations, overload } = await this.#checks.compareReplicas(after, readsEpochs);
     this.#assertNone(violations, undefined, overload);
   }
 
   #inHistory(mayHaveFailed = this.#hasFailed): Violation[] {
     const check = this.#trial.with(GroupCheck);
-    const gaps = routeGapViolations(this.#trial.cluster.observer.history, Date.now());
-    return [...(mayHaveFailed ? check.elections() : check.timeline()), ...gaps];
-  }
-
-  get #stolenQueues(): readonly Violation[] {
-    return this.#trial.hasTraffic ? this.#judged(this.#trial.traffic.queueLocks) : [];
-  }
-
-  readonly #judged = (probe: Probe): readonly Violation[] => this.#trial.history.record(probe).violations;
-
-  /** The brokers whose commit log exists on disk and was not wiped by a step. */
-  get #logOwners(): LogOwner[] {
-    const owners = this.#trial.replicas.map((server) => ({
-      name: server.name,
-      commitLog: logFolder(this.#trial, server),
-    }));
-    return owners.filter(({ name, commitLog }) => existsSync(commitLog) && !this.#trial.wiped.has(name));
+    return [...(mayHaveFailed ? check.elections() : check.timeline()), ...this.#checks.routeGaps()];
   }
 }

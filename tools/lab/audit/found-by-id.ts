@@ -4,8 +4,9 @@ import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { keyOf } from '../judge/history/contents.ts';
 import { type Delivery, groupBy, type Violation, violationsOf } from '../judge/history/ledger.ts';
+import { defaultsOf } from '../settings/overridden-settings.ts';
 import { isReadable } from '../assertions/messages/found-by-key.ts';
-import type { Trial } from '../trial/trial.ts';
+import { currentSettings, type WatchedGroup, type WatchedServer } from '../assertions/group/watched-group.ts';
 
 /** Only this many messages, from the newest files, are checked, to save time. */
 const lookedAtMost = 6;
@@ -14,14 +15,15 @@ const lookedAtMost = 6;
  * Checks that the master finds messages next to commit log file boundaries by their physical offset, which is part of
  * the message id.
  */
-export async function checkLookupById(trial: Trial): Promise<Violation[]> {
-  const { cluster, operator, traffic } = trial;
-  const { name, address } = await trial.listedMaster();
-  const master = cluster.server(name);
+export async function checkLookupById(
+  { observer, traffic }: WatchedGroup,
+  master: WatchedServer,
+): Promise<Violation[]> {
   // A release 4 broker with ACLs refuses newer clients, because they sign a different string.
-  if (master.target.release === 'old') return [];
-  const given = traffic.ledger.deliveries.filter((row) => row.address === address);
-  return await checkPhysicalOffsets(operator, given, Number(cluster.configOf(master).mappedFileSizeCommitLog));
+  if (traffic === null || master.targets.at(-1)!.release === 'old') return [];
+  const given = traffic.ledger.deliveries.filter((row) => row.address === master.address);
+  const { mappedFileSizeCommitLog = defaultsOf('broker').mappedFileSizeCommitLog } = currentSettings(master);
+  return await checkPhysicalOffsets(observer.operator, given, Number(mappedFileSizeCommitLog));
 }
 
 /**

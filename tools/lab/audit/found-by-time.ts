@@ -1,7 +1,7 @@
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import { keyOf } from '../judge/history/contents.ts';
 import { type Violation, violationsOf } from '../judge/history/ledger.ts';
-import type { Trial } from '../trial/trial.ts';
+import type { WatchedGroup } from '../assertions/group/watched-group.ts';
 import { hadClockJump } from './clock-jump.ts';
 
 /** Only the newest deliveries are checked, to save time. */
@@ -11,9 +11,10 @@ const lookedAtMost = 3;
  * Checks that searching a queue for a message's store time does not skip the message, as a reset of consumer offsets
  * would.
  */
-export async function checkLookupByTime({ operator, traffic, cluster }: Trial, address: string): Promise<Violation[]> {
+export async function checkLookupByTime({ observer, traffic }: WatchedGroup, address: string): Promise<Violation[]> {
+  const { operator } = observer;
   // The lookup is a binary search, which needs ascending store times.
-  if (hadClockJump(cluster.observer.history)) return [];
+  if (traffic === null || hadClockJump(observer.history)) return [];
   const given = traffic.ledger.deliveries.filter((row) => row.address === address).slice(-lookedAtMost);
   const missed = await Promise.all(
     given.map(async ({ topic, queueId, queueOffset, key }) => {

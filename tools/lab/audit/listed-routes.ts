@@ -2,11 +2,11 @@ import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { staleRoutes } from '../assertions/roles/stale-routes.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import type { Trial } from '../trial/trial.ts';
+import { isRunning, listedMasterOf, replicasOf, type WatchedGroup } from '../assertions/group/watched-group.ts';
 import { changedTopic, deletedTopic, metadataEntries } from './changes/changed-entries.ts';
 
-export async function wrongRoutes(trial: Trial): Promise<Violation[]> {
-  const [wrong, stale] = await Promise.all([wrongQueues(trial), staleRoutes(trial, await deletedTopics(trial))]);
+export async function wrongRoutes(group: WatchedGroup): Promise<Violation[]> {
+  const [wrong, stale] = await Promise.all([wrongQueues(group), staleRoutes(group, await deletedTopics(group))]);
   return [...wrong, ...stale];
 }
 
@@ -14,27 +14,29 @@ export async function wrongRoutes(trial: Trial): Promise<Violation[]> {
  * The topics that must be absent from routes. None after a master change: a slave that has not copied the deletion
  * registers the topic again, which is not the NameServer's fault.
  */
-async function deletedTopics({ cluster, operator, group, running }: Trial): Promise<string[]> {
-  const masters = cluster.observer.history.flatMap((one) =>
-    one.kind === 'route' && one.group === group ? [one.master] : [],
+async function deletedTopics(group: WatchedGroup): Promise<string[]> {
+  const { history, operator } = group.observer;
+  const masters = history.flatMap((event) =>
+    event.kind === 'route' && event.group === group.name ? [event.master] : [],
   );
   if (new Set(masters.slice(masters.findIndex((name) => name !== null))).size > 1) return [];
-  const states = running.map((server) => metadataEntries.deletedTopic.read(operator, cluster.addressOf(server)));
+  const running = replicasOf(group).filter(isRunning);
+  const states = running.map(({ address }) => metadataEntries.deletedTopic.read(operator, address));
   const isDeleted = (await Promise.allSettled(states)).every(
     (one) => one.status === 'fulfilled' && one.value === 'none',
   );
   return isDeleted ? [deletedTopic] : [];
 }
 
-async function wrongQueues(trial: Trial): Promise<Violation[]> {
-  const { group, operator, cluster } = trial;
-  const { address } = await trial.listedMaster();
-  const queues = (await operator.topicConfigs(address))[changedTopic]?.writeQueueNums;
+async function wrongQueues(group: WatchedGroup): Promise<Violation[]> {
+  const { observer } = group;
+  const { address } = await listedMasterOf(group);
+  const queues = (await observer.operator.topicConfigs(address))[changedTopic]?.writeQueueNums;
   if (queues === undefined) return [];
   const look = async () => {
-    const routes = await cluster.observer.routesOf(changedTopic);
+    const routes = await observer.routesOf(changedTopic);
     return routes.flatMap(({ queueDatas, brokerDatas }) => {
-      const told = queueDatas.find(({ brokerName }) => brokerName === group)?.writeQueueNums ?? 0;
+      const told = queueDatas.find(({ brokerName }) => brokerName === group.name)?.writeQueueNums ?? 0;
       const addresses = brokerDatas.flatMap(({ brokerAddrs }) => [...brokerAddrs].map(([, broker]) => broker));
       const isTwice = new Set(addresses).size < addresses.length;
       return told === queues && !isTwice ? [] : [{ told, master: queues, brokers: addresses }];
@@ -46,7 +48,7 @@ async function wrongQueues(trial: Trial): Promise<Violation[]> {
       'the routes are correct',
       async () => (wrong = await look()),
       (found) => found.length === 0,
-      trial.within('switch'),
+      { deadlineMs: group.deadlines.switch },
     );
     return [];
   } catch (thrown) {

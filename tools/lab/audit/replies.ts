@@ -4,9 +4,8 @@ import { sendRequest } from '../../../reference-impl/client/send-request.ts';
 import { createRemotingClient } from '../../../reference-impl/remoting/client.ts';
 import { RequestCode, ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { type Violation, violationsOf } from '../judge/history/ledger.ts';
-import { clientOptions } from '../cluster/client-options.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
-import type { Trial } from '../trial/trial.ts';
+import type { WatchedGroup } from '../assertions/group/watched-group.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 
 const clientId = 'switchlab@requester';
@@ -17,10 +16,8 @@ const heardMs = 100;
 const triesMost = 5;
 
 /** Checks that a reply reaches a producer that reconnected before its first connection closed. */
-export async function lostReplies(trial: Trial): Promise<Violation[]> {
-  const { cluster, group } = trial;
-  const { address } = await trial.listedMaster();
-  const options = clientOptions(cluster, [], 'new');
+export async function lostReplies(group: WatchedGroup, address: string): Promise<Violation[]> {
+  const options = group.clientOptions('new');
   await using resources = new AsyncDisposableStack();
   const [former, present] = [createRemotingClient(options), createRemotingClient(options)];
   resources.defer(() => present.close());
@@ -29,7 +26,7 @@ export async function lostReplies(trial: Trial): Promise<Violation[]> {
     await client.invoke(address, producerHeartbeat(clientId, producerGroup, 'new'), answerMs);
   await former.close();
   await delay(heardMs);
-  const target = { topic: changedTopic, brokerName: group, queueId: 0 };
+  const target = { topic: changedTopic, brokerName: group.name, queueId: 0 };
   const properties = { REPLY_TO_CLIENT: clientId, CORRELATION_ID: '1' };
   const context = { release: 'new', producerGroup, bornTimestamp: Date.now(), uniqKey: () => '1' } as const;
   const reply = sendRequest(target, { body: Buffer.from('reply'), properties }, context);

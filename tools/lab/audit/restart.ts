@@ -12,6 +12,7 @@ import { SteadyWrites } from './steady-writes.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { damagedQueues, queuesOfMaster } from './stored-queues.ts';
 import { loseMaster } from './succession.ts';
+import { watchedGroup } from '../assertions/group/group-check.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
 
@@ -64,7 +65,7 @@ export async function loseRestartedMaster(trial: Trial, avoids: AvoidsTrigger): 
   await loseMaster(trial, avoids);
   const lost = await writes.lost();
   await compareLogs(trial);
-  return [...lost, ...(await wrongRoutes(trial))];
+  return [...lost, ...(await wrongRoutes(watchedGroup(trial)))];
 }
 
 async function compareLogs(trial: Trial): Promise<void> {

@@ -4,6 +4,8 @@ import type { Trial } from '../trial/trial.ts';
 import { noteAcknowledged } from '../run/history-file.ts';
 import { hadClockJump } from './clock-jump.ts';
 import { changedTopic } from './changes/changed-entries.ts';
+import { watchedGroup } from '../assertions/group/group-check.ts';
+import { replicasOf } from '../assertions/group/watched-group.ts';
 import { canCheck } from './declared-capabilities.ts';
 import { EndingMessages } from './ending-messages.ts';
 import { servedOf } from '../traffic/deliveries.ts';
@@ -72,7 +74,8 @@ export class ScheduledMessages {
       this.#trial.within('switch'),
     );
     if (lost.length > 0) return lost;
-    if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
+    const group = watchedGroup(this.#trial);
+    if (this.#wasInterrupted && !canCheck(group, replicasOf(group), 'no-redelivery')) return [];
     return violationsOf('waiting', repeatedRows((await this.#read()).stored), 'scheduled messages are delivered twice');
   }
 

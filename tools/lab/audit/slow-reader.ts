@@ -6,7 +6,7 @@ import { FrameSplitter } from '../../../reference-impl/remoting/frame-splitter.t
 import { type Violation, violationsOf } from '../judge/history/ledger.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import type { Trial } from '../trial/trial.ts';
+import { currentSettings, replicasOf, type WatchedGroup } from '../assertions/group/watched-group.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 
 /** No other check sends to this queue. */
@@ -17,14 +17,16 @@ const questions = 24;
 const lateMs = 200;
 
 /** Requests many large responses from the master, pauses reading, and checks that all of them arrive afterwards. */
-export async function checkSlowReader(trial: Trial): Promise<Violation[]> {
-  const { operator, group, cluster } = trial;
-  // The raw requests below are unsigned, so ACLs would reject them.
-  if (cluster.plan.account !== null) return [];
+export async function checkSlowReader(group: WatchedGroup, address: string): Promise<Violation[]> {
+  const { operator } = group.observer;
+  const { account = null, tls = null, addressBook } = group.clientOptions('new');
+  const deadline = { deadlineMs: group.deadlines.online };
+  // The raw requests below are neither signed nor encrypted.
+  if (account !== null || tls !== null) return [];
   // Apache RocketMQ acknowledges and drops a message larger than a commit log file. A separate scenario covers that.
-  if (trial.replicas.some((one) => Number(cluster.configOf(one).mappedFileSizeCommitLog) <= bodyBytes)) return [];
-  const { address } = await trial.listedMaster();
-  const target = { topic: changedTopic, brokerName: group, queueId };
+  if (replicasOf(group).some((replica) => Number(currentSettings(replica).mappedFileSizeCommitLog) <= bodyBytes))
+    return [];
+  const target = { topic: changedTopic, brokerName: group.name, queueId };
   const queueOffset = await operator.maxOffset(address, changedTopic, queueId).catch(() => 0);
   const sent = await operator
     .send(address, 'PG_large', target, { body: Buffer.alloc(bodyBytes, 'much ') })
@@ -32,9 +34,9 @@ export async function checkSlowReader(trial: Trial): Promise<Violation[]> {
   if (sent?.outcome.kind !== 'SEND_OK') return [];
   const place = { consumerGroup: 'CG_large', topic: changedTopic, queueId, queueOffset, maxMsgNums: 1 };
   const read = async () => (await operator.pull(address, { ...place, suspendTimeoutMillis: 0 })).messages[0];
-  const message = await until('a large message can be read', read, (one) => one !== undefined, trial.within('online'));
+  const message = await until('a large message can be read', read, (one) => one !== undefined, deadline);
   const seen = { answers: 0 };
-  const { host, port } = cluster.addressBook.dial(address);
+  const { host, port } = addressBook.dial(address);
   const socket = connect(port, host).pause();
   try {
     const frames = new FrameSplitter();
@@ -48,7 +50,7 @@ export async function checkSlowReader(trial: Trial): Promise<Violation[]> {
     await delay(lateMs);
     socket.resume();
     const areAll = (answers: number) => answers === questions;
-    await until('a slow reader receives every response', () => seen.answers, areAll, trial.within('online'));
+    await until('a slow reader receives every response', () => seen.answers, areAll, deadline);
     return [];
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure)) throw thrown;

@@ -11,6 +11,7 @@ import { isOn } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './audit-phase.ts';
 import { changedTopic } from './changes/changed-entries.ts';
+import { watchedGroup } from '../assertions/group/group-check.ts';
 import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
 import { type AvoidsTrigger, noteLeftOut } from './loss-triggers.ts';
@@ -50,7 +51,7 @@ export async function failOverTwice(trial: Trial, avoids: AvoidsTrigger): Promis
     await replace(trial, fault);
     queues = await queuesOfMaster(trial, before);
     found.push(...damagedQueues(before, queues, 'when another replica has taken over'));
-    found.push(...(await checkLookupByKey(trial)));
+    found.push(...(await checkLookupByKey(watchedGroup(trial))));
     await breakConnections(trial);
   }
   found.push(...(await writes.lost()));

@@ -13,6 +13,8 @@ const probes = {
     'held-pull',
     'messages did not reach a long-polling consumer, although other consumers could read them',
   ],
+  'application-responses': ['application', 'runs of an application got a wrong response'],
+  'application-waits': ['application-progress', 'runs of an application were refused or waited in vain'],
   'log-files': ['log-kept', 'brokers discarded their whole log and copied it again'],
   'first-epochs': ['log-kept', 'brokers copied the whole log again when they entered controller mode'],
   'raft-logs': ['controller-commits', 'pairs of controllers have committed different entries at one index'],
@@ -51,19 +53,26 @@ export interface ProbeReading extends BaseReading {
   /** False if the cluster gave the probe nothing to examine. */
   readonly hasRun: boolean;
   readonly unexpected: readonly object[];
+  /** Which of the probe's expectations failed, if it has several. */
+  readonly id?: string;
 }
 
 export type Probe = Omit<ProbeReading, 'atMs'>;
 
-export function probeOf(probe: Probe['probe'], hasRun: boolean, unexpected: readonly object[] = []): Probe {
-  return { type: 'probe', probe, hasRun, unexpected };
+export function probeOf(
+  probe: Probe['probe'],
+  hasRun: boolean,
+  unexpected: readonly object[] = [],
+  id?: string,
+): Probe {
+  return { type: 'probe', probe, hasRun, unexpected, ...(id !== undefined && { id }) };
 }
 
-export function judgeProbe({ probe, hasRun, unexpected }: Probe): Judgement {
+export function judgeProbe({ probe, hasRun, unexpected, id }: Probe): Judgement {
   const [check, what, marks]: Meaning = probes[probe];
   return {
     fates: new Map(),
-    violations: violationsOf(check, unexpected, what, marks),
+    violations: violationsOf(check, unexpected, what, id === undefined ? marks : { id }),
     checked: checksIf(hasRun, check),
   };
 }

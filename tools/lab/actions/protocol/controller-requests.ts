@@ -82,10 +82,10 @@ export class ControllerRequests {
     const [leader, followers] = [await leadingController(trial), await followingControllers(trial)];
     const request = await this.#applyRequest(await nextId(trial), checkCode(Date.now()));
     await Promise.all(followers.map((server) => injectFault(trial, server, 'killed')));
-    const { length } = raftLogOf(trial, leader);
+    const { length } = raftLogOf(trial.cluster.configOf(leader));
     // Without a majority, the request times out or is refused.
     const asked = trial.ask(leader, request).catch(ignoreUnlessLabBug);
-    const hasLogged = () => raftLogOf(trial, leader).length > length;
+    const hasLogged = () => raftLogOf(trial.cluster.configOf(leader)).length > length;
     const isLogged = await until('the leader logs the request', hasLogged, Boolean, trial.within('quiet')).catch(
       ignoreUnlessLabBug,
     );

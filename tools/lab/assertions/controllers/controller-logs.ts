@@ -3,8 +3,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
-import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import type { Trial } from '../../trial/trial.ts';
+import {
+  controllersOf,
+  currentSettings,
+  isRunning,
+  type WatchedGroup,
+  type WatchedServer,
+} from '../group/watched-group.ts';
 import { committedLogOf, firstConflict, firstDifference, raftLogOf } from './raft-logs.ts';
 import { probeOf } from '../../judge/probes.ts';
 
@@ -15,15 +20,15 @@ const rereadMs = 200;
  * Finds running controllers of one group whose logs conflict or do not converge. A later leader would then decide from a
  * different history.
  */
-export async function divergentControllers(trial: Trial): Promise<Violation[]> {
-  const groups = runningGroups(trial);
-  if (groups.length === 0 || trial.cluster.links.some(({ fault }) => fault !== 'none')) return [];
+export async function divergentControllers(watched: WatchedGroup): Promise<Violation[]> {
+  const groups = runningGroups(watched);
+  if (groups.length === 0 || watched.brokenLinks.length > 0) return [];
   let seen: object[] = [];
   const look = async () => {
     const logs = groups.map((members) =>
-      members.map((server) => ({ name: server.name, log: raftLogOf(trial, server) })),
+      members.map((server) => ({ name: server.name, log: raftLogOf(currentSettings(server)) })),
     );
-    const hasDecided = trial.isElected && trial.epochsSinceMs === 0;
+    const hasDecided = watched.roles === 'elected' && !watched.epochsSinceMs;
     if (hasDecided && logs.flat().every(({ log }) => log.length === 0))
       throw new Inconclusive(
         'No controller has DLedger index files below its controllerStorePath. If the target keeps none, remove dledger-index-files from its capabilities.',
@@ -34,11 +39,12 @@ export async function divergentControllers(trial: Trial): Promise<Violation[]> {
         return index === null ? [] : [{ controllers: `${first!.name} and ${name}`, differAtIndex: index }];
       }),
     );
-    return { seen, conflicts: seen.length === 0 ? [] : await conflictingControllers(trial) };
+    return { seen, conflicts: seen.length === 0 ? [] : await conflictingControllers(watched) };
   };
   try {
     const isDecided = (now: Awaited<ReturnType<typeof look>>) => now.seen.length === 0 || now.conflicts.length > 0;
-    return (await until('every controller has the same log', look, isDecided, trial.within('switch'))).conflicts;
+    return (await until('every controller has the same log', look, isDecided, { deadlineMs: watched.deadlines.switch }))
+      .conflicts;
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure)) throw thrown;
     return violationsOf('controller-log', seen, 'pairs of running controllers do not converge on the same log');
@@ -46,20 +52,20 @@ export async function divergentControllers(trial: Trial): Promise<Violation[]> {
 }
 
 /** Finds running controllers that have committed different entries at one index. No delay or partition can cause that. */
-export async function conflictingControllers(trial: Trial): Promise<Violation[]> {
+export async function conflictingControllers(watched: WatchedGroup): Promise<Violation[]> {
   // Raft's guarantee ends when a member loses its log.
-  if (trial.controllers.some(({ name }) => trial.wiped.has(name))) return [];
-  const look = () => runningGroups(trial).flatMap((members) => conflictsIn(trial, members));
+  if (controllersOf(watched).some(({ isWiped }) => isWiped)) return [];
+  const look = () => runningGroups(watched).flatMap((members) => conflictsIn(members));
   const first = look();
   if (first.length > 0) await delay(rereadMs);
   const lasting = first.length === 0 ? [] : look().filter((row) => first.some((one) => isDeepStrictEqual(one, row)));
-  const hasPair = runningGroups(trial).some(({ length }) => length > 1);
-  return [...trial.history.record(probeOf('raft-logs', hasPair, lasting)).violations];
+  const hasPair = runningGroups(watched).some(({ length }) => length > 1);
+  return [...watched.history.record(probeOf('raft-logs', hasPair, lasting)).violations];
 }
 
-function conflictsIn(trial: Trial, members: readonly PlannedServer[]): object[] {
+function conflictsIn(members: readonly WatchedServer[]): object[] {
   if (members.length < 2) return [];
-  const logs = members.map((server) => ({ name: server.name, log: committedLogOf(trial, server) }));
+  const logs = members.map((server) => ({ name: server.name, log: committedLogOf(currentSettings(server)) }));
   return logs.flatMap((one, i) =>
     logs.slice(i + 1).flatMap((other) => {
       const index = firstConflict(one.log, other.log);
@@ -68,7 +74,8 @@ function conflictsIn(trial: Trial, members: readonly PlannedServer[]): object[] 
   );
 }
 
-function runningGroups({ cluster }: Trial): PlannedServer[][] {
-  const running = cluster.running('controller').filter((server) => cluster.configOf(server).controllerType !== 'jRaft');
-  return [...Map.groupBy(running, (server) => cluster.configOf(server).controllerDLegerGroup).values()];
+function runningGroups(watched: WatchedGroup): WatchedServer[][] {
+  const running = controllersOf(watched).filter(isRunning);
+  const withDLedger = running.filter((server) => currentSettings(server).controllerType !== 'jRaft');
+  return [...Map.groupBy(withDLedger, (server) => currentSettings(server).controllerDLegerGroup).values()];
 }

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { isSafetyViolation } from '../../judge/checks.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
-import type { Trial } from '../../trial/trial.ts';
+import type { WatchedGroup } from '../group/watched-group.ts';
 import { conflictingControllers, divergentControllers } from './controller-logs.ts';
 import { firstDifference, type RaftEntry, readRaftLog } from './raft-logs.ts';
 
@@ -46,7 +46,7 @@ test('stale index units left by a truncation are not part of the log', async () 
 });
 
 /** Writes one controller's files for each log. A letter is an entry, and a bar follows the committed ones. */
-function trialWith(root: string, ...logs: readonly string[]): Trial {
+function groupWith(root: string, ...logs: readonly string[]): WatchedGroup {
   const controllers = logs.map((log, i) => {
     const folder = path.join(root, `c${i}`, `dledger-n${i}`);
     const bodies = log.replace('|', '');
@@ -57,39 +57,32 @@ function trialWith(root: string, ...logs: readonly string[]): Trial {
     );
     if (log.includes('|'))
       writeFileSync(path.join(folder, 'checkpoint'), `endIndex=9\ncommittedIndex=${log.indexOf('|') - 1}\n`);
-    return { name: `c${i}` };
+    const settings = [{ controllerStorePath: path.join(root, `c${i}`) }];
+    return { name: `c${i}`, role: 'controller', state: 'running', settings };
   });
-  const configOf = ({ name }: { name: string }) => ({ controllerStorePath: path.join(root, name) });
-  const cluster = { links: [], running: () => controllers, configOf };
   const history = new HistoryRecorder(root);
-  return {
-    cluster,
-    controllers,
-    history,
-    wiped: new Set(),
-    within: () => ({ deadlineMs: 10_000 }),
-  } as unknown as Trial;
+  return { servers: controllers, brokenLinks: [], history, deadlines: { switch: 10_000 } } as unknown as WatchedGroup;
 }
 
 test('different committed entries are a safety violation, unless a controller has lost its data', async () => {
   await using scratch = await temporaryFolder();
-  const trial = trialWith(scratch.path, 'a|', 'ab|c', 'ax|');
+  const group = groupWith(scratch.path, 'a|', 'ab|c', 'ax|');
   assert.deepEqual(
-    (await divergentControllers(trial)).map((one) => [one.check, isSafetyViolation(one)]),
+    (await divergentControllers(group)).map((one) => [one.check, isSafetyViolation(one)]),
     [['controller-commits', true]],
   );
-  trial.wiped.add('c0');
-  assert.deepEqual(await conflictingControllers(trial), []);
+  Object.assign(group.servers[0]!, { isWiped: true });
+  assert.deepEqual(await conflictingControllers(group), []);
 });
 
 test('a log that lags, or differs only in uncommitted entries, does not conflict', async () => {
   await using scratch = await temporaryFolder();
-  assert.deepEqual(await conflictingControllers(trialWith(scratch.path, 'abc|', 'ab|', 'a|x', '|y', 'z')), []);
+  assert.deepEqual(await conflictingControllers(groupWith(scratch.path, 'abc|', 'ab|', 'a|x', '|y', 'z')), []);
 });
 
 test('an entry that was read while it was being rewritten does not conflict', async () => {
   await using scratch = await temporaryFolder();
-  const found = conflictingControllers(trialWith(scratch.path, 'ab|', 'ax|'));
-  trialWith(scratch.path, 'ab|', 'ab|');
+  const found = conflictingControllers(groupWith(scratch.path, 'ab|', 'ax|'));
+  groupWith(scratch.path, 'ab|', 'ab|');
   assert.deepEqual(await found, []);
 });

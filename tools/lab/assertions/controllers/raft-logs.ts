@@ -4,9 +4,8 @@ import { createHash } from 'node:crypto';
 import { closeSync, globSync, openSync, readFileSync, readSync } from 'node:fs';
 import path from 'node:path';
 import { readInt64, viewOf } from '../../../../reference-impl/base/bytes.ts';
-import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
 import { type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
-import type { Trial } from '../../trial/trial.ts';
 
 const unitBytes = 32;
 const unitMagic = 1;
@@ -35,22 +34,22 @@ export function firstConflict(one: readonly RaftEntry[], other: readonly RaftEnt
   return [one, other].every((log) => log.some((entry) => entry.index === index)) ? index : null;
 }
 
-export function raftLogOf(trial: Trial, server: PlannedServer): RaftEntry[] {
-  const folder = logFolderOf(trial, server);
+export function raftLogOf(controller: Settings): RaftEntry[] {
+  const folder = logFolderOf(controller);
   return folder === undefined ? [] : readRaftLog(folder);
 }
 
 /** The entries up to the commit index of a controller's last checkpoint. */
-export function committedLogOf(trial: Trial, server: PlannedServer): RaftEntry[] {
-  const folder = logFolderOf(trial, server);
+export function committedLogOf(controller: Settings): RaftEntry[] {
+  const folder = logFolderOf(controller);
   if (folder === undefined) return [];
   // The checkpoint is read first, because a later one could cover an entry that has been replaced since it was read.
   const committedIndex = readCommittedIndex(folder);
   return readRaftLog(folder).filter(({ index }) => index <= committedIndex);
 }
 
-function logFolderOf({ cluster }: Trial, server: PlannedServer): string | undefined {
-  return globSync(path.join(String(cluster.configOf(server).controllerStorePath), 'dledger-*'))[0];
+function logFolderOf({ controllerStorePath }: Settings): string | undefined {
+  return globSync(path.join(String(controllerStorePath), 'dledger-*'))[0];
 }
 
 function readCommittedIndex(folder: string): number {

@@ -1,3 +1,6 @@
+import { clientOptions } from '../../cluster/client-options.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Target } from '../../targets/target.ts';
 import { LogExpiry } from '../replication/log-expiry.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { WatchedGroup } from './watched-group.ts';
@@ -30,15 +33,30 @@ export function watchedGroup(trial: Trial): WatchedGroup {
       name: server.name,
       process: server.process,
       role: server.role,
+      address: cluster.addressOf(server),
+      state: cluster.process(server.name).state,
+      isPowerless: cluster.faults.has(server, 'power-loss'),
+      targets: targetsOf(trial, server),
       settings: cluster.settingsOverTime(server),
       logFolders: server.role === 'broker' ? [logFolder(trial, server)] : [],
       isWiped: wiped.has(server.name),
     })),
+    brokenLinks: cluster.links.filter(({ fault }) => fault !== 'none'),
+    isOnlyGroup: options.topology.brokers.length === 1,
+    traffic: trial.hasTraffic ? trial.traffic : null,
     activities,
+    clientOptions: (release) => clientOptions(cluster, [], release),
+    observe: trial.observe,
     deadlines: options.profile.deadlines,
     failoverMs: trial.isElected && trial.controllers.length === 0 ? undefined : recoveredAfterMs(trial),
     epochsSinceMs,
     permittedSinceMs: trial.permittedSinceMs,
     expiredBelow: trial.with(LogExpiry).expiredBelow,
   };
+}
+
+/** The planned target of a server, and the one that it runs until it is upgraded. */
+function targetsOf({ options }: Trial, { target }: PlannedServer): Target[] {
+  const { beginsOn = null } = options;
+  return beginsOn !== null && target.release === 'new' ? [beginsOn, target] : [target];
 }

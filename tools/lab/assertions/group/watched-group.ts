@@ -1,8 +1,16 @@
+import type { Release } from '../../../../reference-impl/base/release.ts';
+import type { BaseClientOptions } from '../../../../reference-impl/client/operator.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { LabProcess } from '../../machine/processes.ts';
+import type { Target } from '../../targets/target.ts';
+import type { Traffic } from '../../traffic/traffic.ts';
+import type { Observe } from '../../trial/trial.ts';
 import { type Activity, flowsOf } from '../../traffic/activity.ts';
 import type { HistoryRecorder } from '../../run/history-recorder.ts';
 import type { Observer } from '../../cluster/observer.ts';
 import type { Profile } from '../../settings/profile.ts';
 import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import { faultFreePeriods } from '../../judge/history/fault-free-periods.ts';
 import type { TimelineServer } from '../../judge/history/steady-periods.ts';
 import { allowsUncleanElections, replicasNeeded } from '../../judge/quorum.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
@@ -11,6 +19,13 @@ import type { TimelineReading } from '../../judge/history/timeline-reading.ts';
 const readWrite = 6;
 
 export interface WatchedServer extends Pick<TimelineServer, 'name' | 'process' | 'role'> {
+  /** The announced `host:port`. */
+  readonly address: string;
+  readonly state: LabProcess['state'];
+  /** Its host has lost power, and so has closed no connection. */
+  readonly isPowerless?: boolean;
+  /** Every target that it runs at some time, before or after an upgrade. */
+  readonly targets: readonly Target[];
   /** Those of its file, and then those after each change at run time. */
   readonly settings: readonly Settings[];
   /** Where a broker keeps its commit log. */
@@ -27,7 +42,15 @@ export interface WatchedGroup {
   readonly history: HistoryRecorder;
   /** Its replicas, and every NameServer and controller. */
   readonly servers: readonly WatchedServer[];
+  /** The links that have a fault, each from the server that connects. */
+  readonly brokenLinks: readonly { readonly from: string; readonly to: string }[];
+  /** Whether the cluster has no other broker group. */
+  readonly isOnlyGroup: boolean;
+  /** The ordinary producers and consumers, if they have started. */
+  readonly traffic: Pick<Traffic, 'topic' | 'ledger' | 'queueLocks'> | null;
   readonly activities: readonly Activity[];
+  readonly clientOptions: (release: Release) => BaseClientOptions;
+  readonly observe: Observe;
   readonly deadlines: Profile['deadlines'];
   /** How long its settings let a failover take, if that is known. */
   readonly failoverMs?: number;
@@ -41,6 +64,37 @@ export interface WatchedGroup {
 
 export function replicasOf({ servers }: WatchedGroup): WatchedServer[] {
   return servers.filter(({ role }) => role === 'broker');
+}
+
+export function controllersOf({ servers }: WatchedGroup): WatchedServer[] {
+  return servers.filter(({ role }) => role === 'controller');
+}
+
+export function isRunning({ state }: WatchedServer): boolean {
+  return state === 'running';
+}
+
+export function currentSettings({ settings }: WatchedServer): Settings {
+  return settings.at(-1)!;
+}
+
+/** The newest release whose clients every broker accepts. With ACLs, release 4 refuses the signatures of newer ones. */
+export function clientReleaseOf(group: WatchedGroup): Release {
+  const targets = replicasOf(group).flatMap((replica) => replica.targets);
+  return targets.some(({ release }) => release === 'old') ? 'old' : 'new';
+}
+
+/** Whether all started brokers are now running, listed and connected to each other. */
+export function isFaultFree(group: WatchedGroup): boolean {
+  const names = new Set(replicasOf(group).map(({ name }) => name));
+  return faultFreePeriods(group.observer.history, names).at(-1)?.untilMs === Infinity;
+}
+
+/** Waits until the NameServers list a master. */
+export async function listedMasterOf(group: WatchedGroup): Promise<WatchedServer> {
+  const poll = () => group.observer.master(group.name);
+  const { name } = await until('the group has a master', poll, () => true, { deadlineMs: group.deadlines.switch });
+  return replicasOf(group).find((replica) => replica.name === name)!;
 }
 
 export async function logEndOf({ name, roles, observer }: WatchedGroup, replica: string): Promise<number> {

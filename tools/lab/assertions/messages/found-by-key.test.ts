@@ -6,7 +6,7 @@ import { startTestBroker } from '../../../../reference-impl/broker/test-broker.f
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import type { Delivery } from '../../judge/history/ledger.ts';
 import { drainBroker } from '../../traffic/drain.ts';
-import type { Trial } from '../../trial/trial.ts';
+import type { WatchedGroup } from '../group/watched-group.ts';
 import { checkLookupByKey } from './found-by-key.ts';
 import { contentsOf } from '../../traffic/lab-messages.ts';
 
@@ -21,9 +21,11 @@ test('the key lookup check covers the newest message, and skips messages that we
     await operator.send(address, 'PG', { topic, brokerName: group, queueId: 0 }, contentsOf(`7-new-${i}`));
   const given = await drainBroker(operator, { topic, brokerName: group, address, consumer: 'c' });
   const unfound = async (deliveries: readonly Delivery[], own = operator) => {
-    const listedMaster = () => Promise.resolve({ name: 'broker-a-0', address });
-    const trial = { traffic: { topic, ledger: { deliveries } }, group, operator: own, listedMaster };
-    return await checkLookupByKey(trial as unknown as Trial);
+    const master = { name: 'broker-a-0', role: 'broker', address, settings: [{}] };
+    const observer = { operator: own, master: () => Promise.resolve(master) };
+    const traffic = { topic, ledger: { deliveries } };
+    const watched = { name: group, servers: [master], observer, traffic, deadlines: { switch: 1000 } };
+    return await checkLookupByKey(watched as unknown as WatchedGroup);
   };
   assert.deepEqual(await unfound(given), []);
   const cut = given.map((row) => Object.assign({}, row, { key: `${row.key}9` }));

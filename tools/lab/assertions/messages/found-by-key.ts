@@ -6,6 +6,9 @@ import { type Delivery, type Violation, violationsOf } from '../../judge/history
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import { watchedGroup } from '../group/group-check.ts';
+import { currentSettings, listedMasterOf, type WatchedGroup } from '../group/watched-group.ts';
 import { awaitListedAsMaster } from '../roles/masters.ts';
 import { contentsOf } from '../../traffic/lab-messages.ts';
 
@@ -16,9 +19,12 @@ const pollsMax = 40;
  * Checks that the master finds delivered messages by key, as operators look them up. Tests the first message that still
  * exists, and a sample of the others up to the newest.
  */
-export async function checkLookupByKey(trial: Trial): Promise<Violation[]> {
-  const { traffic, group, operator } = trial;
-  const { address } = await trial.listedMaster();
+export async function checkLookupByKey(watched: WatchedGroup): Promise<Violation[]> {
+  const { traffic, name: group } = watched;
+  const { operator } = watched.observer;
+  const master = await listedMasterOf(watched);
+  if (traffic === null || !isOn(currentSettings(master).messageIndexEnable ?? true)) return [];
+  const { address } = master;
   const queues = await operator.topicStats(address, traffic.topic);
   // Skip older messages that have been deleted.
   const isThere = ({ brokerName, queueId, queueOffset }: Delivery) =>
@@ -58,7 +64,7 @@ export async function checkLookupByKey(trial: Trial): Promise<Violation[]> {
 
 export async function assertLookupByKey(trial: Trial, server: PlannedServer): Promise<void> {
   await awaitListedAsMaster(trial, server);
-  assertNoViolations(await checkLookupByKey(trial), trial.options.evidenceFolder);
+  assertNoViolations(await checkLookupByKey(watchedGroup(trial)), trial.options.evidenceFolder);
 }
 
 /** An evenly spaced sample that includes the newest delivery. */

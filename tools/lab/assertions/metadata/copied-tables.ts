@@ -1,4 +1,5 @@
 import type { SubscriptionGroup } from '../../../../reference-impl/client/subscription-group.ts';
+import { watchedGroup } from '../group/group-check.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
@@ -115,7 +116,7 @@ export class CopiedTables {
    */
   async assertMissingWithoutAccount(master: PlannedServer): Promise<void> {
     const missing = await this.#missingFrom(master);
-    const refused = await whyCopyIsRefused(this.#trial);
+    const refused = await whyCopyIsRefused(watchedGroup(this.#trial));
     const text = `${master.name} lacks ${missing.length} of ${2 * count} topics and consumer groups; ${refused ?? 'nothing keeps slaves from copying them'}`;
     this.#trial.observe('missing', missing.length, text);
     if (missing.length < 2 * count || !refused?.includes(`${brokerAccountKey} is missing`))

@@ -1,8 +1,14 @@
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { innerUser } from '../../access/account.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
-import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { watchedGroup } from '../group/group-check.ts';
+import {
+  currentSettings,
+  isRunning,
+  replicasOf,
+  type WatchedGroup,
+  type WatchedServer,
+} from '../group/watched-group.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
 
@@ -17,10 +23,11 @@ export const brokerAccountKey = 'innerClientAuthenticationCredentials';
  * Requests each running broker's topics with the credentials of each other replica. Returns the first refusal, or null
  * if access control does not block copying.
  */
-export async function whyCopyIsRefused(trial: Trial): Promise<string | null> {
-  for (const master of trial.running)
-    for (const slave of trial.replicas.filter((replica) => replica !== master)) {
-      const refusal = await refusalOf(trial, master, slave);
+export async function whyCopyIsRefused(group: WatchedGroup): Promise<string | null> {
+  const replicas = replicasOf(group);
+  for (const master of replicas.filter(isRunning))
+    for (const slave of replicas.filter((replica) => replica !== master)) {
+      const refusal = await refusalOf(group, master, slave);
       if (refusal !== null) return refusal;
     }
   return null;
@@ -29,7 +36,7 @@ export async function whyCopyIsRefused(trial: Trial): Promise<string | null> {
 /** Adds the cause to a failure about missing tables, if access control blocks copying. */
 export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise<unknown> {
   if (!(thrown instanceof ConditionFailure)) return thrown;
-  const refused = await whyCopyIsRefused(trial).catch(() => null);
+  const refused = await whyCopyIsRefused(watchedGroup(trial)).catch(() => null);
   return refused === null
     ? thrown
     : new ConditionFailure(`${refused}.\n${thrown.message}`, {
@@ -40,20 +47,16 @@ export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise
       });
 }
 
-async function refusalOf(trial: Trial, master: PlannedServer, slave: PlannedServer): Promise<string | null> {
-  const account = innerUser(trial.cluster.configOf(slave));
+async function refusalOf(group: WatchedGroup, master: WatchedServer, slave: WatchedServer): Promise<string | null> {
+  const account = innerUser(currentSettings(slave));
   // Connect from the brokers' address, which may be on an allow list, not from that of the lab's clients.
   const client = createRemotingClient({
-    ...clientOptions(trial.cluster, [], 'new'),
+    ...group.clientOptions('new'),
     account,
     localAddress: undefined,
   });
   try {
-    const { code, remark } = await client.invoke(
-      trial.cluster.addressOf(master),
-      { code: RequestCode.GET_ALL_TOPIC_CONFIG },
-      timeoutMs,
-    );
+    const { code, remark } = await client.invoke(master.address, { code: RequestCode.GET_ALL_TOPIC_CONFIG }, timeoutMs);
     if (code === ResponseCode.SUCCESS) return null;
     const signer = account === null ? `${brokerAccountKey} is missing` : `it signs as ${account.accessKey}`;
     return `${master.name} does not allow ${slave.name} to copy topics, groups and offsets (${code}, ${remark}): ${signer}`;

@@ -18,8 +18,7 @@ import { WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
 import { judgeReplicas, type SlaveReading, type ReplicasReading } from '../../judge/replicas.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
-import { logEndOf, type WatchedGroup, type WatchedServer, replicasOf } from '../group/watched-group.ts';
-import { faultFreePeriods } from '../../judge/history/fault-free-periods.ts';
+import { isFaultFree, logEndOf, type WatchedGroup, type WatchedServer, replicasOf } from '../group/watched-group.ts';
 import { mayLackLogStart } from './log-files.ts';
 import { stateOf } from '../../cluster/group-state.ts';
 import { watchedGroup } from '../group/group-check.ts';
@@ -57,16 +56,22 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
 }
 
 /**
- * Compares the logs, queues and epochs of a group in controller mode that has no fault and is in sync. Does nothing for any other group.
+ * Compares the logs, queues and epochs of the slaves with those of their master. In controller mode, these are the slaves in the
+ * SyncStateSet. `obstacle` says why nothing was compared.
  * @param after the faults that preceded the comparison
  */
 export async function compareReplicas(
   group: WatchedGroup,
   after: string,
   { readsEpochs = true } = {},
-): Promise<{ readonly violations: readonly Violation[]; readonly overload?: Inconclusive }> {
+): Promise<{
+  readonly violations: readonly Violation[];
+  readonly overload?: Inconclusive;
+  readonly obstacle?: string;
+}> {
   const { name, observer, history, activities } = group;
-  if (!(await isComparable(group))) return { violations: [] };
+  const obstacle = await obstacleToComparing(group);
+  if (obstacle !== null) return { violations: [], obstacle };
   history.require('replica-log');
   // Slaves copy topics only every few seconds, and the audit has a check of its own for that.
   const running = observer.running('broker').filter((broker) => broker.group === name);
@@ -79,19 +84,23 @@ export async function compareReplicas(
     ),
     after,
   );
-  comparison.readsEpochs = readsEpochs;
+  comparison.readsEpochs = readsEpochs && group.roles === 'elected';
+  comparison.includesOutsiders = group.roles !== 'elected';
   const overload = await overloadOf(comparison.wait());
   return { violations: comparison.reading === null ? [] : history.record(comparison.reading).violations, overload };
 }
 
-async function isComparable(group: WatchedGroup): Promise<boolean> {
-  const [{ name, roles, observer }, replicas] = [group, replicasOf(group)];
-  if (roles !== 'elected' || replicas.some(({ settings }) => settings.some(mayLackLogStart))) return false;
-  if (faultFreePeriods(observer.history, new Set(replicas.map((one) => one.name))).at(-1)?.untilMs !== Infinity)
-    return false;
-  const { missing, syncStateSet } = await stateOf(observer, name);
-  const hasFiles = (member: string) => replicas.some((one) => one.name === member && one.logFolders.some(existsSync));
-  return missing.length === 0 && syncStateSet !== null && syncStateSet.length > 1 && syncStateSet.every(hasFiles);
+async function obstacleToComparing(group: WatchedGroup): Promise<string | null> {
+  const replicas = replicasOf(group);
+  if (replicas.some(({ settings }) => settings.some(mayLackLogStart))) return 'their logs may begin at different files';
+  if (!isFaultFree(group)) return 'a fault lasts';
+  const { missing, syncStateSet, master, slaves } = await stateOf(group.observer, group.name);
+  if (missing.length > 0 || master === null) return 'the group is not complete';
+  const members = group.roles === 'elected' ? (syncStateSet ?? []) : [master, ...slaves];
+  if (members.length < 2) return 'the master has no slave that is in sync';
+  const hasFiles = (member: string) =>
+    replicas.some(({ name, logFolders }) => name === member && logFolders.some(existsSync));
+  return members.every(hasFiles) ? null : 'a replica has no commit log where its settings say';
 }
 
 class ReplicaComparison {

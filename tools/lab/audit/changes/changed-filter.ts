@@ -2,22 +2,21 @@ import { consumerHeartbeat } from '../../../../reference-impl/client/heartbeat.t
 import { pull } from '../../../../reference-impl/client/pull.ts';
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { keyOf, rankOf } from '../../judge/history/contents.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
-import type { Trial } from '../../trial/trial.ts';
+import { currentSettings, replicasOf, type WatchedGroup } from '../../assertions/group/watched-group.ts';
 import { type Probe, probeOf } from '../../judge/probes.ts';
 
 const consumerGroup = 'CG_changed_filter';
 const timeoutMs = 5_000;
 
 /** Checks that a consumer that restarts with a new SQL filter gets no messages that the new filter excludes. */
-export async function checkChangedFilter(trial: Trial, address: string): Promise<Probe> {
-  const { cluster, traffic, replicas } = trial;
-  if (!replicas.every((one) => isOn(cluster.configOf(one).enablePropertyFilter)))
-    return probeOf('changed-filter', false);
+export async function checkChangedFilter(group: WatchedGroup, address: string): Promise<Probe> {
+  const { traffic } = group;
+  const hasFilters = replicasOf(group).every((replica) => isOn(currentSettings(replica).enablePropertyFilter));
+  if (traffic === null || !hasFilters) return probeOf('changed-filter', false);
   const given = [];
   for (const rank of [1, 2]) {
-    const client = createRemotingClient(clientOptions(cluster, [], 'new'));
+    const client = createRemotingClient(group.clientOptions('new'));
     try {
       const own = { clientId: 'filter', consumerGroup, topic: traffic.topic };
       await client.invoke(

@@ -2,7 +2,7 @@ import type { Violation } from '../../judge/history/ledger.ts';
 import { whyCopyIsRefused } from '../../assertions/metadata/copy-permission.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import type { Trial } from '../../trial/trial.ts';
+import type { WatchedGroup } from '../../assertions/group/watched-group.ts';
 import type { KnownFindings } from '../known-findings.ts';
 import type { OperatorChanges } from './operator-changes.ts';
 
@@ -13,15 +13,15 @@ const pollMs = 250;
  * Slaves with fixed roles are not waited for: they never take over, and those of release 4 copy only once a minute.
  */
 export async function uncopiedChanges(
-  trial: Trial,
+  group: WatchedGroup,
   changes: OperatorChanges,
   known: KnownFindings,
 ): Promise<Violation[]> {
-  if (trial.options.topology.brokers[0]!.roles === 'fixed') return [];
+  if (group.roles === 'fixed') return [];
   let missing = await changes.compareSlaves();
-  if (missing.length === 0 || (await whyCopyIsRefused(trial)) !== null) return [];
+  if (missing.length === 0 || (await whyCopyIsRefused(group)) !== null) return [];
   const poll = async () => known.unexplained((missing = await changes.compareSlaves()));
-  const deadline = { ...trial.within('switch'), pollMs };
+  const deadline = { deadlineMs: group.deadlines.switch, pollMs };
   try {
     await until("slaves copy the operator's changes", poll, (found) => found.length === 0, deadline);
   } catch (thrown) {

@@ -92,6 +92,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     ];
   }
 
+  get traffic(): Traffic {
+    return this.#traffic;
+  }
+
   get attempts(): readonly SendAttempt[] {
     return this.#ledger.attempts;
   }

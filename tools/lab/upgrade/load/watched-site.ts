@@ -1,3 +1,4 @@
+import type { Observe } from '../../trial/trial.ts';
 import type { Profile } from '../../settings/profile.ts';
 import { type Site, roleModeOf } from '../site.ts';
 import type { UpgradeLoad } from './upgrade-load.ts';
@@ -10,6 +11,7 @@ export function watchedSiteGroup(
   name: string,
   load: UpgradeLoad,
   deadlines: Profile['deadlines'],
+  observe: Observe = () => undefined,
 ): WatchedGroup {
   const replicas = site.replicas(name);
   const roles = [
@@ -28,11 +30,19 @@ export function watchedSiteGroup(
         name: member.name,
         process: member.prepared.spec.name,
         role,
+        address: member.address,
+        state: member.prepared.process.state,
+        targets: [site.from, site.to, member.prepared.target],
         settings: [member.prepared.config],
         logFolders: role === 'broker' ? commitLogFolders(member) : [],
       })),
     ),
+    brokenLinks: [],
+    isOnlyGroup: new Set(site.brokers.map(({ group }) => group)).size === 1,
+    traffic: load.traffic,
     activities: load.activities,
+    clientOptions: (release) => site.client(release),
+    observe,
     deadlines,
   };
 }

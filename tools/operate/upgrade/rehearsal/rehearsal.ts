@@ -16,7 +16,8 @@ import { unbatchedTransactions, type WorkloadPart } from '../../../lab/traffic/w
 import { type Masters, type ScriptStep, scriptOf } from '../../../lab/upgrade/script.ts';
 import { isRunning, processOf, type Site } from '../../../lab/upgrade/site.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
-import { UpgradeAudit } from '../../../lab/upgrade/upgrade-audit.ts';
+import { auditNotes } from '../../../lab/audit/notes.ts';
+import { SiteAudit } from '../../../lab/upgrade/site-audit.ts';
 import { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import {
   type Disconnection,
@@ -221,7 +222,10 @@ export class Rehearsal implements AsyncDisposable {
     await this.#comesUp(() => load.awaitFlow(groups, seedMessages));
     const synchronous = synchronousGroups(site);
     const shownIssues: string[] = [];
-    const audit = new UpgradeAudit(site, plan, load, deadlines, ({ id }) => shownIssues.push(id));
+    const audit = new SiteAudit(site, plan, load, deadlines, (kind, value, text) => {
+      if (kind === auditNotes.knownIssue) shownIssues.push(String(value));
+      else onProgress(text);
+    });
     await audit.begin();
     await audit.awaitCopiedChanges();
     const runner = await PlanRunner.prepare({

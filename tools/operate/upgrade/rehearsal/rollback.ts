@@ -9,7 +9,7 @@ import type { PlanRunner } from '../../../lab/upgrade/plan-runner.ts';
 import { type Election, runElectionTrial } from '../guarantees/election-trial.ts';
 import type { UserSite } from '../site/user-site.ts';
 import type { RehearsalPhase } from './progress.ts';
-import type { UpgradeAudit } from '../../../lab/upgrade/upgrade-audit.ts';
+import type { SiteAudit } from '../../../lab/upgrade/site-audit.ts';
 
 export interface RollbackResult {
   readonly ms: number;
@@ -26,7 +26,7 @@ interface RollbackContext {
   readonly userSite: UserSite;
   readonly runner: PlanRunner;
   readonly load: UpgradeLoad;
-  readonly audit: UpgradeAudit;
+  readonly audit: SiteAudit;
   readonly profile: Profile;
   readonly onProgress: (text: string, phase?: RehearsalPhase) => void;
   readonly signal: AbortSignal;

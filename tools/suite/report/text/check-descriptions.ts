@@ -76,6 +76,8 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
     'in-sync slaves serve the same messages as their master',
     'an in-sync slave withholds messages from consumers',
   ],
+  application: ['producers and push consumers get right responses', 'producers or push consumers get wrong responses'],
+  'application-progress': ['producers and push consumers can work', 'producers or push consumers cannot work'],
   'held-pull': ['a new message wakes a waiting consumer', 'consumers that wait for a message get it late'],
   index: ['messages are found by key, id and time', 'messages are not found by key, id or time'],
   'stored-queues': ['queues keep their messages', 'queues lose messages'],

@@ -1,0 +1,212 @@
+// The life of an application on one master. It has its own topic and consumer group, so it knows the right response to each request.
+import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
+import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import { ApplicationConsumer, subscribedTags } from './consumer.ts';
+import { awaitEqual, expectEqual } from './expectations.ts';
+import { fieldsOf, type MessageFields } from './messages.ts';
+import { ApplicationProducer } from './producer.ts';
+import type { ApplicationServers } from './servers.ts';
+import { ApplicationTopics } from './topics.ts';
+
+const allQueues = [0, 1, 2, 3];
+/** The shares of two consumers, as Apache's default strategy assigns them. */
+const firstShare = [0, 1];
+const secondShare = [2, 3];
+/** A retry that is due later than this is not waited for. */
+const retryDelayMaxMs = 5_000;
+
+/** Throws `WrongResponse`, or the error of a request or a wait that failed. */
+export async function runApplication(servers: ApplicationServers): Promise<void> {
+  await using resources = new AsyncDisposableStack();
+  await new Application(servers, resources).run();
+}
+
+class Application {
+  readonly #servers: ApplicationServers;
+  readonly #resources: AsyncDisposableStack;
+  readonly #topics: ApplicationTopics;
+  readonly #producer: ApplicationProducer;
+  /** The offset that the group has committed, by queue. */
+  readonly #committed = new Map<number, number>();
+
+  constructor(servers: ApplicationServers, resources: AsyncDisposableStack) {
+    this.#servers = servers;
+    this.#resources = resources;
+    this.#topics = resources.use(new ApplicationTopics(servers));
+    this.#producer = resources.use(new ApplicationProducer(servers));
+  }
+
+  async run(): Promise<void> {
+    const startedMs = Date.now();
+    await this.#topics.create(allQueues.length);
+    await this.#topics.awaitRoute(this.#servers.topic, allQueues.length);
+    await this.#producer.start();
+
+    const first = await this.#join('first', []);
+    await this.#sendEachWay();
+    const [failed, hopeless] = await this.#consume(first, allQueues);
+    await first.sendBack(failed!, 16);
+    await first.sendBack(hopeless!, 0);
+    await this.#waitForMessage(first);
+    await first.leave();
+    await awaitEqual('members', 'the consumer group after its only member has left', () => first.members(), []);
+    await first[Symbol.asyncDispose]();
+
+    await this.#sendToEachQueue();
+    const restarted = await this.#join('restarted', []);
+    await this.#consume(restarted, allQueues);
+
+    const second = await this.#changeMembers(restarted, () => this.#join('second', [restarted]));
+    await this.#divideLocks(restarted, second);
+    await this.#sendToEachQueue();
+    await this.#consume(second, secondShare);
+    await this.#changeMembers(second, async () => await restarted[Symbol.asyncDispose]());
+    await awaitEqual('members', 'the consumer group after a crash', () => second.members(), [second.clientId]);
+    await this.#consume(second, firstShare);
+
+    await this.#receiveFailed(second, failed!);
+    const earlier = await this.#topics.offsetAt(0, startedMs - 86_400_000);
+    expectEqual('start-by-time', 'the first offset since yesterday', earlier, 0);
+    await second.leave();
+    await this.#producer.shutDown();
+  }
+
+  async #join(name: string, others: readonly ApplicationConsumer[]): Promise<ApplicationConsumer> {
+    const consumer = this.#resources.use(new ApplicationConsumer(this.#servers, name));
+    await consumer.join();
+    const members = [...others, consumer].map(({ clientId }) => clientId).sort();
+    expectEqual('members', 'the members of the consumer group', await consumer.members(), members);
+    return consumer;
+  }
+
+  async #sendEachWay(): Promise<void> {
+    for (const queueId of allQueues) {
+      await this.#producer.send(queueId, 'Paid');
+      await this.#producer.send(queueId, 'Cancelled');
+      await this.#producer.sendBatch(queueId, ['Shipped', 'Cancelled', 'Paid']);
+    }
+    await this.#producer.sendCompressed(1, 'Paid');
+    await this.#producer.sendOneway(2, 'Shipped');
+  }
+
+  async #sendToEachQueue(): Promise<void> {
+    for (const queueId of allQueues) await this.#producer.send(queueId, 'Shipped');
+  }
+
+  /** Continues in each queue where the broker says that the group has stopped, reads to its end, and commits. */
+  async #consume(consumer: ApplicationConsumer, queueIds: readonly number[]): Promise<StoredMessage[]> {
+    const received: StoredMessage[] = [];
+    for (const queueId of queueIds) {
+      const from = this.#committed.get(queueId) ?? 0;
+      const stored = await consumer.committedOffset(queueId);
+      expectEqual('offset', `the committed offset of queue ${queueId}`, stored ?? 0, from);
+      const end = await this.#awaitStored(queueId);
+      const { messages, nextBeginOffset } = await this.#read(consumer, queueId, from, end);
+      this.#expectMessages(queueId, from, messages);
+      expectEqual('pull', `the next offset of queue ${queueId}`, nextBeginOffset, end);
+      received.push(...messages);
+      await consumer.commit(queueId, end);
+      await this.#awaitCommitted(consumer, queueId, end);
+    }
+    return received;
+  }
+
+  /** A broker may return fewer messages than it has. */
+  async #read(consumer: ApplicationConsumer, queueId: number, from: number, end: number) {
+    const messages: StoredMessage[] = [];
+    let nextBeginOffset = from;
+    for (let pulls = 0; nextBeginOffset < end && pulls <= end - from; pulls++) {
+      const result = await consumer.pull(this.#servers.topic, queueId, nextBeginOffset);
+      messages.push(...result.messages);
+      nextBeginOffset = result.nextBeginOffset;
+    }
+    return { messages, nextBeginOffset };
+  }
+
+  async #awaitStored(queueId: number): Promise<number> {
+    const end = this.#producer.sentTo(queueId).length;
+    const reported = () => this.#topics.endOf(this.#servers.topic, queueId);
+    await awaitEqual('queue-end', `the end of queue ${queueId}`, reported, end);
+    return end;
+  }
+
+  async #awaitCommitted(consumer: ApplicationConsumer, queueId: number, offset: number): Promise<void> {
+    const stored = () => consumer.committedOffset(queueId);
+    await awaitEqual('commit', `the committed offset of queue ${queueId}`, stored, offset);
+    this.#committed.set(queueId, offset);
+  }
+
+  #expectMessages(queueId: number, from: number, messages: readonly StoredMessage[]): void {
+    const sent = this.#producer.sentTo(queueId).slice(from);
+    const wanted = sent.filter(({ tags }) => subscribedTags.includes(tags!));
+    const received = messages.map(fieldsOf);
+    const keysOf = (all: readonly MessageFields[]) => all.map(({ keys }) => keys);
+    expectEqual('delivery', `the messages of queue ${queueId}`, keysOf(received), keysOf(wanted));
+    for (const [i, message] of wanted.entries()) expectFields(received[i]!, message);
+  }
+
+  /** A busy consumer commits with its pulls, not with its periodic commits. The last pull then waits for the next message. */
+  async #waitForMessage(consumer: ApplicationConsumer): Promise<void> {
+    const queueId = 0;
+    const from = this.#committed.get(queueId)!;
+    await this.#producer.send(queueId, 'Paid');
+    const end = await this.#awaitStored(queueId);
+    this.#expectMessages(queueId, from, (await this.#read(consumer, queueId, from, end)).messages);
+
+    const waiting = consumer.pull(this.#servers.topic, queueId, end);
+    // If a wait below fails, the connection closes under this pull.
+    waiting.catch(() => undefined);
+    await this.#awaitCommitted(consumer, queueId, end);
+    await this.#producer.send(queueId, 'Shipped');
+    // A broker may end the wait without the message, which is then the next pull's.
+    const { messages } = await waiting;
+    if (messages.length > 0) this.#expectMessages(queueId, end, messages);
+  }
+
+  /** Makes a change of the group's members, and waits until the broker has told `observer`, which then divides the queues again. */
+  async #changeMembers<Result>(observer: ApplicationConsumer, change: () => Promise<Result>): Promise<Result> {
+    const before = observer.notifications;
+    const result = await change();
+    const isNotified = () => observer.notifications > before;
+    if (this.#isOn('notifyConsumerIdsChangedEnable') && this.#isOn('realTimeNotifyConsumerChange'))
+      await awaitEqual('notification', 'whether a consumer was told of a change of its group', isNotified, true);
+    return result;
+  }
+
+  async #divideLocks(first: ApplicationConsumer, second: ApplicationConsumer): Promise<void> {
+    // In strict mode a lock needs a majority of the replicas, which may not be running.
+    if (isOn(this.#servers.masterSettings.lockInStrictMode)) return;
+    expectEqual('lock', 'the free queues that a consumer could lock', await first.lock(allQueues), allQueues);
+    expectEqual('lock', 'the locked queues that another consumer could lock', await second.lock(secondShare), []);
+    await first.unlock(secondShare);
+    expectEqual('lock', 'the queues that a consumer could lock', await second.lock(allQueues), secondShare);
+    expectEqual('lock', 'the queues whose locks a consumer could renew', await first.lock(firstShare), firstShare);
+  }
+
+  async #receiveFailed(consumer: ApplicationConsumer, failed: StoredMessage): Promise<void> {
+    const deadLetters = () => this.#topics.endOf(`%DLQ%${this.#servers.consumerGroup}`, 0);
+    await awaitEqual('dead-letter', 'the number of dead letters', deadLetters, 1);
+    await this.#topics.awaitRoute(consumer.retryTopic, 1);
+    const delayMs = parseDelayLevels(String(this.#servers.masterSettings.messageDelayLevel ?? '1s'))[0]!;
+    if (delayMs > retryDelayMaxMs) return;
+    const retries = () => this.#topics.endOf(consumer.retryTopic, 0);
+    await awaitEqual('retry', 'the number of retried messages', retries, 1, delayMs);
+    const { messages } = await consumer.pull(consumer.retryTopic, 0, 0);
+    expectEqual('retry', 'the number of retried messages that a consumer got', messages.length, 1);
+    const place = { queueId: 0, queueOffset: 0, physicalOffset: undefined };
+    expectFields(fieldsOf(messages[0]!), { ...fieldsOf(failed), ...place, reconsumeTimes: 1 });
+  }
+
+  #isOn(keyOnByDefault: string): boolean {
+    return isOn(this.#servers.masterSettings[keyOnByDefault] ?? true);
+  }
+}
+
+/** Compares the fields that the producer knows. */
+function expectFields(received: MessageFields, sent: MessageFields): void {
+  for (const field of Object.keys(sent) as (keyof MessageFields)[])
+    if (sent[field] !== undefined)
+      expectEqual('contents', `${field} of the message ${sent.keys}`, received[field], sent[field]);
+}

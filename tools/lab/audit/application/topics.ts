@@ -1,0 +1,64 @@
+import { createBrokerCalls } from '../../../../reference-impl/client/broker-calls.ts';
+import { createGroupCalls } from '../../../../reference-impl/client/group-calls.ts';
+import { createNamesrvCalls } from '../../../../reference-impl/client/namesrv-calls.ts';
+import { createOffsetCalls } from '../../../../reference-impl/client/offset-calls.ts';
+import type { RemotingClient } from '../../../../reference-impl/remoting/types.ts';
+import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
+import { awaitEqual } from './expectations.ts';
+import type { ApplicationServers } from './servers.ts';
+
+const readWrite = 6;
+
+/** Creates the application's topic and consumer group, and makes the requests about them that need no membership. */
+export class ApplicationTopics implements AsyncDisposable {
+  readonly #servers: ApplicationServers;
+  readonly #client: RemotingClient;
+
+  constructor(servers: ApplicationServers) {
+    this.#servers = servers;
+    this.#client = servers.connect();
+  }
+
+  async create(queues: number): Promise<void> {
+    const { masterAddress, topic, consumerGroup, release } = this.#servers;
+    const config = { topicName: topic, readQueueNums: queues, writeQueueNums: queues, perm: readWrite };
+    await createBrokerCalls(this.#client).createTopic(masterAddress, config);
+    const group = { ...subscriptionGroupDefaults, groupName: consumerGroup };
+    await createGroupCalls(this.#client, release).createSubscriptionGroup(masterAddress, group);
+  }
+
+  /** Waits until every NameServer leads producers and consumers to all queues of the topic on the master. */
+  async awaitRoute(topic: string, queues: number): Promise<void> {
+    const { namesrvAddresses, masterAddress, brokerName } = this.#servers;
+    const expected = { master: masterAddress, readQueueNums: queues, writeQueueNums: queues, perm: readWrite };
+    for (const address of namesrvAddresses) {
+      const route = async () => {
+        const { brokerDatas, queueDatas } = await createNamesrvCalls(this.#client, [address]).topicRoute(topic);
+        const master = brokerDatas.find((broker) => broker.brokerName === brokerName)?.brokerAddrs.get(0);
+        const listed = queueDatas.find((broker) => broker.brokerName === brokerName);
+        return {
+          master,
+          readQueueNums: listed?.readQueueNums,
+          writeQueueNums: listed?.writeQueueNums,
+          perm: listed?.perm,
+        };
+      };
+      await awaitEqual('route', `the route of ${topic}`, route, expected);
+    }
+  }
+
+  /** Where a new consumer group begins with CONSUME_FROM_LAST_OFFSET. */
+  async endOf(topic: string, queueId: number): Promise<number> {
+    return await createBrokerCalls(this.#client).maxOffset(this.#servers.masterAddress, topic, queueId);
+  }
+
+  /** Where a new consumer group begins with CONSUME_FROM_TIMESTAMP. */
+  async offsetAt(queueId: number, timestamp: number): Promise<number> {
+    const { masterAddress, topic } = this.#servers;
+    return await createOffsetCalls(this.#client).searchOffset(masterAddress, topic, queueId, timestamp);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#client.close();
+  }
+}
