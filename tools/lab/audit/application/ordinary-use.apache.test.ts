@@ -20,7 +20,6 @@ for (const [version, release] of [
     const options = [`-Duser.home=${home.path}`, '-XX:TieredStopAtLevel=1', '-cp', path.join(lib, '*')];
     const { stdout } = await execa('java', [...options, program, servers.namesrvAddresses[0]!]);
     const captured = Array.from(stdout.matchAll(/^request (.+)$/gm), ([, request]) => request!);
-    console.log(version, captured);
     assert.ok(captured.length > 10, stdout);
     assert.deepEqual(new Set(captured).difference(ordinaryRequests), new Set());
   });

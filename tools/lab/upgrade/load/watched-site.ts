@@ -1,6 +1,7 @@
 import type { Observe } from '../../trial/trial.ts';
 import type { Profile } from '../../settings/profile.ts';
-import { type Site, roleModeOf } from '../site.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
+import { type Site, type SiteMember, roleModeOf } from '../site.ts';
 import type { UpgradeLoad } from './upgrade-load.ts';
 import type { WatchedGroup } from '../../assertions/group/watched-group.ts';
 import { commitLogFolders } from '../stores/stores.ts';
@@ -33,7 +34,7 @@ export function watchedSiteGroup(
         address: member.address,
         state: member.prepared.process.state,
         targets: [site.from, site.to, member.prepared.target],
-        settings: [member.prepared.config],
+        settings: [role === 'controller' ? controllerSettingsOf(member) : member.prepared.config],
         logFolders: role === 'broker' ? commitLogFolders(member) : [],
       })),
     ),
@@ -45,4 +46,9 @@ export function watchedSiteGroup(
     observe,
     deadlines,
   };
+}
+
+/** A user's file may leave the folder to its default, or give it relative to the process. */
+function controllerSettingsOf({ prepared, storeFolder }: SiteMember): Settings {
+  return storeFolder === null ? prepared.config : { ...prepared.config, controllerStorePath: storeFolder };
 }
