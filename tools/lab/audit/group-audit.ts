@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { allEnded } from '../../base/waiting/all-ended.ts';
 import { conflictingControllers, divergentControllers } from '../assertions/controllers/controller-logs.ts';
 import {
@@ -26,6 +25,7 @@ import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
 import type { KnownFindings } from './known-findings.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { checkLongPollWakeup } from './long-polling.ts';
+import { currentTerm } from './master-term.ts';
 import { auditNotes } from './notes.ts';
 import { lostReplies } from './replies.ts';
 import { routeGapViolations } from './route-gaps.ts';
@@ -113,21 +113,24 @@ export class GroupAudit {
     return found.flat();
   }
 
-  /** Uses the master as applications do, once in each of its terms. Finds nothing if the group rightly serves no clients. */
-  async checkClients(): Promise<Violation[]> {
-    const term = await this.#currentTerm();
-    if (this.#servedTerms.has(term)) return [];
+  /**
+   * Uses the master as applications do, once after each failover or restart. Finds nothing if the group rightly serves no clients.
+   * @param hasChanged something else has changed that clients could notice, so even the first master is used
+   */
+  async checkClients(hasChanged = false): Promise<Violation[]> {
+    const term = await currentTerm(this.#watch());
+    if (this.#servedTerms.has(term.id) || (term.isFirst && !hasChanged)) return [];
     const group = this.#watch();
     const master = await listedMasterOf(group);
     this.#clientsObstacle = await whyClientsAreNotServed(group, master);
     if (this.#clientsObstacle !== null) return [];
     const probes = await checkApplication(group, master, () => `SwitchlabApplication${++this.#applications}`);
     const others = await allEnded([checkSlowReader(group, master.address), lostReplies(group, master.address)]);
-    if (term !== (await this.#currentTerm())) {
+    if (term.id !== (await currentTerm(group)).id) {
       this.#clientsObstacle = 'the master changed meanwhile';
       return [];
     }
-    this.#servedTerms.add(term);
+    this.#servedTerms.add(term.id);
     return [...probes.flatMap(this.#judged), ...others.flat()];
   }
 
@@ -170,19 +173,6 @@ export class GroupAudit {
       checkLookupByTime(group, master.address),
       checkChangedFilter(group, master.address).then(this.#judged),
     ];
-  }
-
-  /** Identifies the time in which one process is master without interruption. */
-  async #currentTerm(): Promise<string> {
-    const { observer, name } = this.#watch();
-    await observer.pollAll();
-    const master = await observer.master(name).catch(ignoreUnlessLabBug);
-    const beginnings = observer.history.filter(
-      (event) =>
-        (event.kind === 'claim' && event.group === name) ||
-        (event.kind === 'process' && event.process === master?.name && event.what === 'started'),
-    );
-    return `${master?.name} ${beginnings.length}`;
   }
 
   /** The answer is kept, so that the report notes a skipped check only once. */

@@ -87,7 +87,7 @@ export class SiteAudit {
   async #checkGroup({ watch, audit }: AuditedGroup): Promise<void> {
     this.#note([...new TimelineCheck(watch).elections(), ...audit.routeGaps(), ...audit.stolenQueues()]);
     this.#note(await audit.checkServing());
-    this.#note(await audit.checkClients());
+    this.#note(await audit.checkClients(true));
     audit.noteUncheckedClients();
     const { violations, overload } = await audit.compareReplicas('upgrade');
     if (overload !== undefined && !violations.some(isSafetyViolation)) throw overload;
