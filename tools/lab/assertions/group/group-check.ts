@@ -7,6 +7,7 @@ import type { WatchedGroup } from './watched-group.ts';
 import { WorkloadCheck } from '../messages/workload-check.ts';
 import { logFolder } from '../replication/replica-logs.ts';
 import { recoveredAfterMs } from '../messages/outage-times.ts';
+import { dledgerFolderOf } from './dledger-folder.ts';
 import { TimelineCheck } from './timeline-check.ts';
 
 /** The check of the timeline of a trial's group. */
@@ -39,6 +40,7 @@ export function watchedGroup(trial: Trial): WatchedGroup {
       targets: targetsOf(trial, server),
       settings: cluster.settingsOverTime(server),
       logFolders: server.role === 'broker' ? [logFolder(trial, server)] : [],
+      dledgerFolder: dledgerFolderOf(cluster.configOf(server), String(cluster.configOf(server).storePathRootDir)),
       isWiped: wiped.has(server.name),
     })),
     brokenLinks: cluster.links.filter(({ fault }) => fault !== 'none'),

@@ -30,6 +30,8 @@ export interface WatchedServer extends Pick<TimelineServer, 'name' | 'process' |
   readonly settings: readonly Settings[];
   /** Where a broker keeps its commit log. */
   readonly logFolders: readonly string[];
+  /** In DLedger mode, the log continues there. */
+  readonly dledgerFolder?: string;
   /** The lab has deleted its data. */
   readonly isWiped?: boolean;
 }

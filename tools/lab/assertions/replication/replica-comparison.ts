@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { NotYet, ScenarioError, type Inconclusive } from '../../../base/errors.ts';
+import { Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations, overloadOf } from '../../run/violations.ts';
@@ -99,8 +99,13 @@ async function obstacleToComparing(group: WatchedGroup): Promise<string | null> 
   const members = group.roles === 'elected' ? (syncStateSet ?? []) : [master, ...slaves];
   if (members.length < 2) return 'the master has no slave that is in sync';
   const hasFiles = (member: string) =>
-    replicas.some(({ name, logFolders }) => name === member && logFolders.some(existsSync));
+    replicas.some((server) => server.name === member && foldersOf(server).length > 0);
   return members.every(hasFiles) ? null : 'a replica has no commit log where its settings say';
+}
+
+/** The existing folders of a replica's log. */
+function foldersOf({ logFolders, dledgerFolder }: WatchedServer): string[] {
+  return logFolders.concat(dledgerFolder ?? []).filter(existsSync);
 }
 
 class ReplicaComparison {
@@ -159,7 +164,12 @@ class ReplicaComparison {
       this.#queues.clear();
       this.#wanted = { term, log: await this.#logOf(master), queues: await this.#queuesOf(master) };
     }
-    const [{ log, queues }, { expiredBelow = 0 }] = [this.#wanted, this.#group];
+    const { log, queues } = this.#wanted;
+    const { expiredBelow = 0 } = this.#group;
+    if (log.maxOffset > 0 && log.segments.length === 0)
+      throw new Inconclusive(
+        `The replicas cannot be compared: ${master.name} has no commit log where its settings say.`,
+      );
     const read: SlaveReading[] = [];
     for (const slave of slaves) {
       const compared = compareLogBytes(log, await this.#logOf(slave));
@@ -192,12 +202,10 @@ class ReplicaComparison {
     return { master: servers.find(({ name }) => name === master)!, slaves, term: `${master} ${masterEpoch}` };
   }
 
-  async #logOf({ name, logFolders }: WatchedServer): Promise<StoredLog> {
-    const maxOffset = await logEndOf(this.#group, name);
-    return {
-      maxOffset,
-      segments: logFolders.filter(existsSync).flatMap((folder) => Array.from(segmentsUpTo(folder, maxOffset))),
-    };
+  async #logOf(server: WatchedServer): Promise<StoredLog> {
+    const maxOffset = await logEndOf(this.#group, server.name);
+    const segments = foldersOf(server).flatMap((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
+    return { maxOffset, segments };
   }
 
   async #queuesBeside(

@@ -4,6 +4,7 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import { type Site, type SiteMember, roleModeOf } from '../site.ts';
 import type { UpgradeLoad } from './upgrade-load.ts';
 import type { WatchedGroup } from '../../assertions/group/watched-group.ts';
+import { dledgerFolderOf } from '../../assertions/group/dledger-folder.ts';
 import { commitLogFolders } from '../stores/stores.ts';
 
 /** One group of a site under load, for the checks that all runners share. */
@@ -36,6 +37,7 @@ export function watchedSiteGroup(
         targets: [site.from, site.to, member.prepared.target],
         settings: [role === 'controller' ? controllerSettingsOf(member) : member.prepared.config],
         logFolders: role === 'broker' ? commitLogFolders(member) : [],
+        dledgerFolder: dledgerFolderOf(member.prepared.config, member.storeFolder ?? ''),
       })),
     ),
     brokenLinks: [],
