@@ -1,13 +1,14 @@
 /** The listeners of one event. Adding one never replaces another, so the order of steps cannot weaken a test. */
 export class Listeners<Arguments extends unknown[] = [], Result = void> {
-  readonly #all: ((...event: Arguments) => Result)[] = [];
+  readonly #all = new Set<(...event: Arguments) => Result>();
 
+  /** Adding the same function again has no effect. */
   add(listener: (...event: Arguments) => Result): void {
-    this.#all.push(listener);
+    this.#all.add(listener);
   }
 
   /** Calls the listeners in the order in which they were added, and returns their results. */
   notify(...event: Arguments): Result[] {
-    return this.#all.map((listener) => listener(...event));
+    return Array.from(this.#all, (listener) => listener(...event));
   }
 }

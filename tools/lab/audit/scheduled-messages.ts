@@ -1,5 +1,5 @@
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
-import { type Violation, violationsOf, repeatedRows, keyRows } from '../judge/history/ledger.ts';
+import { type Violation, violationsOf, repeatedRows, type Send } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 import { noteAcknowledged } from '../run/history-file.ts';
 import { hadClockJump } from './clock-jump.ts';
@@ -25,7 +25,7 @@ const readMost = 32;
 export class ScheduledMessages {
   readonly #trial: Trial;
   readonly #hasTimers: boolean;
-  readonly #acknowledged: string[] = [];
+  readonly #acknowledged: Send[] = [];
   /** The queue's max offset before the first send. */
   #from: number | null = null;
   /** The master that received the first message, and when. */
@@ -47,14 +47,17 @@ export class ScheduledMessages {
     const nowMs = Date.now();
     const timers = this.#hasTimers ? dueMs.map((ms) => timerHold(nowMs + ms)) : [];
     const kinds = [...timers, levelHold(1)];
-    const send = async ({ properties }: Hold) => {
+    const send = async (hold: Hold) => {
+      const { properties } = hold;
       const key = `sent-${nowMs}-${Object.entries(properties).flat().join('-')}`;
       const { outcome } = await this.#trial
         .with(DirectSender)
         .send(cluster.server(name), { topic: changedTopic, queueId }, { keys: [key], properties });
       // Only acknowledged messages must be delivered.
       if (outcome.kind !== 'SEND_OK') return;
-      this.#acknowledged.push(key);
+      // A broker of release 4 ignores a timer, and delivers the message at once.
+      const isHeld = cluster.server(name).target.release === 'new' || !timers.includes(hold);
+      this.#acknowledged.push({ key, dueMs: isHeld ? hold.dueMs : undefined });
       this.#trial.with(EndingMessages).unchecked.set(this, () => this.#countArrived());
       noteAcknowledged(this.#trial.options.evidenceFolder, key);
     };
@@ -98,7 +101,8 @@ export class ScheduledMessages {
     const { address } = await this.#trial.listedMaster();
     const place = { consumerGroup: TOOLS_CONSUMER, topic: changedTopic, queueId, queueOffset: this.#from! };
     const request = { ...place, maxMsgNums: readMost, suspendTimeoutMillis: 0 };
-    const served = (await this.#trial.operator.pull(address, request)).messages.map(servedOf);
-    return { ...arrivalsOf(keyRows(this.#acknowledged), served, 'scheduled'), stored: served };
+    const { messages } = await this.#trial.operator.pull(address, request);
+    const served = messages.map((message) => Object.assign(servedOf(message), { storedMs: message.storeTimestamp }));
+    return { ...arrivalsOf(this.#acknowledged, served, 'scheduled'), stored: served };
   }
 }

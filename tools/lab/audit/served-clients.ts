@@ -24,8 +24,8 @@ export async function whyClientsAreNotServed(group: WatchedGroup, master: Watche
 async function deliversMessage({ name, observer }: WatchedGroup, { address }: WatchedServer): Promise<boolean> {
   const { operator } = observer;
   const topics = await operator.topicConfigs(address);
-  // A new master may lack the audit's topic, but a broker has a topic with its own name. No other check sends to these queues.
-  const queue = changedTopic in topics ? { topic: changedTopic, queueId: 2 } : { topic: name, queueId: 0 };
+  // A new master may lack the audit's topic, but a broker has a topic with its own name. No check reads these queues.
+  const queue = changedTopic in topics ? { topic: changedTopic, queueId: 0 } : { topic: name, queueId: 0 };
   const message = { body: Buffer.from('shows that the master serves') };
   const { outcome } = await operator.send(address, 'PG_serving', { ...queue, brokerName: name }, message);
   if (outcome.kind !== 'SEND_OK') return false;

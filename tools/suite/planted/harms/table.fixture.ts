@@ -70,10 +70,7 @@ const tooEarly = because('the master fails before its slaves must have copied an
 /** The harms that cannot occur in a runner, and why. */
 export const inapplicable: Readonly<Record<RunnerName, Partial<Record<HarmName, string>>>> = {
   scenario: {},
-  'matrix cell': {
-    ...because('a cell sends only ordinary and delayed messages', ...held.slice(1)),
-    ...because('not checked: the audit records no due times of its delayed messages', 'a timer fires early'),
-  },
+  'matrix cell': because('a cell sends only ordinary and delayed messages', ...held.slice(1)),
   rehearsal: {},
   'trial election and rollback': {},
   'trial disconnection': {
