@@ -54,6 +54,7 @@ export function haOptions(folder: string, overrides: Partial<HaOptions> = {}): H
     asyncLearner: false,
     allAckInSyncStateSet: true,
     storePathEpochFile: join(folder, 'epochFileCheckpoint'),
+    identifyMaster: () => Promise.resolve(),
     reconnectMs: 5,
     ...overrides,
   };

@@ -4,11 +4,11 @@ import type { LinkSocket } from './link-socket.ts';
 import { type HaSocket, systemNetwork } from './network.ts';
 import type { HaOptions, SlaveStatus } from './types.ts';
 
-type DialerOptions = Pick<HaOptions, 'addressBook' | 'reconnectMs' | 'log' | 'clock' | 'network'>;
+type DialerOptions = Pick<HaOptions, 'addressBook' | 'reconnectMs' | 'identifyMaster' | 'log' | 'clock' | 'network'>;
 
 /**
  * Maintains a slave's connection to its master. Reconnects `reconnectMs` after a failure, and immediately if the
- * address changes.
+ * address changes. Nothing is sent or read on a connection until the master is identified.
  */
 export class SlaveDialer {
   readonly #options: DialerOptions;
@@ -70,10 +70,9 @@ export class SlaveDialer {
   }
 
   #drop(reason: string): void {
-    this.#dialling?.destroy();
-    this.#dialling = null;
+    if (this.#dialling !== null) this.#abandon(this.#dialling);
     this.#link?.close(reason);
-    // Closing the link called `lost`, which scheduled a reconnect that is no longer wanted.
+    // Closing the socket or the link called `lost`, which scheduled a reconnect that is no longer wanted.
     this.#retry?.cancel();
     this.#retry = null;
   }
@@ -84,18 +83,41 @@ export class SlaveDialer {
     this.#dialling = socket;
     const failed = (error: Error) => {
       if (this.#dialling !== socket) return;
-      this.#dialling = null;
       this.#options.log.info({ address, error: error.message }, 'The HA port of the master does not answer');
-      this.lost();
+      this.#abandon(socket);
     };
     socket.once('error', failed);
     socket.setTimeout(this.#options.reconnectMs, () => socket.destroy(new Error('no connection in time')));
     socket.once('connect', () => {
-      socket.off('error', failed);
       socket.setTimeout(0);
-      this.#dialling = null;
-      this.#opened(socket, address);
+      void this.#identify(socket, address);
     });
+  }
+
+  /** Asks only after connecting: if the address changes hands in between, the connection has ended with its previous holder. */
+  async #identify(socket: HaSocket, address: string): Promise<void> {
+    socket.once('close', () => this.#abandon(socket));
+    try {
+      await this.#options.identifyMaster(address);
+    } catch (thrown) {
+      if (this.#dialling !== socket) return;
+      this.#options.log.warn(
+        { address, reason: errorText(thrown) },
+        'The master is not identified, so nothing is copied',
+      );
+      return this.#abandon(socket);
+    }
+    if (this.#dialling !== socket) return;
+    this.#dialling = null;
+    this.#opened(socket, address);
+  }
+
+  /** Ends an attempt to connect, unless it has succeeded or been replaced. */
+  #abandon(socket: HaSocket): void {
+    if (this.#dialling !== socket) return;
+    this.#dialling = null;
+    socket.destroy();
+    this.lost();
   }
 
   /** `open` throws if the store's disk has failed. Each attempt is then logged and retried. */

@@ -9,6 +9,8 @@ import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
+import { RequestCode } from '../../remoting/codes.ts';
+import { createRemotingServer } from '../../remoting/server.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { openStore } from '../../store/open.ts';
 import { testMessage, storeOptions } from '../../store/store.fixture.ts';
@@ -38,6 +40,7 @@ async function dependencies(
   const settings = brokerConfig(release, {
     bindAddress: '127.0.0.1',
     brokerIP2: '127.0.0.1',
+    brokerName: 'broker-a',
     storePathRootDir: folder,
     haSendHeartbeatInterval: 200,
     ...config,
@@ -54,6 +57,16 @@ async function roleOf(t: TestContext, given: RoleDependencies): Promise<Configur
   return role;
 }
 
+/** Opens a port that tells a slave who the master is, and returns its address. */
+async function mainPortOf(t: TestContext, master: ConfiguredRole): Promise<string> {
+  const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
+  const settings = `brokerClusterName=DefaultCluster\nbrokerName=broker-a\nbrokerIP2=127.0.0.1\nhaListenPort=${master.ha.port}\n`;
+  server.handle(RequestCode.GET_BROKER_CONFIG, () => ({ code: 0, body: Buffer.from(settings) }));
+  await server.start();
+  t.after(() => server.stop());
+  return `127.0.0.1:${server.port}`;
+}
+
 function put(store: MessageStore): number {
   const result = store.append(testMessage());
   assert.ok(typeof result === 'object');
@@ -66,8 +79,9 @@ test('old: a SYNC_MASTER reports SLAVE_NOT_AVAILABLE without a slave, and otherw
   const master = await roleOf(t, given);
   assert.equal(master.refusal(), 'SLAVE_NOT_AVAILABLE');
   const slave = await roleOf(t, await dependencies(t, 'old', { brokerRole: 'SLAVE', brokerId: 1 }));
-  slave.masterFromNamesrv('127.0.0.1:10911', master.haServerAddress);
-  assert.equal(slave.masterAddress, '127.0.0.1:10911');
+  const masterAddress = await mainPortOf(t, master);
+  slave.masterFromNamesrv(masterAddress, master.haServerAddress);
+  assert.equal(slave.masterAddress, masterAddress);
   await until(
     () => master.refusal() === null,
     () => JSON.stringify(master.replicas),
@@ -87,7 +101,7 @@ test('new: a SYNC_MASTER waits for inSyncReplicas - 1 slaves, which by default i
   const end = put(given.store);
   assert.deepEqual([master.refusal(), master.replicatedOffset], [null, 0]);
   const slave = await roleOf(t, await dependencies(t, 'new', { brokerRole: 'SLAVE', brokerId: 1 }));
-  slave.masterFromNamesrv('127.0.0.1:10911', master.haServerAddress);
+  slave.masterFromNamesrv(await mainPortOf(t, master), master.haServerAddress);
   await until(
     () => master.replicatedOffset >= end,
     () => JSON.stringify(master.replicas),
@@ -118,7 +132,7 @@ test('a slave promotes itself after losing its master only with the defect OLD_B
   for (const defect of [null, 'OLD_BROKER_SWITCHES'] as const) {
     const master = await roleOf(t, await dependencies(t, 'old', { brokerRole: 'ASYNC_MASTER' }));
     const slave = await roleOf(t, await dependencies(t, 'old', { brokerRole: 'SLAVE', brokerId: 1 }, defect));
-    slave.masterFromNamesrv('127.0.0.1:10911', master.haServerAddress);
+    slave.masterFromNamesrv(await mainPortOf(t, master), master.haServerAddress);
     const begin = Date.now();
     // Wait for the master's second heartbeat, so that the slave has noticed the connection.
     await until(

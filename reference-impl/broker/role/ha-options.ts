@@ -27,7 +27,7 @@ export function roleIntervals(config: BrokerConfig): RoleIntervals {
 }
 
 /** Settings that can change at runtime are getters. */
-export function haOptions(dependencies: RoleDependencies): HaOptions {
+export function haOptions(dependencies: RoleDependencies, identifyMaster: HaOptions['identifyMaster']): HaOptions {
   const { config, addressBook, log, clock, disk, haNetwork: network } = dependencies;
   const current = config();
   return {
@@ -36,6 +36,7 @@ export function haOptions(dependencies: RoleDependencies): HaOptions {
     disk,
     network,
     addressBook,
+    identifyMaster,
     bindAddress: current.bindAddress,
     haListenPort: current.haListenPort,
     get haSendHeartbeatInterval() {

@@ -2,12 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { LogHistory } from '../../ha/epoch-list.ts';
 import type { LogSource } from '../../ha/types.ts';
 import { type Fields, fieldsList, numberField, requiredFields, textField } from '../../remoting/bodies/fields.ts';
-import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 import { viewMessageById } from '../../remoting/commands/admin/view-message-by-id.ts';
 import { encodeHeader } from '../../remoting/header.ts';
-import type { RemotingClient, RemotingCommand } from '../../remoting/types.ts';
-
-const timeoutMs = 3000;
+import type { RemotingClient } from '../../remoting/types.ts';
+import { bodyOf, peerTimeoutMs } from './peer-response.ts';
 
 /** The replica that the controllers have registered at `address`. Another broker may have taken that address since. */
 export interface Peer {
@@ -26,7 +25,7 @@ export interface Peer {
 export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: Peer): Promise<LogSource> {
   const { address } = peer;
   const readHistory = async () => {
-    const response = await client.invoke(address, { code: RequestCode.GET_BROKER_EPOCH_CACHE }, timeoutMs);
+    const response = await client.invoke(address, { code: RequestCode.GET_BROKER_EPOCH_CACHE }, peerTimeoutMs);
     const fields = requiredFields(bodyOf(response, address), 'EpochEntryCache');
     requireIdentity(fields, peer);
     return decodeHistory(fields);
@@ -36,7 +35,7 @@ export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: 
     ...history,
     async recordAt(offset) {
       const extFields = encodeHeader(viewMessageById.request, { offset });
-      const response = await client.invoke(address, { code: viewMessageById.code, extFields }, timeoutMs);
+      const response = await client.invoke(address, { code: viewMessageById.code, extFields }, peerTimeoutMs);
       // The protocol has no response code for a missing record.
       return response.remark?.startsWith('can not find message') ? null : Buffer.from(bodyOf(response, address));
     },
@@ -45,16 +44,6 @@ export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: 
       return maxOffset >= offset && isDeepStrictEqual(epochs, history.epochs);
     },
   };
-}
-
-function bodyOf({ code, remark, body }: RemotingCommand, address: string): Buffer {
-  if (code === ResponseCode.SUCCESS && body !== null) return body;
-  // ACL 1.0 has no response code of its own.
-  if (code === ResponseCode.NO_PERMISSION || remark?.includes('AclException'))
-    throw new Error(
-      `${address} denies access (${remark}): set innerClientAuthenticationCredentials to an administrator's account there`,
-    );
-  throw new Error(`${address} responded with ${code}: ${remark}`);
 }
 
 function requireIdentity(fields: Fields, { address, clusterName, brokerName, brokerId, holdsAddress }: Peer): void {

@@ -248,6 +248,7 @@ async function slaveOf(
   t.after(() => broker.remotingClient.close());
   const master = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
   for (const [code, fields] of Object.entries(tables)) master.handle(Number(code), () => jsonResponse(fields()));
+  master.handle(RequestCode.GET_BROKER_CONFIG, () => ({ code: 0, body: Buffer.from(broker.settings.text()) }));
   await master.start();
   t.after(() => master.stop());
   const role = { name: 'SLAVE', masterAddress: `127.0.0.1:${master.port}`, masterEpoch: 5, majority: null };

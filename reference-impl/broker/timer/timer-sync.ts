@@ -2,11 +2,11 @@ import type { Timer } from '../../base/clock.ts';
 import { errorText } from '../../base/errors.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { type Broker, isSlave } from '../broker.ts';
+import { askMaster } from '../slave/ask-master.ts';
 import { decodeTimerCheckpoint } from './files/timer-checkpoint.ts';
 
 const lookMs = 3000;
 const metricsMs = 60_000;
-const requestTimeoutMs = 3000;
 /**
  * Tells the master that this slave finds duplicates in the log, so shutdown need not wait for it. Apache ignores it.
  */
@@ -47,9 +47,9 @@ export class TimerCheckpointSync {
   }
 
   async #ask(master: string, code: number, take: (body: Buffer) => void): Promise<void> {
-    const { remotingClient, role, log } = this.#broker;
+    const { role, log } = this.#broker;
     try {
-      const answer = await remotingClient.invoke(master, { code, extFields }, requestTimeoutMs);
+      const answer = await askMaster(this.#broker, master, { code, extFields });
       if (answer.code !== ResponseCode.SUCCESS || answer.body === null) {
         if (this.#silentMaster !== master) log.warn({ master, code, remark: answer.remark }, 'the master has no timer');
         this.#silentMaster = master;

@@ -170,6 +170,8 @@ export class SimulatedReplica {
     const config = this.#config;
     const folder = new ConfigFolder(config.storePathRootDir, log, disk, clock);
     const own = defect.clock?.(clock) ?? clock;
+    // The simulated network has no connections, and no server changes its address there.
+    const connection = { closed: false };
     return assembleBroker({
       release: 'new',
       log,
@@ -186,6 +188,7 @@ export class SimulatedReplica {
         ...(defect.servedClient?.(client) ?? client),
         // Topics change only through sends here, so the client needs no handlers.
         handle() {},
+        connect: () => Promise.resolve(connection),
         close: () => Promise.resolve(),
       } as unknown as RemotingClient,
       access: [],
