@@ -30,6 +30,7 @@ reelected-master-sends-past-its-epoch: 2
 rocksdb-timers-dropped: 2
 role-change-before-registration: 2
 shorter-log-leads: 2
+slave-follows-foreign-master: 3
 split-handshake-loses-slave-id: 2
 timer-checkpoint-ahead-of-timer-log: 2
 timer-slot-outlives-its-entries: 2

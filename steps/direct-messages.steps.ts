@@ -63,6 +63,10 @@ When('the scenario waits for {int} s', async (seconds: number) => {
   await delay(seconds * 1000);
 });
 
+When('{int} second(s) pass(es)', async (seconds: number) => {
+  await delay(seconds * 1000);
+});
+
 Then('the log of the master is longer than that of its slave', async function (this: SwitchlabWorld) {
   await this.trial.with(UnreplicatedWrites).awaitMasterAhead();
 });

@@ -31,3 +31,14 @@ Feature: Flushing, stalled disks and power loss
       Then sends end with FLUSH_DISK_TIMEOUT
       When it comes back
       Then sends are acknowledged
+
+  Rule: A master that cannot write to its disk is replaced
+
+    @id:read-only-disk
+    Scenario: no acknowledged message is lost when the master's disk turns read-only
+      Given brokers that wait for every in-sync replica
+      And a group under one controller, with traffic
+      When the master has a read-only disk
+      Then another replica becomes master and accepts writes
+      When the old master comes back as a slave
+      Then no acknowledged message is lost

@@ -5,11 +5,12 @@ import type { Disk, DiskFile } from './disk.ts';
 import { journalWrites, undoUnflushed } from './undo-journal.ts';
 
 // Disk and clock faults that the lab injects through files. Each holds a number, and applies while it exists:
-//   slow-disk     extra ms per flush
-//   stalled-disk  1: asynchronous (log) flushes never complete; 2: synchronous flushes block too
-//   full-disk     the reported disk usage, in percent
-//   clock         ms by which the clock is ahead
-//   power-losses  how often the host has lost power
+//   slow-disk       extra ms per flush
+//   stalled-disk    1: asynchronous (log) flushes never complete; 2: synchronous flushes block too
+//   full-disk       the reported disk usage, in percent
+//   read-only-disk  1: every write fails
+//   clock           ms by which the clock is ahead
+//   power-losses    how often the host has lost power
 
 /** Polling interval for a clock shift or the end of a stall. */
 const noticeMs = 50;
@@ -21,6 +22,7 @@ export function enableLabFaults(folder: string, disk: Disk, clock: Clock): void 
   disk.bootId = () => bootId() + '+'.repeat(numberIn('power-losses'));
   journalWrites(folder, disk);
   slowDown({ extraMs: () => numberIn('slow-disk'), stall: () => numberIn('stalled-disk') }, disk);
+  refuseWrites(() => numberIn('read-only-disk') > 0, disk);
   // Ignore the real disk usage, so that it cannot affect a test.
   disk.usedPercent = () => numberIn('full-disk');
   moveBy(() => numberIn('clock'), clock);
@@ -62,6 +64,33 @@ function slowFile(file: DiskFile, slowness: Slowness): DiskFile {
     else setTimeout(() => datasync(done), ms);
   };
   return file;
+}
+
+function refuseWrites(isReadOnly: () => boolean, disk: Disk): void {
+  const requireWritable = () => {
+    if (isReadOnly())
+      throw Object.assign(new Error('EROFS: read-only file system'), { code: 'EROFS', syscall: 'write' });
+  };
+  const guarded =
+    <Parameters extends unknown[], Result>(change: (...parameters: Parameters) => Result) =>
+    (...parameters: Parameters): Result => {
+      requireWritable();
+      return change(...parameters);
+    };
+  disk.writeText = guarded(disk.writeText.bind(disk));
+  disk.createSecret = guarded(disk.createSecret.bind(disk));
+  disk.link = guarded(disk.link.bind(disk));
+  disk.makeDirectory = guarded(disk.makeDirectory.bind(disk));
+  disk.rename = guarded(disk.rename.bind(disk));
+  disk.remove = guarded(disk.remove.bind(disk));
+  const open = disk.open.bind(disk);
+  disk.open = (path, mode) => {
+    if (mode !== 'r') requireWritable();
+    const file = open(path, mode);
+    file.write = guarded(file.write.bind(file));
+    file.resize = guarded(file.resize.bind(file));
+    return file;
+  };
 }
 
 function block(slowness: Slowness): void {

@@ -14,7 +14,7 @@ import { groupHistories } from '../../tools/lab/actions/group-history.ts';
 import { periodicQuestions } from '../../tools/lab/assertions/controllers/recorded-requests.ts';
 import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
-import { type FaultName, faultNames, faults } from '../../tools/lab/faults/faults.ts';
+import { type FaultName, faultNames, faults, specialFaultNames } from '../../tools/lab/faults/faults.ts';
 import { formerValues } from '../../tools/lab/settings/former-steps.ts';
 import { areaExamples, areaPattern } from '../../tools/lab/trial/areas.ts';
 import { pluralVerb } from '../../tools/lab/trial/plural.ts';
@@ -62,7 +62,7 @@ parameterExamples.set('area', areaExamples);
 defineWords('place', serversByPosition);
 
 const wordsOf = (names: readonly FaultName[]) => Object.fromEntries(names.map((name) => [faults[name].what, name]));
-const [faultWords, failpointWords] = [wordsOf(faultNames), wordsOf(failpointFaultNames)];
+const [faultWords, failpointWords] = [wordsOf([...faultNames, ...specialFaultNames]), wordsOf(failpointFaultNames)];
 const oneFailpoint = Object.keys(failpointWords).slice(0, 4);
 defineWords('fault', ofAnyNumber({ ...faultWords, ...failpointWords }), [...Object.keys(faultWords), oneFailpoint[0]!]);
 defineWords('failpoint', ofAnyNumber(failpointWords), oneFailpoint);

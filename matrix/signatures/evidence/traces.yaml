@@ -166,6 +166,9 @@
 - issue: shorter-log-leads
   text: Check whether a slave truncated its log just after a master returned from a power loss.
 
+- issue: slave-follows-foreign-master
+  text: Check whether a slave truncated its log while its master was down, and which broker had that master's address then.
+
 - issue: slave-reports-log-it-lacks
   text: A slave reported an offset beyond the end of its log. If it was then elected, the messages that it lacked are lost.
   steps:

@@ -12,6 +12,7 @@ import {
   type Malfunction,
   slowFlushMs,
 } from './internals.ts';
+import { specialFaults } from './special-faults.ts';
 
 export const latencyMs = 200;
 /** The range of each packet's delay under jitter. */
@@ -165,17 +166,18 @@ const table = {
   ...connectionFaults,
 } satisfies Record<string, Fault>;
 
-export type FaultName = keyof typeof table | FailpointFaultName;
-export const faults: Readonly<Record<FaultName, Fault>> = { ...table, ...failpointFaults };
-/** Excludes the faults at failpoints. */
+export type FaultName = keyof typeof table | keyof typeof specialFaults | FailpointFaultName;
+export const faults: Readonly<Record<FaultName, Fault>> = { ...table, ...specialFaults, ...failpointFaults };
+/** Excludes the special faults, and those at failpoints. */
 export const faultNames = Object.keys(table) as FaultName[];
 /** The faults that affect only one kind of a broker's connections. */
 export const connectionFaultNames = Object.keys(connectionFaults) as FaultName[];
-export const allFaultNames: readonly FaultName[] = [...faultNames, ...failpointFaultNames];
+export const specialFaultNames = Object.keys(specialFaults) as FaultName[];
+export const allFaultNames: readonly FaultName[] = [...faultNames, ...specialFaultNames, ...failpointFaultNames];
 
 /** Whether a step injects a fault for which a Java server must have been started with failpoints. */
 export function hasDiskFault(stepText: string): boolean {
-  return /\b(ha(s|ve) a \w+ disk|loses? power)\b/.test(stepText);
+  return /\b(ha(s|ve) a [\w-]+ disk|loses? power)\b/.test(stepText);
 }
 
 export async function clearAllFaults(server: FaultyServer): Promise<void> {
@@ -204,6 +206,7 @@ function stalled(kind: ConnectionKind): Fault {
   const { name, traffic } = connections[kind];
   return {
     what: `has stalled ${name} connections`,
+    role: 'broker',
     how: `holds back ${traffic} until the fault ends`,
     inject: async (server) => await cutLinks(withLinksOf(kind, server), ({ link }) => link.stall(kind)),
     isOfLinks: true,
@@ -215,6 +218,7 @@ function halfOpen(kind: ConnectionKind): Fault {
   const { name } = connections[kind];
   return {
     what: `has half-open ${name} connections`,
+    role: 'broker',
     how: `its end of each ${name} connection closes; the other end stays open until the fault ends`,
     inject: async (server) =>
       await cutLinks(withLinksOf(kind, server), ({ link, isOutgoing }) =>

@@ -11,6 +11,8 @@ export interface Fault {
   readonly how: string;
   /** Only Switchlab's own server supports the fault. */
   readonly isOwn?: true;
+  /** The only kind of server that can have the fault. */
+  readonly role?: Role;
   /** The fault acts inside the server, and leaves no signal or link event in the timeline. */
   readonly isInternal?: true;
   readonly endsProcess?: boolean;
@@ -30,6 +32,8 @@ export interface FaultyServer {
   readonly internals: Internals;
   /** All links between this server and others. Empty if connections are direct. */
   readonly links: readonly FaultyLink[];
+  /** Another group's master that can listen at the address of this broker while it is stopped. */
+  readonly stranger?: { start(): Promise<void>; stop(): Promise<void> };
 }
 
 export interface FaultyProcess {

@@ -22,7 +22,9 @@ export interface Malfunction {
   /** The order to a real JVM's failpoints. */
   readonly java?: { readonly points: readonly string[]; readonly order: FailpointOrder };
   /** The simulator's engine reads it with `Malfunctions.valueOf`. Of several values for one effect, the greatest applies. */
-  readonly simulated: { readonly effect: string; readonly value: number };
+  readonly simulated?: { readonly effect: string; readonly value: number };
+  /** The refusal for a Java server, if it has neither `java` nor `simulated`. */
+  readonly whyOnlyOwn?: string;
   /** A Java server notices it only in a periodic check at the first of those points, which begins this long after its start. */
   readonly firstNoticedMs?: number;
 }

@@ -18,7 +18,14 @@ import {
 import { lastingFaultsStep } from '../../lab/actions/faults/recovery-check.ts';
 import { offsetCopyMs } from '../../lab/judge/invariants/consumer-offsets.ts';
 
-export const enumerationNames = ['stores', 'hold points', 'connections', 'operations', 'lasting faults'] as const;
+export const enumerationNames = [
+  'stores',
+  'hold points',
+  'connections',
+  'operations',
+  'lasting faults',
+  'addresses',
+] as const;
 type EnumerationName = (typeof enumerationNames)[number];
 
 /** A few actions on a healthy group, and the check after which it is healthy again. */
@@ -46,7 +53,14 @@ const brokers = { master: 'the master', slave: 'a slave' };
 const lasting = [command(burst), wait(6)];
 
 export function enumerateCases(target: Target, shard: Shard | null): FaultCase[] {
-  const all = [...storeCases(), ...holdCases(target), ...connectionCases(), ...operationCases(), ...lastingCases()];
+  const all = [
+    ...storeCases(),
+    ...holdCases(target),
+    ...connectionCases(),
+    ...operationCases(),
+    ...lastingCases(),
+    ...addressCases(),
+  ];
   return shard === null ? all : all.filter((_, i) => i % shard.of === shard.index - 1);
 }
 
@@ -146,6 +160,23 @@ function lastingCases(): FaultCase[] {
         'lasting faults',
         [`${role} ${name}`, 'lasting'],
         [...(role === 'master' && name === 'killed' ? [settles] : []), fault(who, name), command(lastingFaultsStep)],
+      ),
+    ),
+  );
+}
+
+/** While the slaves cannot reach the controllers, they learn of no election, and keep dialling the old address. */
+function addressCases(): FaultCase[] {
+  const preludes: Readonly<Record<string, readonly Operation[]>> = {
+    alone: [],
+    'slaves cut off': [fault('every slave', 'no-controllers')],
+  };
+  return Object.entries(brokers).flatMap(([role, who]) =>
+    Object.entries(preludes).map(([prelude, before]) =>
+      caseOf(
+        'addresses',
+        [`${role} killed-address-taken`, prelude],
+        [...before, fault(who, 'killed-address-taken'), ...lasting],
       ),
     ),
   );

@@ -27,11 +27,11 @@ export function realInternals(server: RealServer): Internals {
     giveOrder: (point, order) => giveOrder(server, point, order),
     withdrawOrder: (point, order) => withdrawOrder(server, point.name, order),
     hasReached: (point) => existsSync(reachedFile(orders!, point.name)),
-    async begin({ own: { file, value }, java, firstNoticedMs }) {
+    async begin({ own: { file, value }, java, firstNoticedMs, whyOnlyOwn }) {
       if (own !== undefined) return writeFileSync(path.join(own, file), String(value));
       if (java === undefined)
         throw new Unsupported(
-          `Only Switchlab's own server supports this fault, and ${name} runs another implementation.`,
+          whyOnlyOwn ?? `Only Switchlab's own server supports this fault, and ${name} runs another implementation.`,
         );
       const points = pointsOf(server, java.points);
       for (const point of points) giveOrder(server, point, java.order);

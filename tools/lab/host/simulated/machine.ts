@@ -91,6 +91,7 @@ export class SimulatedMachine implements Internals {
   }
 
   async begin(malfunction: Malfunction): Promise<void> {
+    if (malfunction.simulated === undefined) throw new Unsupported(malfunction.whyOnlyOwn);
     this.#malfunctions.add(malfunction);
     this.#tellMalfunctions();
     const { firstNoticedMs } = malfunction;
@@ -126,6 +127,6 @@ export class SimulatedMachine implements Internals {
   }
 
   #tellMalfunctions(): void {
-    this.tell({ do: 'malfunction', effects: Array.from(this.#malfunctions, ({ simulated }) => simulated) });
+    this.tell({ do: 'malfunction', effects: Array.from(this.#malfunctions, ({ simulated }) => simulated!) });
   }
 }

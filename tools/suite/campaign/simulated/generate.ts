@@ -71,8 +71,10 @@ export function spaceOf(
   const points = hasAll ? build.failpoints : [];
   const isPossible = (action: Action) =>
     action.kind === 'hold' ? points.includes(action.point) : hasAll || action.kind !== 'damage';
+  // Simulated schedules have no special faults.
   const cases = enumerateCases(target, null).filter(
-    ({ isArtificial, actions }) => !isArtificial && actions.every(isPossible),
+    ({ enumeration, isArtificial, actions }) =>
+      enumeration !== 'addresses' && !isArtificial && actions.every(isPossible),
   );
   const { typedTopicsIssue } = chooseParts(
     { release: 'new', versions: [target.rocketmq], brokers: [], hasProxy: false },

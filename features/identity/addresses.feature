@@ -1,0 +1,19 @@
+Feature: Another broker at a master's address
+  Pods can exchange their addresses when they restart. A slave that has not heard of an election dials the old address again.
+
+  Background:
+    Given brokers that wait for every in-sync replica
+
+  @CTL-BRK-14
+  Rule: A slave follows only the master of its own group
+
+    @id:stranger-at-master-address
+    Scenario: a slave keeps its log when the master of another group takes its master's address
+      Given a group under one controller, with traffic
+      When a slave cannot reach the controllers
+      And the master is killed, and the master of another group takes its address
+      # Apache's slave dials every 5 s.
+      And 12 seconds pass
+      And the slave comes back
+      Then another replica becomes master and accepts writes
+      And no acknowledged message is lost

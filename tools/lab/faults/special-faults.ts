@@ -1,0 +1,41 @@
+import { Unsupported } from '../../base/errors.ts';
+import type { Fault } from './faulty-server.ts';
+import type { Malfunction } from './internals.ts';
+
+export const readOnlyDiskLimit =
+  "Only Switchlab's own server can have a read-only disk. A Java server writes through memory-mapped files, which the lab cannot make fail.";
+
+const readOnlyDisk: Malfunction = { own: { file: 'read-only-disk', value: 1 }, whyOnlyOwn: readOnlyDiskLimit };
+
+/** The faults that random searches, upgrade plans and the release gate leave out, because few servers or clusters can have them. */
+export const specialFaults = {
+  'killed-address-taken': {
+    what: 'is killed, and the master of another group takes its address',
+    how: 'SIGKILL; a new master with an empty log listens on its ports until it comes back, as when pods exchange addresses',
+    endsProcess: true,
+    role: 'broker',
+    async inject({ name, process, stranger }) {
+      if (stranger === undefined) throw new Unsupported(`No other server can take the address of ${name}.`);
+      await process.kill();
+      await stranger.start();
+    },
+    async mend({ process, stranger }) {
+      await stranger?.stop();
+      await process.start();
+    },
+  },
+  'read-only-disk': {
+    what: 'has a read-only disk',
+    how: "every write fails with EROFS, and the server is killed and started when the fault ends; only for Switchlab's own server",
+    isOwn: true,
+    isInternal: true,
+    role: 'broker',
+    inject: ({ internals }) => internals.begin(readOnlyDisk),
+    async mend({ internals, process }) {
+      // A store whose disk has failed takes no more writes until its next start.
+      await process.kill();
+      internals.end(readOnlyDisk);
+      await process.start();
+    },
+  },
+} satisfies Record<string, Fault>;
