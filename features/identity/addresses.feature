@@ -11,7 +11,8 @@ Feature: Another broker at a master's address
     Scenario: a slave keeps its log when the master of another group takes its master's address
       Given a group under one controller, with traffic
       When a slave cannot reach the controllers
-      And the master is killed, and the master of another group takes its address
+      Then the slave counts as dead
+      When the master is killed, and the master of another group takes its address
       # Apache's slave dials every 5 s.
       And 12 seconds pass
       And the slave comes back

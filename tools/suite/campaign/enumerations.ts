@@ -165,11 +165,11 @@ function lastingCases(): FaultCase[] {
   );
 }
 
-/** While the slaves cannot reach the controllers, they learn of no election, and keep dialling the old address. */
+/** While the controllers count the slaves as dead, they elect none, so each keeps dialling the old address. */
 function addressCases(): FaultCase[] {
   const preludes: Readonly<Record<string, readonly Operation[]>> = {
     alone: [],
-    'slaves cut off': [fault('every slave', 'no-controllers')],
+    'slaves cut off': [fault('every slave', 'no-controllers'), command('every slave counts as dead')],
   };
   return Object.entries(brokers).flatMap(([role, who]) =>
     Object.entries(preludes).map(([prelude, before]) =>
