@@ -16,5 +16,7 @@ Feature: Another broker at a master's address
       # Apache's slave dials every 5 s.
       And 12 seconds pass
       And the slave comes back
-      Then another replica becomes master and accepts writes
-      And no acknowledged message is lost
+      Then the slave is elected
+      # Apache's slave has also replaced its topics with those of the other group.
+      When an operator makes the topic writable again
+      Then no acknowledged message is lost

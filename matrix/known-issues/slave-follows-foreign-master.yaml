@@ -18,7 +18,8 @@ avoid:
 cause: >-
   A slave that has lost its connection dials its master's last HA address every 5 s, until it learns of another master. The handshake does not
   say to which group either side belongs. Every group's log begins with epoch 1 at offset 0, so the slave finds an epoch in common with any
-  broker that answers, and truncates its log to the end of that epoch there. The controllers still count it as in sync.
+  broker that answers, and truncates its log to the end of that epoch there. It also replaces its topics with
+  the stranger's. The controllers still count it as in sync.
 analysis:
   history:
     - A is master, and B is its slave. Both have every acknowledged message.
@@ -38,7 +39,7 @@ shows:
       emptiesQueues: true
       traits: [former-master]
     failure:
-      - { kind: violation, check: [no-acknowledged-loss] }
+      - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch] }
 audit:
   leavesDamage: true
 ownServer: Asks who is at the address before it truncates or copies (reference-impl/broker/role/master-identity.ts).
