@@ -4,7 +4,8 @@ import { awaitAcknowledgements, awaitEvent } from '../tools/lab/actions/awaited-
 import { measureSpeed } from '../tools/lab/actions/clients/sending-speed.ts';
 import { bySettings } from '../tools/lab/assertions/messages/message-evidence.ts';
 import { assertNothingLost } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
-import { afterTraffic } from './support/after.ts';
+import { afterMessages, stopsProducers, whileProducing } from './support/after.ts';
+import { allOf } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 import { GroupCheck } from '../tools/lab/assertions/group/group-check.ts';
 import { lastingFaultsStep } from '../tools/lab/actions/faults/recovery-check.ts';
@@ -15,7 +16,7 @@ When('the scenario waits until {event}', async function (this: SwitchlabWorld, e
 
 When(
   'the scenario waits until {int} more messages are acknowledged',
-  afterTraffic,
+  whileProducing,
   async function (this: SwitchlabWorld, count: number) {
     await awaitAcknowledgements(this.trial, count);
   },
@@ -25,13 +26,17 @@ When(lastingFaultsStep, async function (this: SwitchlabWorld) {
   await this.trial.with(GroupCheck).outlastFaults();
 });
 
-Then('the cluster recovers once all faults are cleared', afterTraffic, async function (this: SwitchlabWorld) {
+Then('the cluster recovers once all faults are cleared', async function (this: SwitchlabWorld) {
   await healEverything(this.trial);
 });
 
-Then('no message is lost that the settings protect', afterTraffic, async function (this: SwitchlabWorld) {
-  await assertNothingLost(this.trial, bySettings, this.laterSentences.length === 0);
-});
+Then(
+  'no message is lost that the settings protect',
+  allOf(afterMessages, stopsProducers),
+  async function (this: SwitchlabWorld) {
+    await assertNothingLost(this.trial, bySettings, this.laterSentences.length === 0);
+  },
+);
 
 Then('the speed of sending is measured', async function (this: SwitchlabWorld) {
   await measureSpeed(this.trial);

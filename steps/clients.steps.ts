@@ -4,33 +4,45 @@ import { ProgramWorkload } from '../tools/lab/stock-clients/program/program-work
 import { userProgramOf } from '../tools/lab/stock-clients/program/user-program.ts';
 import { prepareStockClient } from '../tools/lab/stock-clients/stock-client.ts';
 import { StockWorkload } from '../tools/lab/stock-clients/stock-workload.ts';
-import { after } from './support/after.ts';
+import { prerequisites } from '../tools/lab/settings/step-traits.ts';
+import { after, anywhere, givesMessages, inControllerMode } from './support/after.ts';
+import { allOf, declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-const afterClient = after('a producer and a consumer of … at work, and the loss of the master');
+const clientAtWork = 'a producer and a consumer of a stock client at work';
+const afterClient = after(clientAtWork, prerequisites.lostMaster);
 const isProgram = ({ stockClient }: SwitchlabWorld) => userProgramOf(stockClient) !== null;
 
-Given('the client {stockClient}', async function (this: SwitchlabWorld, client: string) {
+Given('the client {stockClient}', anywhere, async function (this: SwitchlabWorld, client: string) {
   this.host.requireReal('an external program');
   await prepareStockClient(client);
 });
 
-Given('a producer and a consumer of {stockClient} at work', async function (this: SwitchlabWorld, client: string) {
-  await this.trial.with(StockWorkload).runHalf(client);
-});
+Given(
+  'a producer and a consumer of {stockClient} at work',
+  allOf(declares({ gives: [clientAtWork] }), givesMessages),
+  async function (this: SwitchlabWorld, client: string) {
+    await this.trial.with(StockWorkload).runHalf(client);
+  },
+);
 
 When(
   'a producer and a consumer of {stockClient} finish their work',
+  allOf(declares({ gives: [clientAtWork] }), givesMessages),
   async function (this: SwitchlabWorld, client: string) {
     await this.trial.with(StockWorkload).runAll(client);
   },
 );
 
-Given('the client under test, if any, is at work', async function (this: SwitchlabWorld) {
-  if (this.stockClient === null) return;
-  if (isProgram(this)) await this.trial.with(ProgramWorkload).begin(this.stockClient);
-  else await this.trial.with(StockWorkload).runHalf(this.stockClient);
-});
+Given(
+  'the client under test, if any, is at work',
+  allOf(declares({ gives: [clientAtWork] }), givesMessages),
+  async function (this: SwitchlabWorld) {
+    if (this.stockClient === null) return;
+    if (isProgram(this)) await this.trial.with(ProgramWorkload).begin(this.stockClient);
+    else await this.trial.with(StockWorkload).runHalf(this.stockClient);
+  },
+);
 
 Then('the client under test, if any, finds no route', async function (this: SwitchlabWorld) {
   if (this.stockClient === null) return;
@@ -64,7 +76,7 @@ Then(
 
 Then(
   'every send was acknowledged, and every message was delivered once',
-  after('a producer and a consumer of … finish their work'),
+  after(clientAtWork),
   async function (this: SwitchlabWorld) {
     await this.trial.with(StockWorkload).assertNoLoss(null);
   },
@@ -72,6 +84,7 @@ Then(
 
 Then(
   'mqadmin of Apache RocketMQ shows the present roles, epochs and SyncStateSet',
+  inControllerMode,
   async function (this: SwitchlabWorld) {
     await this.trial.with(StockTools).assertOutputMatchesCluster();
   },

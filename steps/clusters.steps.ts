@@ -11,12 +11,13 @@ import { assertOnlySlavesConnected } from '../tools/lab/assertions/replication/c
 import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/controllers.ts';
 import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
 import { roleOf } from '../tools/lab/settings/overridden-settings.ts';
-import { leadingController, serversOf } from '../tools/lab/trial/who.ts';
-import { after, beforeCluster } from './support/after.ts';
+import { prerequisites } from '../tools/lab/settings/step-traits.ts';
+import { leadingController, serversOf, subjectAt } from '../tools/lab/trial/who.ts';
+import { anywhere, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { SettingParameter } from './support/params.ts';
 import { state } from './support/state.ts';
-import { traits } from './support/traits.ts';
+import { declares, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const fixedRoles = (release: string) =>
@@ -51,29 +52,45 @@ Given(
   },
 );
 
-Given(
-  'controllers with {setting}',
-  traits((settings: SettingParameter) => ({ settings, role: 'controller' }), beforeCluster),
-  function (this: SwitchlabWorld, setting: SettingParameter) {
-    this.set('controller', setting);
-  },
-);
+for (const [servers, role] of Object.entries({
+  brokers: 'broker',
+  controllers: 'controller',
+  NameServers: 'namesrv',
+} as const))
+  Given(
+    `${servers} with {setting}`,
+    traits((settings: SettingParameter) => ({ settings, role }), beforeCluster),
+    function (this: SwitchlabWorld, setting: SettingParameter) {
+      this.set(role, setting);
+    },
+  );
 
 Given(
   '{place} with {setting}',
-  traits((name: string, settings: SettingParameter) => ({ settings, role: roleOf(name) }), beforeCluster),
+  traits(
+    (name: string, settings: SettingParameter) => ({ settings, role: roleOf(name), least: subjectAt(name).least }),
+    beforeCluster,
+  ),
   function (this: SwitchlabWorld, name: string, setting: SettingParameter) {
     this.setOf(name, setting);
   },
 );
 
-Given('{place} starts later', beforeCluster, function (this: SwitchlabWorld, name: string) {
-  this.heldBack = [...this.heldBack, name];
-});
+Given(
+  '{place} starts later',
+  traits(
+    (name: string) => ({ least: subjectAt(name).least }),
+    declares({ gives: [prerequisites.heldBack] }),
+    beforeCluster,
+  ),
+  function (this: SwitchlabWorld, name: string) {
+    this.heldBack = [...this.heldBack, name];
+  },
+);
 
 Given(
   'brokers {releases} under controllers {releases}',
-  beforeCluster,
+  anywhere,
   async function (this: SwitchlabWorld, brokers: string, controllers: string) {
     await this.assertReleases({ broker: brokers, controller: controllers });
   },
@@ -126,7 +143,7 @@ Given(
 
 When(
   'servers start with the default settings',
-  traits(() => ({ topology: withDefaults })),
+  traits(() => ({ topology: withDefaults }), declares({ gives: [prerequisites.heldBack] })),
   async function (this: SwitchlabWorld) {
     this.profile = { ...this.profile, keys: { namesrv: {}, controller: {}, broker: {} } };
     this.heldBack = ['broker-a-1'];
@@ -136,10 +153,13 @@ When(
 
 Given(
   'a slave of the {party} and a master of the {party}{traffic}',
-  traits((slave: MixedClusterParty, _master: MixedClusterParty, hasTraffic: boolean) => ({
-    topology: withSlaveOf(slave),
-    hasTraffic,
-  })),
+  traits(
+    (slave: MixedClusterParty, _master: MixedClusterParty, hasTraffic: boolean) => ({
+      topology: withSlaveOf(slave),
+      hasTraffic,
+    }),
+    declares({ gives: [prerequisites.heldBack] }),
+  ),
   async function (this: SwitchlabWorld, slave: MixedClusterParty, _master: MixedClusterParty, traffic: boolean) {
     await startWithFirstAsMaster(this, withSlaveOf(slave), traffic);
   },
@@ -147,10 +167,13 @@ Given(
 
 Given(
   '{mixedBrokers} under {mixedControllers}{traffic}',
-  traits((brokers: string, controllers: string, hasTraffic: boolean) => ({
-    topology: [controllers, brokers],
-    hasTraffic,
-  })),
+  traits(
+    (brokers: string, controllers: string, hasTraffic: boolean) => ({
+      topology: [controllers, brokers],
+      hasTraffic,
+    }),
+    declares({ gives: [prerequisites.heldBack] }),
+  ),
   async function (this: SwitchlabWorld, brokers: string, controllers: string, traffic: boolean) {
     await startWithFirstAsMaster(this, [controllers, brokers], traffic);
   },
@@ -187,16 +210,22 @@ Given(
 
 Given(
   'a controller of the {party} leads the others',
-  after('a group under two controllers of the implementation under test and one of the second'),
+  declares({ least: { controller: 2 } }),
   state<MixedClusterParty>({
     arrange: makeControllerLeader,
     check: async (trial, party) => assertRunsParty(trial, [await leadingController(trial)], party),
   }),
 );
 
-When('a controller of the {party} takes the lead', async function (this: SwitchlabWorld, party: MixedClusterParty) {
-  await makeControllerLeader(this.trial, party);
-});
+When(
+  'a controller of the {party} takes the lead',
+  declares({ least: { controller: 2 }, gives: [prerequisites.disturbance] }),
+  async function (this: SwitchlabWorld, party: MixedClusterParty) {
+    await makeControllerLeader(this.trial, party);
+  },
+);
+
+const dledgerBroker = 'a DLedger broker of the …, with traffic';
 
 /** Points `broker-b-0` at the store of `broker-a-0`. Their working folders are siblings. */
 const storeOfTheFirst = {
@@ -206,7 +235,10 @@ const storeOfTheFirst = {
 
 Given(
   'a DLedger broker of the {party}, with traffic',
-  traits((party: MixedClusterParty) => ({ topology: dledgerStoreOf(party), hasTraffic: true })),
+  traits(
+    (party: MixedClusterParty) => ({ topology: dledgerStoreOf(party), hasTraffic: true }),
+    declares({ gives: [dledgerBroker] }),
+  ),
   async function (this: SwitchlabWorld, party: MixedClusterParty) {
     this.configOf = { ...this.configOf, 'broker-b-0': storeOfTheFirst };
     this.heldBack = ['broker-b-0'];
@@ -216,7 +248,7 @@ Given(
 
 When(
   'that broker stops, and a broker of the {party} starts with its store',
-  after('a DLedger broker of the …, with traffic'),
+  declares({ needs: [dledgerBroker], gives: ['that broker stops, and a broker of the … starts with its store'] }),
   async function (this: SwitchlabWorld, _party: MixedClusterParty) {
     await this.trial.with(StoreHandover).handOver();
   },

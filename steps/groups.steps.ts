@@ -1,13 +1,18 @@
 import { Given, Then } from '@cucumber/cucumber';
 import { SharedTopic } from '../tools/lab/assertions/messages/shared-topic.ts';
-import { after } from './support/after.ts';
+import { after, givesMessages, inControllerMode } from './support/after.ts';
+import { allOf, declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const sharedTraffic = 'traffic on a topic that every group serves';
 
-Given(sharedTraffic, after('two groups under an embedded controller'), async function (this: SwitchlabWorld) {
-  await this.trial.with(SharedTopic).start();
-});
+Given(
+  sharedTraffic,
+  allOf(declares({ least: { group: 2 } }, inControllerMode), givesMessages),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(SharedTopic).start();
+  },
+);
 
 Then(
   'the other groups keep their masters, routes and traffic',

@@ -1,22 +1,28 @@
 import { Then, When } from '@cucumber/cucumber';
 import { WireLearner } from '../tools/lab/actions/protocol/wire-learner.ts';
-import { after } from './support/after.ts';
+import { after, inControllerMode, whileProducing } from './support/after.ts';
+import { allOf, declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
+const handshake = 'a learner introduces itself with the documented handshake';
 const afterCopy = after('a learner copies the log in the documented frames');
 
-When('a learner introduces itself with the documented handshake', async function (this: SwitchlabWorld) {
+When(handshake, allOf(inControllerMode, whileProducing), async function (this: SwitchlabWorld) {
   await this.trial.with(WireLearner).handshake();
 });
 
-When('a learner copies the log in the documented frames', async function (this: SwitchlabWorld) {
-  await this.trial.with(WireLearner).handshake();
-  await this.trial.with(WireLearner).copy();
-});
+When(
+  'a learner copies the log in the documented frames',
+  declares({ gives: [handshake] }, inControllerMode, whileProducing),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(WireLearner).handshake();
+    await this.trial.with(WireLearner).copy();
+  },
+);
 
 Then(
   'the master answers with its log end, its epoch and its epoch list',
-  after('a learner introduces itself with the documented handshake'),
+  after(handshake),
   async function (this: SwitchlabWorld) {
     await this.trial.with(WireLearner).assertHandshakeResponse();
   },

@@ -14,54 +14,89 @@ import {
   assertNoFailover,
 } from '../tools/lab/assertions/roles/masters.ts';
 import { awaitFailoverIfPossible } from '../tools/lab/assertions/roles/successor.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
-import { after, afterLostMaster, afterTraffic } from './support/after.ts';
-import { faultOn, traits } from './support/traits.ts';
+import { explainTakenDown } from '../tools/lab/trial/taken-down.ts';
+import { prerequisites } from '../tools/lab/settings/step-traits.ts';
+import { serverOf } from '../tools/lab/trial/who.ts';
+import {
+  after,
+  afterDisturbance,
+  afterLostMaster,
+  afterTraffic,
+  inControllerMode,
+  ofOneReplica,
+  whileProducing,
+  withControllers,
+  withFailover,
+} from './support/after.ts';
+import { allOf, declares, plannedElection, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
+const awaitsFailover = declares(
+  { awaits: 'failover', instead: 'no other replica becomes master', least: { broker: 2 } },
+  afterLostMaster,
+);
+const masterChanges = 'the master changes 2 times under traffic';
+const secondGroup = 'a second group whose slaves report logs of 1 GiB and 4 GiB';
+
 Then('the group is online', async function (this: SwitchlabWorld) {
-  await awaitGroupOnline(this.trial);
+  const faulty = this.trial.replicas.filter((replica) => this.trial.faults.open.includes(replica));
+  await awaitGroupOnline(this.trial).catch((thrown: unknown) => {
+    throw explainTakenDown(this.trial, faulty, thrown);
+  });
 });
 
 Then('the group stays offline', async function (this: SwitchlabWorld) {
   await assertStaysOffline(this.trial);
 });
 
-Then('another replica becomes master and accepts writes', afterLostMaster, async function (this: SwitchlabWorld) {
-  await awaitFailover(this.trial);
-});
-
 Then(
-  'another replica becomes master if it is in the SyncStateSet',
-  afterLostMaster,
+  'another replica becomes master and accepts writes',
+  allOf(withFailover, awaitsFailover, whileProducing),
   async function (this: SwitchlabWorld) {
-    await awaitFailoverIfPossible(this.trial.requireControllerMode());
+    await awaitFailover(this.trial);
   },
 );
 
-Then('no other replica becomes master', afterLostMaster, async function (this: SwitchlabWorld) {
+Then(
+  'another replica becomes master if it is in the SyncStateSet',
+  declares(
+    { instead: 'another replica becomes master and accepts writes' },
+    inControllerMode,
+    awaitsFailover,
+    afterTraffic,
+  ),
+  async function (this: SwitchlabWorld) {
+    await awaitFailoverIfPossible(this.trial);
+  },
+);
+
+Then('no other replica becomes master', allOf(afterLostMaster, afterTraffic), async function (this: SwitchlabWorld) {
   await assertNoFailover(this.trial);
 });
 
 Then(
   'another replica is elected after controllerHeartBeatTimeoutMills, within one scan',
-  after('the master is paused'),
+  declares({ awaits: 'failover' }, inControllerMode, afterLostMaster),
   async function (this: SwitchlabWorld) {
-    await assertReplacedInTime(this.trial.requireControllerMode());
+    await assertReplacedInTime(this.trial);
   },
 );
 
-Then('the same replica is master with a newer epoch', after('a fault'), async function (this: SwitchlabWorld) {
-  await this.trial.requireControllerMode().with(ControllerRecord).awaitSameMasterReelected();
-});
+Then(
+  'the same replica is master with a newer epoch',
+  allOf(inControllerMode, afterDisturbance),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(ControllerRecord).awaitSameMasterReelected();
+  },
+);
 
-Then('at most one broker was master in each epoch', function (this: SwitchlabWorld) {
+Then('at most one broker was master in each epoch', inControllerMode, function (this: SwitchlabWorld) {
   assertOneMasterPerEpoch(this.trial);
 });
 
 Then(
   'the NameServers keep the new master when the old one registers again',
-  afterLostMaster,
+  allOf(afterLostMaster, withFailover),
   async function (this: SwitchlabWorld) {
     await assertOldMasterStaysUnlisted(this.trial, this.trial.faults.lostMaster.server);
   },
@@ -69,62 +104,88 @@ Then(
 
 When(
   'an operator elects {who}',
-  traits(() => faultOn('master', 'replaced by an operator')),
+  traits(
+    () => plannedElection('replaced by an operator'),
+    declares({ gives: ['an operator elects a slave'] }),
+    withFailover,
+    ofOneReplica,
+  ),
   async function (this: SwitchlabWorld, who: string) {
-    const [server] = await serversOf(this.trial, who);
-    await electAsOperator(this.trial, server!);
+    const server = await serverOf(this.trial, who);
+    await electAsOperator(this.trial, server);
   },
 );
 
-Then('an operator cannot elect {who}', async function (this: SwitchlabWorld, who: string) {
-  const [server] = await serversOf(this.trial, who);
-  await assertElectionRefused(this.trial.requireControllerMode(), server!);
-});
+Then(
+  'an operator cannot elect {who}',
+  allOf(inControllerMode, ofOneReplica),
+  async function (this: SwitchlabWorld, who: string) {
+    const server = await serverOf(this.trial, who);
+    await assertElectionRefused(this.trial, server);
+  },
+);
 
 When(
   'the master changes {int} times under traffic',
-  traits(() => faultOn('master', 'replaced repeatedly'), afterTraffic),
+  traits(
+    () => plannedElection('replaced repeatedly'),
+    declares({ gives: [masterChanges], least: { broker: 2 } }),
+    inControllerMode,
+    whileProducing,
+  ),
   async function (this: SwitchlabWorld, times: number) {
-    await this.trial.requireControllerMode().with(MasterChanges).electUnderTraffic(times);
+    await this.trial.with(MasterChanges).electUnderTraffic(times);
   },
 );
 
 When(
   'the master changes {int} times without a message',
-  traits(() => faultOn('master', 'replaced repeatedly while idle')),
+  traits(
+    () => plannedElection('replaced repeatedly while idle'),
+    declares({ gives: [masterChanges], least: { broker: 2 } }),
+    inControllerMode,
+  ),
   async function (this: SwitchlabWorld, times: number) {
-    await this.trial.requireControllerMode().with(MasterChanges).electIdle(times);
+    await this.trial.with(MasterChanges).electIdle(times);
   },
 );
 
 Then(
   'each new master has a larger epoch, which starts at its log end',
-  after('the master changes … times'),
+  after(masterChanges),
   async function (this: SwitchlabWorld) {
     await this.trial.with(MasterChanges).assertEpochsGrew();
   },
 );
 
-When('sends wait for a slave that receives nothing', afterTraffic, async function (this: SwitchlabWorld) {
-  await this.trial.with(WaitingSends).begin();
-});
+When(
+  'sends wait for a slave that receives nothing',
+  declares({ gives: [prerequisites.disturbance] }, inControllerMode, whileProducing),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(WaitingSends).begin();
+  },
+);
 
 When(
   'an operator elects the slave, and then the old master again',
-  traits(() => faultOn('master', 'replaced and elected again'), after('sends wait for a slave that receives nothing')),
+  traits(() => plannedElection('replaced and elected again'), after('sends wait for a slave that receives nothing')),
   async function (this: SwitchlabWorld) {
     await this.trial.with(WaitingSends).failOverAndBack();
   },
 );
 
-When('a second group whose slaves report logs of 1 GiB and 4 GiB', async function (this: SwitchlabWorld) {
+When(secondGroup, withControllers, async function (this: SwitchlabWorld) {
   await this.trial.with(FakeBrokerGroup).begin();
 });
 
-When('the master of the second group is killed', async function (this: SwitchlabWorld) {
+When('the master of the second group is killed', after(secondGroup), async function (this: SwitchlabWorld) {
   await this.trial.with(FakeBrokerGroup).loseMaster();
 });
 
-Then('the slave with 4 GiB is elected', async function (this: SwitchlabWorld) {
-  await this.trial.with(FakeBrokerGroup).assertLongestLogElected();
-});
+Then(
+  'the slave with 4 GiB is elected',
+  after('the master of the second group is killed'),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(FakeBrokerGroup).assertLongestLogElected();
+  },
+);

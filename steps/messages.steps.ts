@@ -1,9 +1,9 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { injectFaultIntoAll } from '../tools/lab/actions/faults/faults.ts';
 import { LargeMessages } from '../tools/lab/actions/clients/large-messages.ts';
-import { UnreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
+import { UnreplicatedWrites, unreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
 import { deleteOldMessages } from '../tools/lab/actions/operator.ts';
-import { PendingMessages } from '../tools/lab/actions/clients/pending-messages.ts';
+import { PendingMessages, pendingPrerequisite } from '../tools/lab/actions/clients/pending-messages.ts';
 import { PinnedProducer } from '../tools/lab/actions/clients/pinned-producer.ts';
 import { sendInPieces } from '../tools/lab/actions/clients/sliced-producer.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
@@ -24,13 +24,29 @@ import {
 import { awaitTopicOnReplicas } from '../tools/lab/assertions/replication/replica-logs.ts';
 import { awaitLeaveSet } from '../tools/lab/assertions/roles/sync-state-set.ts';
 import type { OutcomeKind } from '../tools/lab/judge/history/ledger.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
 import { assertDeliveredWereFlushed, assertUnflushed } from '../tools/lab/assertions/messages/flushed-messages.ts';
-import { after, afterFault, afterLostMaster, afterTraffic } from './support/after.ts';
-import { traits } from './support/traits.ts';
+import { givenByTraffic } from '../tools/lab/settings/step-traits.ts';
+import { serverOf } from '../tools/lab/trial/who.ts';
+import {
+  after,
+  afterFault,
+  afterLostMaster,
+  afterMessages,
+  afterTraffic,
+  givesMessages,
+  inControllerMode,
+  ofBrokers,
+  ofSlaves,
+  startsProducer,
+  stopsProducers,
+  whileProducing,
+} from './support/after.ts';
+import { allOf, declares, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-const afterOwnProducer = after('a producer that knows only the master');
+const pinnedProducer = 'a producer that knows only the master';
+const afterOwnProducer = after(pinnedProducer);
+const pendingMessages = 'a step that starts such messages, as "transactions, some of them open" does';
 const afterLargeMessages = after('producers that send large messages as fast as they can');
 
 Given(
@@ -51,11 +67,15 @@ Given(
   },
 );
 
-Given('an old producer and an old consumer at work', async function (this: SwitchlabWorld) {
-  await awaitGroupOnline(this.trial);
-  await this.trial.startTraffic(['old']);
-  await awaitTraffic(this.trial);
-});
+Given(
+  'an old producer and an old consumer at work',
+  declares({ gives: givenByTraffic }),
+  async function (this: SwitchlabWorld) {
+    await awaitGroupOnline(this.trial);
+    await this.trial.startTraffic(['old']);
+    await awaitTraffic(this.trial);
+  },
+);
 
 Given(
   'producers and consumers work for longer than replication may lag',
@@ -66,28 +86,40 @@ Given(
   },
 );
 
-Given('a producer that knows only {who}', afterTraffic, async function (this: SwitchlabWorld, who: string) {
-  const [server] = await serversOf(this.trial, who);
-  await this.trial.with(PinnedProducer).pinTo(server!);
-});
+Given(
+  'a producer that knows only {who}',
+  declares({ gives: [pinnedProducer] }, ofBrokers, startsProducer),
+  async function (this: SwitchlabWorld, who: string) {
+    const server = await serverOf(this.trial, who);
+    await this.trial.with(PinnedProducer).pinTo(server);
+  },
+);
 
-Given('producers that send large messages as fast as they can', afterTraffic, async function (this: SwitchlabWorld) {
+Given('producers that send large messages as fast as they can', startsProducer, async function (this: SwitchlabWorld) {
   await this.trial.with(LargeMessages).start();
 });
 
-Given('messages that only the master has', afterTraffic, async function (this: SwitchlabWorld) {
-  await awaitTopicOnReplicas(this.trial);
-  const slaves = await injectFaultIntoAll(this.trial, ['a slave'], 'killed');
-  await awaitLeaveSet(this.trial, slaves);
-  await this.trial.traffic.awaitAcknowledged();
-  await this.trial.with(UnreplicatedWrites).grow(1);
-});
+Given(
+  'messages that only the master has',
+  declares(
+    { gives: [...faultOn('slave', 'killed').gives!, unreplicatedWrites], kills: 'a slave', least: { broker: 2 } },
+    inControllerMode,
+    whileProducing,
+  ),
+  async function (this: SwitchlabWorld) {
+    await awaitTopicOnReplicas(this.trial);
+    const slaves = await injectFaultIntoAll(this.trial, ['a slave'], 'killed');
+    await awaitLeaveSet(this.trial, slaves);
+    await this.trial.traffic.awaitAcknowledged();
+    await this.trial.with(UnreplicatedWrites).grow(1);
+  },
+);
 
 When('the large messages stop', afterLargeMessages, async function (this: SwitchlabWorld) {
   await this.trial.with(LargeMessages).stop();
 });
 
-When('producers stop', afterTraffic, async function (this: SwitchlabWorld) {
+When('producers stop', allOf(afterTraffic, stopsProducers), async function (this: SwitchlabWorld) {
   // Later steps query the slaves, and must not fail merely because a slave has not copied the topic yet.
   if (this.trial.isElected) await awaitTopicOnReplicas(this.trial);
   await this.trial.traffic.stopProducing();
@@ -97,15 +129,19 @@ When('the master deletes old messages', async function (this: SwitchlabWorld) {
   await deleteOldMessages(this.trial, await this.trial.master());
 });
 
-Then('producers find no route', async function (this: SwitchlabWorld) {
+Then('producers find no route', declares({ gives: givenByTraffic }), async function (this: SwitchlabWorld) {
   await assertNoRoute(this.trial);
 });
 
-Then('sends {outcome}', afterTraffic, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-  await answers.awaitSendOutcome(this.trial, outcome);
-});
+Then(
+  'sends {outcome}',
+  traits((outcome: OutcomeKind) => (outcome === 'SEND_OK' ? { awaits: 'master' } : {}), whileProducing),
+  async function (this: SwitchlabWorld, outcome: OutcomeKind) {
+    await answers.awaitSendOutcome(this.trial, outcome);
+  },
+);
 
-Then('sends keep ending with {word}', afterTraffic, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
+Then('sends keep ending with {word}', whileProducing, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
   await answers.assertSendOutcomeStays(this.trial, outcome);
 });
 
@@ -113,22 +149,30 @@ Then('sends that arrive in small pieces are acknowledged', afterTraffic, async f
   await sendInPieces(this.trial);
 });
 
-Then('no send is acknowledged', afterTraffic, async function (this: SwitchlabWorld) {
+Then('no send is acknowledged', whileProducing, async function (this: SwitchlabWorld) {
   await answers.assertNoSendAcknowledged(this.trial);
 });
 
-Then('sends stall for haMaxTimeSlaveNotCatchup and one check', afterFault, async function (this: SwitchlabWorld) {
-  await answers.assertSendsStallAsConfigured(this.trial);
-});
+Then(
+  'sends stall for haMaxTimeSlaveNotCatchup and one check',
+  allOf(afterFault, inControllerMode, whileProducing),
+  async function (this: SwitchlabWorld) {
+    await answers.assertSendsStallAsConfigured(this.trial);
+  },
+);
 
-Then('sends do not wait for {who}', afterFault, async function (this: SwitchlabWorld, who: string) {
-  const [server] = await serversOf(this.trial, who);
-  await answers.assertSendsDoNotWaitFor(this.trial, server!);
-});
+Then(
+  'sends do not wait for {who}',
+  allOf(afterFault, ofSlaves, whileProducing),
+  async function (this: SwitchlabWorld, who: string) {
+    const server = await serverOf(this.trial, who);
+    await answers.assertSendsDoNotWaitFor(this.trial, server);
+  },
+);
 
 Then(
   'sends are refused with code {int} and {string}',
-  afterTraffic,
+  whileProducing,
   async function (this: SwitchlabWorld, code: number, text: string) {
     await answers.assertSendsRefused(this.trial, code, text);
   },
@@ -146,24 +190,40 @@ Then(
   },
 );
 
-Then('consumers get no message that {who} lacks', afterFault, async function (this: SwitchlabWorld, who: string) {
-  const [server] = await serversOf(this.trial, who);
-  await answers.assertUndeliveredWhileInSet(this.trial, server!);
-});
+Then(
+  'consumers get no message that {who} lacks',
+  allOf(afterFault, inControllerMode, ofSlaves, whileProducing),
+  async function (this: SwitchlabWorld, who: string) {
+    const server = await serverOf(this.trial, who);
+    await answers.assertUndeliveredWhileInSet(this.trial, server);
+  },
+);
 
-Then('its commit log has every message that it acknowledged', afterLostMaster, function (this: SwitchlabWorld) {
-  assertUnflushed(this.trial, false);
-});
+Then(
+  'its commit log has every message that it acknowledged',
+  allOf(afterLostMaster, afterTraffic),
+  function (this: SwitchlabWorld) {
+    assertUnflushed(this.trial, false);
+  },
+);
 
-Then('its commit log lacks messages that it acknowledged', afterLostMaster, function (this: SwitchlabWorld) {
-  assertUnflushed(this.trial, true);
-});
+Then(
+  'its commit log lacks messages that it acknowledged',
+  allOf(afterLostMaster, afterTraffic),
+  function (this: SwitchlabWorld) {
+    assertUnflushed(this.trial, true);
+  },
+);
 
-Then('its commit log has every message that it gave to a consumer', afterLostMaster, function (this: SwitchlabWorld) {
-  assertDeliveredWereFlushed(this.trial);
-});
+Then(
+  'its commit log has every message that it gave to a consumer',
+  allOf(afterLostMaster, afterTraffic),
+  function (this: SwitchlabWorld) {
+    assertDeliveredWereFlushed(this.trial);
+  },
+);
 
-Then('no acknowledged message is lost', afterTraffic, async function (this: SwitchlabWorld) {
+Then('no acknowledged message is lost', allOf(afterMessages, stopsProducers), async function (this: SwitchlabWorld) {
   await assertNothingLost(this.trial, noLoss, this.laterSentences.length === 0);
 });
 
@@ -189,7 +249,7 @@ Then(
 
 Then(
   'that producer gets no acknowledgement, and no consumer gets its messages',
-  afterOwnProducer,
+  allOf(afterOwnProducer, afterLostMaster),
   async function (this: SwitchlabWorld) {
     await this.trial.with(PinnedProducer).assertNothingConfirmed(this.trial.faults.lostMaster.doneMs);
   },
@@ -203,10 +263,14 @@ Then(
   },
 );
 
-Then('sends of that producer are refused in the end', afterOwnProducer, async function (this: SwitchlabWorld) {
-  await this.trial.with(PinnedProducer).assertRefused(this.trial.faults.lostMaster.doneMs);
-  await this.trial.with(PinnedProducer).stop();
-});
+Then(
+  'sends of that producer are refused in the end',
+  allOf(afterOwnProducer, afterLostMaster),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(PinnedProducer).assertRefused(this.trial.faults.lostMaster.doneMs);
+    await this.trial.with(PinnedProducer).stop();
+  },
+);
 
 Then(
   'the second broker returns the same messages',
@@ -216,17 +280,25 @@ Then(
   },
 );
 
-Given('{pending}', async function (this: SwitchlabWorld, messages: string) {
-  await this.trial.with(PendingMessages).begin(messages);
-});
+Given(
+  '{pending}',
+  traits((begins: string) => ({ gives: [pendingPrerequisite(begins), pendingMessages] }), givesMessages),
+  async function (this: SwitchlabWorld, messages: string) {
+    await this.trial.with(PendingMessages).begin(messages);
+  },
+);
 
-Then('{pendingEnd}', after('such messages are there'), async function (this: SwitchlabWorld, end: string) {
-  await this.trial.with(PendingMessages).end(end);
-});
+Then(
+  '{pendingEnd}',
+  traits((ends: string) => ({ needs: [pendingPrerequisite(ends)] }), after(pendingMessages)),
+  async function (this: SwitchlabWorld, end: string) {
+    await this.trial.with(PendingMessages).end(end);
+  },
+);
 
 When(
   'clients repeat their successful requests to the new master',
-  after('such messages are there, and the master is lost'),
+  allOf(after(pendingMessages), afterLostMaster),
   async function (this: SwitchlabWorld) {
     await this.trial.with(PendingMessages).repeatRequests();
   },

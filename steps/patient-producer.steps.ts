@@ -1,11 +1,11 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { PatientProducer } from '../tools/lab/actions/clients/patient-producer.ts';
-import { after, afterTraffic } from './support/after.ts';
+import { after, startsProducer } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const start = 'a patient producer that waits 30 s for each response';
 
-Given(start, afterTraffic, async function (this: SwitchlabWorld) {
+Given(start, startsProducer, async function (this: SwitchlabWorld) {
   await this.trial.with(PatientProducer).start();
 });
 

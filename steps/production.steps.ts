@@ -4,18 +4,24 @@ import { fillSingleQueue } from '../tools/lab/assertions/replication/copied-queu
 import { ForwardedTimers } from '../tools/lab/assertions/messages/forwarded-timers.ts';
 import { commitLightOffset } from '../tools/lab/assertions/metadata/light-queue-offset.ts';
 import { ManyTopics } from '../tools/lab/assertions/metadata/many-topics.ts';
+import { settingPrerequisite } from '../tools/lab/settings/step-traits.ts';
 import { after, beforeCluster } from './support/after.ts';
+import { declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-When('{int} topics are created', async function (this: SwitchlabWorld, count: number) {
-  await this.trial.with(ManyTopics).create(count);
-});
+When(
+  '{int} topics are created',
+  declares({ gives: ['100 topics are created'] }),
+  async function (this: SwitchlabWorld, count: number) {
+    await this.trial.with(ManyTopics).create(count);
+  },
+);
 
 const timers = 'timer messages that the slave has copied';
 
 Given(
   timers,
-  after('a group whose slave can act as master, and a second group'),
+  declares({ least: { group: 2 }, needs: [settingPrerequisite('broker', 'enableSlaveActingMaster')] }),
   async function (this: SwitchlabWorld) {
     await this.trial.with(ForwardedTimers).send();
   },
@@ -29,9 +35,13 @@ Given('a queue whose messages the slave has copied', async function (this: Switc
   await fillSingleQueue(this.trial);
 });
 
-When('a consumer group of a light message queue commits an offset', async function (this: SwitchlabWorld) {
-  await commitLightOffset(this.trial);
-});
+When(
+  'a consumer group of a light message queue commits an offset',
+  declares({ needsRelease5: true, needs: [settingPrerequisite('broker', 'enableLmq')] }),
+  async function (this: SwitchlabWorld) {
+    await commitLightOffset(this.trial);
+  },
+);
 
 Given('a single controller that exports metrics', beforeCluster, async function (this: SwitchlabWorld) {
   this.set('controller', await metricsSettings());

@@ -1,11 +1,11 @@
 import { Given, Then } from '@cucumber/cucumber';
 import { ProgramWorkload } from '../tools/lab/stock-clients/program/program-workload.ts';
-import { after } from './support/after.ts';
+import { after, givesMessages } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const atWork = 'the program of --program is at work';
 
-Given(atWork, async function (this: SwitchlabWorld) {
+Given(atWork, givesMessages, async function (this: SwitchlabWorld) {
   await this.trial.with(ProgramWorkload).begin(this.stockClient);
 });
 
@@ -21,7 +21,7 @@ Given('the program may stop consuming a queue for {int} s', function (this: Swit
   this.trial.with(ProgramWorkload).limits.queueOutageMs = seconds * 1000;
 });
 
-Then('the outage of the program is measured', after(`${atWork}, and a fault`), async function (this: SwitchlabWorld) {
+Then('the outage of the program is measured', after(atWork), async function (this: SwitchlabWorld) {
   await this.trial.with(ProgramWorkload).measure();
 });
 

@@ -5,8 +5,17 @@ import { goThrough, groupHistories } from '../tools/lab/actions/group-history.ts
 import { assertAsksEvery } from '../tools/lab/assertions/controllers/recorded-requests.ts';
 import { assertLeaveOnePeriodApart, assertLeavesAfter } from '../tools/lab/assertions/roles/removal-times.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
-import { after, afterFault, beforeCluster } from './support/after.ts';
-import { faultOn, traits } from './support/traits.ts';
+import {
+  after,
+  afterFault,
+  afterTraffic,
+  beforeCluster,
+  givesMessages,
+  inControllerMode,
+  ofReplicas,
+  ofSlaves,
+} from './support/after.ts';
+import { allOf, declares, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 Given('brokers whose files lack {word}', beforeCluster, function (this: SwitchlabWorld, key: string) {
@@ -19,24 +28,27 @@ Given('the requests between brokers and controllers are recorded', beforeCluster
 
 Given(
   'the group has been through {history}',
-  traits((history: string) => (groupHistories[history]!.length === 0 ? {} : faultOn('master', history))),
+  traits(
+    (history: string) => (groupHistories[history]!.length === 0 ? {} : faultOn('master', history)),
+    declares({ kills: 'every server for a restart, and the master for a failover' }),
+    inControllerMode,
+  ),
   async function (this: SwitchlabWorld, history: string) {
-    await goThrough(this.trial.requireControllerMode(), groupHistories[history]!);
+    await goThrough(this.trial, groupHistories[history]!);
   },
 );
 
 When(
   '{who} starts, and loses its first connection to the master',
-  traits(() => faultOn('network', 'first connection lost')),
+  traits(() => faultOn('network', 'first connection lost'), inControllerMode, ofSlaves),
   async function (this: SwitchlabWorld, who: string) {
-    for (const broker of await serversOf(this.trial, who))
-      await startWithLostConnection(this.trial.requireControllerMode(), broker);
+    for (const broker of await serversOf(this.trial, who)) await startWithLostConnection(this.trial, broker);
   },
 );
 
 When(
   'replication to {who} is limited to {int} KB per second',
-  traits(() => faultOn('network', 'replication limited')),
+  traits(() => faultOn('network', 'replication limited'), ofSlaves),
   async function (this: SwitchlabWorld, who: string, rate: number) {
     const master = await this.trial.master();
     for (const slave of await serversOf(this.trial, who))
@@ -46,32 +58,32 @@ When(
 
 Then(
   '{who} ask(s) the controllers for {question} every {int} ms',
-  after('the requests between brokers and controllers are recorded'),
+  allOf(after('the requests between brokers and controllers are recorded'), inControllerMode, ofReplicas),
   async function (this: SwitchlabWorld, who: string, code: number, periodMs: number) {
-    await assertAsksEvery(this.trial.requireControllerMode(), await serversOf(this.trial, who), code, periodMs);
+    await assertAsksEvery(this.trial, await serversOf(this.trial, who), code, periodMs);
   },
 );
 
 Then(
   '{who} leave(s) the SyncStateSet {int} ms later',
-  afterFault,
+  allOf(afterFault, inControllerMode, ofSlaves),
   async function (this: SwitchlabWorld, who: string, limitMs: number) {
-    for (const slave of await serversOf(this.trial, who))
-      await assertLeavesAfter(this.trial.requireControllerMode(), slave, limitMs);
+    for (const slave of await serversOf(this.trial, who)) await assertLeavesAfter(this.trial, slave, limitMs);
   },
 );
 
 Then(
   'two slaves that are paused one after the other leave the SyncStateSet {int} ms apart',
-  traits(() => faultOn('slave', 'paused in turn'), after('producers and consumers work')),
+  traits(() => faultOn('slave', 'paused in turn'), declares({ least: { broker: 3 } }), inControllerMode, afterTraffic),
   async function (this: SwitchlabWorld, periodMs: number) {
     const slaves = await serversOf(this.trial, '2 slaves');
-    await assertLeaveOnePeriodApart(this.trial.requireControllerMode(), slaves, periodMs);
+    await assertLeaveOnePeriodApart(this.trial, slaves, periodMs);
   },
 );
 
 Then(
   'each send of a single message or a batch {sendEnd}',
+  allOf(declares({ gives: ['the master is sent 1 direct message'] }), givesMessages),
   async function (this: SwitchlabWorld, outcome: ExpectedOutcome['kind']) {
     await this.trial.with(DirectMessages).awaitOutcome(await this.trial.master(), outcome);
   },

@@ -5,7 +5,7 @@ import { displayPath } from '../tools/base/paths/user-folder.ts';
 import { siteName, splitHosts } from '../tools/base/sites.ts';
 import { checkFailover, failoverCheckStep, measureOnTimeout } from '../tools/lab/actions/faults/failover-check.ts';
 import { LostServers } from '../tools/lab/actions/faults/lost-servers.ts';
-import { Partition } from '../tools/lab/actions/faults/partition.ts';
+import { networkCut, Partition } from '../tools/lab/actions/faults/partition.ts';
 import { awaitInArea, moveLeaderInto, moveMasterInto } from '../tools/lab/actions/leaders.ts';
 import { restartOneByOne } from '../tools/lab/actions/rolling-restart.ts';
 import { OutageMeter } from '../tools/lab/assertions/messages/outage-meter.ts';
@@ -19,10 +19,19 @@ import { readTopology } from '../tools/lab/settings/topology.ts';
 import { ClientProbes } from '../tools/lab/stock-clients/probes/client-probes.ts';
 import { withOwnTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';
 import { readCheckedCluster } from '../tools/suite/user-cluster/checked-cluster.ts';
-import { after, afterLostMaster, afterTraffic, beforeCluster } from './support/after.ts';
+import { givenByTraffic } from '../tools/lab/settings/step-traits.ts';
+import {
+  after,
+  afterLostMaster,
+  afterTraffic,
+  beforeCluster,
+  whileProducing,
+  withControllers,
+} from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import { state } from './support/state.ts';
-import { faultOf, faultOn, traits } from './support/traits.ts';
+import { explainMissedObjective } from '../tools/lab/trial/missing-master.ts';
+import { allOf, declares, faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 /** Calls `read`, and converts an error in a user's file into a `ScenarioError`, which marks the scenario as invalid. */
@@ -100,6 +109,7 @@ Given(
 
 Given(
   'the leading controller is in/on {area}',
+  withControllers,
   state<string>({
     arrange: moveLeaderInto,
     check: (trial, area) => awaitInArea(trial, 'the leading controller', area),
@@ -108,7 +118,10 @@ Given(
 
 When(
   '{who} is/are lost',
-  traits((who: string) => faultOf('lost', who)),
+  traits(
+    (who: string) => faultOf('lost', who),
+    declares({ kills: '{who} when it comes back, and pauses it until then' }),
+  ),
   async function (this: SwitchlabWorld, who: string) {
     await this.trial.with(LostServers).lose(who);
   },
@@ -116,7 +129,7 @@ When(
 
 When(
   'the link between the sites {string} and {string} is cut',
-  traits(() => faultOn('network', 'cut between sites')),
+  traits(() => faultOn('network', 'cut between sites'), declares({ gives: [networkCut] })),
   async function (this: SwitchlabWorld, one: string, other: string) {
     await this.trial.with(Partition).separate(one, other, null);
   },
@@ -124,7 +137,7 @@ When(
 
 When(
   'the link between the sites {string} and {string} is slowed by {int} ms',
-  traits(() => faultOn('network', 'slow between sites')),
+  traits(() => faultOn('network', 'slow between sites'), declares({ gives: [networkCut] })),
   async function (this: SwitchlabWorld, one: string, other: string, latencyMs: number) {
     await this.trial.with(Partition).separate(one, other, latencyMs);
   },
@@ -140,19 +153,21 @@ Then('clients in site {string} cannot write', afterTraffic, async function (this
 
 Then(
   'another replica accepts writes within {int} s',
-  afterLostMaster,
+  allOf(afterLostMaster, whileProducing),
   async function (this: SwitchlabWorld, seconds: number) {
-    await assertFailoverWithin(this.trial, seconds * 1000);
+    await assertFailoverWithin(this.trial, seconds * 1000).catch((thrown: unknown) => {
+      throw explainMissedObjective(this.trial, thrown);
+    });
   },
 );
 
 const measuring = 'producers that measure outages';
 
-Given(measuring, async function (this: SwitchlabWorld) {
+Given(measuring, declares({ gives: givenByTraffic }), async function (this: SwitchlabWorld) {
   await this.trial.with(OutageMeter).startTraffic();
 });
 
-Then('the outage is measured', after(`${measuring}, and a fault`), async function (this: SwitchlabWorld) {
+Then('the outage is measured', after(measuring), async function (this: SwitchlabWorld) {
   await this.trial.with(OutageMeter).measure();
 });
 
@@ -172,13 +187,18 @@ When(
   },
 );
 
-Then(failoverCheckStep, after(`${measuring}, and the production workload runs`), async function (this: SwitchlabWorld) {
-  await checkFailover(this.trial);
-});
+Then(
+  failoverCheckStep,
+  declares({ gives: ['the outage is measured'] }, after(measuring, 'the production workload runs')),
+  async function (this: SwitchlabWorld) {
+    await checkFailover(this.trial);
+  },
+);
 
+const probes = 'stock clients of the kinds "…"';
 const probing = 'stock clients of the kinds {string}';
 
-Given(probing, after(measuring), async function (this: SwitchlabWorld, list: string) {
+Given(probing, declares({ gives: [probes] }, after(measuring)), async function (this: SwitchlabWorld, list: string) {
   const kinds = [...new Set(list.trim().split(/[\s,]+/))] as ClientKind[];
   const stranger = kinds.find((kind) => !allClientKinds.includes(kind));
   if (stranger !== undefined)
@@ -188,7 +208,7 @@ Given(probing, after(measuring), async function (this: SwitchlabWorld, list: str
 
 Then(
   'the outage of each stock client is measured',
-  after(`${probing}, and the outage is measured`),
+  after(probes, 'the outage is measured'),
   async function (this: SwitchlabWorld) {
     await this.trial.with(ClientProbes).measure();
   },
@@ -196,7 +216,7 @@ Then(
 
 Then(
   'the messages of each stock client are counted',
-  after('the outage of each stock client is measured, and the recovery'),
+  after('the outage of each stock client is measured'),
   async function (this: SwitchlabWorld) {
     await this.trial.with(ClientProbes).count();
   },

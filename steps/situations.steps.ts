@@ -7,20 +7,25 @@ import {
   assumeLongerLog,
 } from '../tools/lab/assertions/situations.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
-import { afterLostMaster, afterTraffic } from './support/after.ts';
+import { afterLostMaster, inControllerMode, ofOneReplica, ofReplicas } from './support/after.ts';
+import { allOf } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-Given('provided that the group is still in its first epoch', async function (this: SwitchlabWorld) {
+Given('provided that the group is still in its first epoch', inControllerMode, async function (this: SwitchlabWorld) {
   await assumeFirstEpoch(this.trial);
 });
 
-Given('provided that {who} has not left the SyncStateSet', async function (this: SwitchlabWorld, who: string) {
-  for (const server of await serversOf(this.trial, who)) await assumeInSyncStateSet(this.trial, server);
-});
+Given(
+  'provided that {who} has not left the SyncStateSet',
+  allOf(inControllerMode, ofReplicas),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const server of await serversOf(this.trial, who)) await assumeInSyncStateSet(this.trial, server);
+  },
+);
 
 Given(
   'provided that {who} has messages that {who} lacks',
-  afterTraffic,
+  ofOneReplica,
   async function (this: SwitchlabWorld, one: string, other: string) {
     const [[longer], [shorter]] = [await serversOf(this.trial, one), await serversOf(this.trial, other)];
     assumeLongerLog(this.trial, longer!, shorter!);

@@ -2,21 +2,27 @@ import { Given, Then, When } from '@cucumber/cucumber';
 import { CopiedTables } from '../tools/lab/assertions/metadata/copied-tables.ts';
 import { ReadOnlyUser } from '../tools/lab/assertions/metadata/read-only-user.ts';
 import { awaitOffsetsCopied, assertCommittedOffsetsKept } from '../tools/lab/assertions/metadata/committed-offsets.ts';
+import { DeletedTopic } from '../tools/lab/assertions/metadata/deleted-topic.ts';
 import { NewTopics } from '../tools/lab/assertions/metadata/new-topics.ts';
 import { after, afterTraffic } from './support/after.ts';
+import { declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 When('topics and consumer groups are created', async function (this: SwitchlabWorld) {
   await this.trial.with(CopiedTables).create();
 });
 
-When('topics with a message type and consumer groups are created', async function (this: SwitchlabWorld) {
-  await this.trial.with(CopiedTables).create('+message.type=NORMAL');
-});
+When(
+  'topics with a message type and consumer groups are created',
+  declares({ gives: ['topics and consumer groups are created'], needsRelease5: true }),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(CopiedTables).create('+message.type=NORMAL');
+  },
+);
 
 When(
   'more topics and consumer groups are created',
-  after('topics … and consumer groups are created'),
+  after('topics and consumer groups are created'),
   async function (this: SwitchlabWorld) {
     await this.trial.with(CopiedTables).growWhileWatched();
   },
@@ -34,9 +40,13 @@ When('topics are created and get a message each', async function (this: Switchla
   await this.trial.with(NewTopics).fill();
 });
 
-Given('a user on every broker who can read the topic but not send to it', async function (this: SwitchlabWorld) {
-  await this.trial.with(ReadOnlyUser).create();
-});
+Given(
+  'a user on every broker who can read the topic but not send to it',
+  declares({ needsRelease5: true, needs: ['brokers with access control'] }),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(ReadOnlyUser).create();
+  },
+);
 
 Given(
   'a consumer group whose committed offsets the slaves had time to copy',
@@ -53,3 +63,7 @@ Then(
     await assertCommittedOffsetsKept(this.trial);
   },
 );
+
+When('a topic with messages is deleted', async function (this: SwitchlabWorld) {
+  await this.trial.with(DeletedTopic).createAndDelete();
+});

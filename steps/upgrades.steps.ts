@@ -7,12 +7,16 @@ import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/u
 import { assertLogIsUnread } from '../tools/lab/upgrade/unread-log.ts';
 import { awaitUnusedMetadata, createUnusedMetadata } from '../tools/lab/upgrade/unused-metadata.ts';
 import { after, beforeCluster } from './support/after.ts';
-import { traits } from './support/traits.ts';
+import { allOf, declares, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-const afterCluster = after('a cluster of …, with traffic, before the upgrade plan "…"');
-const afterAction = after('the operator …');
-const afterPlan = after('the plan is run');
+const action = 'the operator …';
+const planRun = 'the plan is run';
+const olderServers = 'servers that initially run "…"';
+const afterCluster = declares({ place: 'in an upgrade' });
+const afterAction = allOf(afterCluster, after(action));
+const afterPlan = allOf(afterCluster, after(planRun));
+const runsPlan = declares({ gives: [planRun] }, afterCluster);
 
 Given(
   'a cluster of {site}{release}, with traffic, before the upgrade plan {string}{harm}',
@@ -22,25 +26,25 @@ Given(
   },
 );
 
-When('the plan is run', afterCluster, async function (this: SwitchlabWorld) {
+When('the plan is run', runsPlan, async function (this: SwitchlabWorld) {
   await this.upgrade.run();
 });
 
-When('the plan is run up to step {int}', afterCluster, async function (this: SwitchlabWorld, upTo: number) {
+When('the plan is run up to step {int}', runsPlan, async function (this: SwitchlabWorld, upTo: number) {
   await this.upgrade.run(upTo);
 });
 
+When('the plan is run, with messages that only the old master has', runsPlan, async function (this: SwitchlabWorld) {
+  await this.upgrade.run();
+});
+
 When(
-  'the plan is run, with messages that only the old master has',
-  afterCluster,
-  async function (this: SwitchlabWorld) {
-    await this.upgrade.run();
+  'the operator {upgradeAction}',
+  declares({ gives: [action] }, runsPlan),
+  async function (this: SwitchlabWorld, action: UpgradeAction) {
+    await performAction(this.upgrade, action, this.laterSentences);
   },
 );
-
-When('the operator {upgradeAction}', afterCluster, async function (this: SwitchlabWorld, action: UpgradeAction) {
-  await performAction(this.upgrade, action, this.laterSentences);
-});
 
 for (const outcome of Object.keys(upgradeOutcomes) as UpgradeOutcome[])
   Then(outcome, afterAction, function (this: SwitchlabWorld) {
@@ -67,9 +71,13 @@ Then('every group can fail over', afterPlan, async function (this: SwitchlabWorl
   await this.upgrade.assertFailoverWorks();
 });
 
-Then('the cluster is as it was before', after('the plan is rolled back'), async function (this: SwitchlabWorld) {
-  await this.upgrade.assertRolledBack();
-});
+Then(
+  'the cluster is as it was before',
+  allOf(after('the plan is rolled back'), afterCluster),
+  async function (this: SwitchlabWorld) {
+    await this.upgrade.assertRolledBack();
+  },
+);
 
 Then('every group accepts writes again within {int} ms', afterPlan, function (this: SwitchlabWorld, limitMs: number) {
   this.upgrade.assertDowntimeAtMost(limitMs);
@@ -79,19 +87,19 @@ Then('every acknowledged message is stored and was delivered', afterPlan, async 
   await this.upgrade.assertNoLoss();
 });
 
-Then(
-  'exactly the messages that the slave lacked are lost',
-  after('a plan is run with its harmful steps'),
-  async function (this: SwitchlabWorld) {
-    await this.upgrade.assertOnlyAtRiskLost();
+Then('exactly the messages that the slave lacked are lost', afterPlan, async function (this: SwitchlabWorld) {
+  await this.upgrade.assertOnlyAtRiskLost();
+});
+
+Given(
+  'servers that initially run {string}',
+  declares({ gives: [olderServers] }, beforeCluster),
+  async function (this: SwitchlabWorld, target: string) {
+    await this.beginOn(target);
   },
 );
 
-Given('servers that initially run {string}', beforeCluster, async function (this: SwitchlabWorld, target: string) {
-  await this.beginOn(target);
-});
-
-When('{who} is upgraded', after('servers that initially run "…"'), async function (this: SwitchlabWorld, who: string) {
+When('{who} is upgraded', after(olderServers), async function (this: SwitchlabWorld, who: string) {
   await upgradeServers(this.trial, who);
 });
 
@@ -127,7 +135,7 @@ Given(unusedMetadata, afterCluster, async function (this: SwitchlabWorld) {
 
 Then(
   'every replica still has that topic and that consumer group',
-  after(unusedMetadata),
+  allOf(after(unusedMetadata), afterCluster),
   async function (this: SwitchlabWorld) {
     await awaitUnusedMetadata(this.upgrade.site, { deadlineMs: this.profile.deadlines.online });
   },

@@ -18,18 +18,22 @@ import { startOnUpgradedStores } from '../tools/lab/actions/upgraded-stores.ts';
 import { awaitGroupOnline } from '../tools/lab/assertions/roles/group.ts';
 import type { Failpoint } from '../tools/lab/faults/failpoint.ts';
 import { readTopology } from '../tools/lab/settings/topology.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
 import { WorkloadCheck } from '../tools/lab/assertions/messages/workload-check.ts';
 import { parseLeftOut } from '../tools/lab/traffic/workload/kinds.ts';
-import { after } from './support/after.ts';
-import { faultOf, faultOn, traits } from './support/traits.ts';
+import { serversOf } from '../tools/lab/trial/who.ts';
+import { after, givesMessages, inControllerMode, ofReplicas } from './support/after.ts';
+import { allOf, declares, faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const afterWorkload = after('the production workload runs');
 
-Given('the production workload runs{without}', async function (this: SwitchlabWorld, without: string | null) {
-  await this.trial.with(WorkloadCheck).start(without === null ? [] : parseLeftOut(without));
-});
+Given(
+  'the production workload runs{without}',
+  allOf(declares({ gives: ['the production workload runs'] }), givesMessages),
+  async function (this: SwitchlabWorld, without: string | null) {
+    await this.trial.with(WorkloadCheck).start(without === null ? [] : parseLeftOut(without));
+  },
+);
 
 Given(
   '{group}, with stores of the old release',
@@ -59,7 +63,11 @@ When("a snapshot is taken of each replica's {storePart}", async function (this: 
 
 When(
   '{who} restarts with {damage}',
-  traits((who: string, damages: readonly StoreDamage[]) => faultOf(damageText(damages), who)),
+  traits(
+    (who: string, damages: readonly StoreDamage[]) => faultOf(damageText(damages), who),
+    declares({ kills: '{who}, if a part is older' }),
+    ofReplicas,
+  ),
   async function (this: SwitchlabWorld, who: string, damages: readonly StoreDamage[]) {
     for (const server of await serversOf(this.trial, who))
       await this.trial.with(StoreDamages).restartWith(server, damages);
@@ -68,7 +76,10 @@ When(
 
 When(
   '{situation} is held {point}, {crossing}',
-  traits((situation: Situation, { name }: Failpoint) => faultOn(situations[situation].held, `held@${name}`)),
+  traits(
+    (situation: Situation, { name }: Failpoint) => faultOn(situations[situation].held, `held@${name}`),
+    declares({ kills: 'the server, with "until it is killed"' }),
+  ),
   async function (this: SwitchlabWorld, situation: Situation, point: Failpoint, crossing: Crossing) {
     await holdAt(this.trial, situation, point, crossing);
   },
@@ -76,7 +87,7 @@ When(
 
 When(
   'an election is forced',
-  traits(() => faultOn('master', 'replaced by an operator')),
+  traits(() => faultOn('master', 'replaced by an operator'), inControllerMode),
   async function (this: SwitchlabWorld) {
     await causeElection(this.trial);
   },

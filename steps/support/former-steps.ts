@@ -3,6 +3,7 @@ import path from 'node:path';
 import { defineStep, supportCodeLibraryBuilder } from '@cucumber/cucumber';
 import { moduleExtension } from '../../tools/base/paths/project-root.ts';
 import { formerSteps, translateFormerStep } from '../../tools/lab/settings/former-steps.ts';
+import { runAsDeclared, type StepFunction } from './declared-step.ts';
 import './params.ts';
 import type { SwitchlabWorld } from './world.ts';
 
@@ -17,13 +18,10 @@ if (undefinedParameterTypes.length > 0)
   throw new Error(`Steps use undefined parameter types: ${JSON.stringify(undefinedParameterTypes)}`);
 
 async function runStep(world: SwitchlabWorld, sentence: string): Promise<void> {
-  for (const { expression, unwrappedCode } of present) {
-    const found = expression.match(sentence);
-    if (found)
-      return void (await unwrappedCode.apply(
-        world,
-        found.map((argument) => argument.getValue(world)),
-      ));
+  for (const { expression, unwrappedCode, options } of present) {
+    const parameters = expression.match(sentence)?.map((argument) => argument.getValue(world));
+    if (parameters === undefined) continue;
+    return void (await runAsDeclared(world, unwrappedCode as StepFunction, options.wrapperOptions ?? {}, parameters));
   }
   throw new Error(`matrix/former-steps.yaml refers to the step "${sentence}", which does not exist.`);
 }

@@ -5,19 +5,16 @@ import { failureDetails, ProcessExit } from '../../tools/base/errors.ts';
 import { needsFailpoints } from '../../tools/lab/faults/failpoint-faults.ts';
 import { hasDiskFault } from '../../tools/lab/faults/faults.ts';
 import { fullDiskFailure, isFullDiskFailure } from '../../tools/lab/machine/full-disk.ts';
+import { asFarAsPossible } from '../../tools/lab/settings/step-traits.ts';
 import { failureMediaType } from '../../tools/suite/report/types.ts';
 import { scenarioId, scenarioTags } from '../../tools/suite/report/scenarios/scenario-ids.ts';
+import { runAsDeclared, type StepFunction } from './declared-step.ts';
 import { endSimulation } from './host.ts';
+import type { Declaration } from './traits.ts';
 import { isSafetyFailure } from '../../tools/lab/judge/checks.ts';
 
 // Every wait has its own deadline from the profile. This timeout only catches a step whose deadline fails to fire.
 setDefaultTimeout(60 * 60 * 1000);
-
-/**
- * The tag of generated scenarios, in which a `When` step that cannot be carried out is skipped instead of failing. They
- * use the ordinary step texts, so that a shrunk scenario reads like any other.
- */
-const asFarAsPossible = '@as-far-as-possible';
 
 const isGenerated = ({ tags }: Pickle) => tags.some(({ name }) => name === asFarAsPossible);
 
@@ -40,20 +37,18 @@ BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
   await this.beginAudit();
 });
 
-type StepFunction = (this: SwitchlabWorld, ...parameters: unknown[]) => unknown;
-
 setDefinitionFunctionWrapper(
-  (step: StepFunction): StepFunction =>
+  (step: StepFunction, declaration: Declaration = {}): StepFunction =>
     async function (...parameters) {
-      if (this.leavesOutStep()) return undefined;
+      if (this.optionalSteps.leavesOutStep()) return undefined;
       try {
-        const result = await step.apply(this, parameters);
+        const result = await runAsDeclared(this, step, declaration, parameters);
         if (this.failure === undefined && this.simulated?.failure) throw this.simulated.failure;
         return result;
       } catch (thrown) {
         const isViolation = isSafetyFailure(failureDetails(thrown)) && !(thrown instanceof ProcessExit);
         const ofHost = fullDiskFailure(thrown) ?? (isViolation ? undefined : this.simulated?.failure);
-        if (ofHost === undefined && this.skipsFailedStep(thrown)) return undefined;
+        if (ofHost === undefined && this.optionalSteps.skipsFailedStep(thrown)) return undefined;
         const failure = ofHost ?? this.explainFailure(thrown);
         this.failure ??= failure;
         // Attach the structured details, because Cucumber keeps only the class and message of an error.

@@ -33,7 +33,7 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
 /** Makes a replica master as an operator would: by DLedger's leadership transfer, or by the controllers' electMaster. */
 export async function electAsOperator(trial: Trial, next: PlannedServer): Promise<void> {
   if (trial.options.topology.brokers[0]!.roles !== 'dledger') {
-    await trial.requireControllerMode().with(ControllerRecord).moveMaster(next);
+    await trial.with(ControllerRecord).moveMaster(next);
     return;
   }
   await transferLeadership(trial, next);

@@ -1,8 +1,8 @@
 import type { PlannedServer } from '../cluster/plan-servers.ts';
-import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
+import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
+import { controllerMode, prerequisites, settingPrerequisite, subjects } from '../settings/step-traits.ts';
 import type { Trial } from '../trial/trial.ts';
-import { serversOf } from '../trial/who.ts';
 import {
   assertUnreplicatedWithheld,
   assertReadableFrom,
@@ -24,6 +24,7 @@ import { assertNotNotified, awaitHeartbeatsToAll, awaitNotified } from './contro
 import { assertActiveBrokerMetric } from './controllers/controller-metrics.ts';
 import { assertAppendsToSingleQueue } from './replication/copied-queue.ts';
 import { CopiedTables } from './metadata/copied-tables.ts';
+import { DeletedTopic } from './metadata/deleted-topic.ts';
 import { assertEpochFile } from './replication/epoch-file.ts';
 import { ForwardedTimers } from './messages/forwarded-timers.ts';
 import { assertLookupByKey } from './messages/found-by-key.ts';
@@ -38,7 +39,7 @@ import {
   assertStayListed,
 } from './roles/group.ts';
 import { awaitLightOffset } from './metadata/light-queue-offset.ts';
-import { assertLogBeginsAt, awaitCopiedLog } from './replication/log-files.ts';
+import { assertLogBeginsAt } from './replication/log-files.ts';
 import { ManyTopics } from './metadata/many-topics.ts';
 import { assertElected, awaitListedAsMaster, awaitListedAsSlave, assertStaysListedAsMaster } from './roles/masters.ts';
 import { NewTopics } from './metadata/new-topics.ts';
@@ -46,139 +47,328 @@ import { assertOversizedMessageRefused } from './messages/oversized-message.ts';
 import { assertStoreTimeAhead } from './clock-jump.ts';
 import { assertOneVotePerTerm } from './controllers/one-vote-per-term.ts';
 import { watchedGroup } from './group/group-check.ts';
-import { divergentControllers } from './controllers/controller-logs.ts';
+import { divergentControllers, whyLogsAreNotCompared } from './controllers/controller-logs.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import * as logs from './replication/replica-logs.ts';
 import { assertNoHaThreadLeak, assertSingleSendsQuick } from './replication/replication-costs.ts';
 import * as set from './roles/sync-state-set.ts';
 
-type Servers = readonly PlannedServer[];
-type Holds = (trial: Trial, servers: Servers) => Promise<void>;
+import { assertCaughtUp, awaitMastersLog, withMaster } from './replication/with-master.ts';
+import type { Holds, ServerState, StateTraits } from './server-state.ts';
 
-const each =
-  (holds: (trial: Trial, server: PlannedServer) => Promise<void>): Holds =>
-  async (trial, servers) => {
+const { traffic, producing, lostMaster, brokerFault, disturbance } = prerequisites;
+const recordedRequests = 'the requests between brokers and controllers are recorded';
+const createdTables = 'topics and consumer groups are created';
+const filledTopics = 'topics are created and get a message each';
+
+const elected: StateTraits = { modes: controllerMode };
+const ofMaster: StateTraits = { subjects: subjects.master };
+const ofSlaves: StateTraits = { subjects: subjects.slaves };
+const mayBeStopped: StateTraits = { stopped: 'allowed' };
+/** A state about the servers of a role together, whichever of them the step names. */
+const ofAllRunning: StateTraits = { stopped: 'skipped' };
+const copies: StateTraits = { needsCopy: true };
+const comparesWithMaster: StateTraits = {
+  subjects: subjects.withSlaves,
+  least: { broker: 2 },
+  stopped: 'skipped',
+  needsCopy: true,
+};
+const stopsProducers: StateTraits = { ends: [producing] };
+const after = (...needs: string[]): StateTraits => ({ needs });
+
+/** A state that is checked for all of its subjects at once. */
+function ofAll(holds: Holds, ...traits: readonly StateTraits[]): ServerState {
+  return Object.assign({ holds }, ...traits) as ServerState;
+}
+
+function ofEach(
+  holds: (trial: Trial, server: PlannedServer) => Promise<void>,
+  ...traits: readonly StateTraits[]
+): ServerState {
+  const holdsForAll: Holds = async (trial, servers) => {
     for (const server of servers) await holds(trial, server);
   };
-
-const inControllerMode =
-  (holds: Holds): Holds =>
-  (trial, servers) =>
-    holds(trial.requireControllerMode(), servers);
+  return ofAll(holdsForAll, ...traits);
+}
 
 async function assertStaysMaster(trial: Trial, server: PlannedServer): Promise<void> {
-  if (!trial.isElected) return await assertStaysListedAsMaster(trial, server);
   const record = trial.with(ControllerRecord);
+  if (!trial.isElected || !record.hasSaved) return await assertStaysListedAsMaster(trial, server);
   await record.assertNoElection();
   if (record.before.masterAddress !== trial.cluster.addressOf(server))
     throw new ConditionFailure(`${server.name} should stay master, but was not the master.`);
 }
 
-const ofBrokers: Readonly<Record<string, Holds>> = {
-  'is the master': each(awaitListedAsMaster),
-  'is a slave': each(awaitListedAsSlave),
-  'is elected': inControllerMode(each(assertElected)),
-  'is notified of the election': inControllerMode(each(awaitNotified)),
-  'sends heartbeats to every controller': inControllerMode(each(awaitHeartbeatsToAll)),
-  'is not notified of the election': inControllerMode(assertNotNotified),
-  'stands in for the master': each(awaitActingMaster),
-  'stays listed as master': each(assertStaysListedAsMaster),
-  'stays registered': assertStayListed,
-  'stays master': each(assertStaysMaster),
-  'is in the SyncStateSet': inControllerMode(set.awaitInSync),
-  'leaves the SyncStateSet': inControllerMode(set.awaitLeaveSet),
-  'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before': inControllerMode(set.assertLeaveSetInTime),
-  'left the SyncStateSet meanwhile': inControllerMode(set.awaitSetChanged),
-  'stays outside the SyncStateSet': inControllerMode(set.assertStayOutsideSet),
-  'counts as alive': inControllerMode(set.awaitCountedAlive),
-  'counts as dead': inControllerMode(set.awaitCountedDead),
-  'counts as dead after controllerHeartBeatTimeoutMills, not before': inControllerMode(set.assertCountedDeadInTime),
-  'has the topic of the producers': logs.awaitTopicOnReplicas,
-  'has these topics': (trial, servers) => trial.with(NewTopics).assertOn(servers),
-  'has all of those topics': each((trial, server) => trial.with(ManyTopics).assertOn(server)),
-  'has that offset': each(awaitLightOffset),
-  'has that consumer group in POP mode': each(awaitGroupInPopMode),
-  'appends to that queue': each(assertAppendsToSingleQueue),
-  'gets each of these timer messages once': each((trial, server) =>
-    trial.with(ForwardedTimers).assertArriveOnceAt(server),
+const ofBrokers: Readonly<Record<string, ServerState>> = {
+  'is the master': ofEach(awaitListedAsMaster, ofMaster),
+  'is a slave': ofEach(awaitListedAsSlave, ofSlaves),
+  'is elected': ofEach(assertElected, elected, ofMaster, after(lostMaster), {
+    awaits: 'failover',
+    instead: 'the slave is the master',
+  }),
+  'is notified of the election': ofEach(awaitNotified, elected, after(recordedRequests, disturbance)),
+  'sends heartbeats to every controller': ofEach(awaitHeartbeatsToAll, elected, after(recordedRequests)),
+  'is not notified of the election': ofAll(
+    assertNotNotified,
+    elected,
+    mayBeStopped,
+    after(recordedRequests, disturbance),
   ),
-  'keeps no threads for closed HA connections': each(assertNoHaThreadLeak),
-  'acknowledges single sends within a second': each(assertSingleSendsQuick),
-  'has these topics and consumer groups': (trial, servers) => trial.with(CopiedTables).assertOn(servers),
-  'keeps these topics and consumer groups': (trial, servers) => trial.with(CopiedTables).assertStillOn(servers),
-  'lacks these topics and consumer groups, because brokers have no account': each((trial, server) =>
-    trial.with(CopiedTables).assertMissingWithoutAccount(server),
+  'stands in for the master': ofEach(
+    awaitActingMaster,
+    ofSlaves,
+    { modes: ['fixed'], instead: 'the slave is the master' },
+    after(settingPrerequisite('broker', 'enableSlaveActingMaster'), traffic, lostMaster),
   ),
-  'lets this user read but not send': each((trial, server) => trial.with(ReadOnlyUser).assertKnownTo(server)),
-  'returns the messages of these topics': each((trial, server) => trial.with(NewTopics).assertReadableFrom(server)),
-  'returns every acknowledged message': each(assertReadableFrom),
-  'has the offset that the operator set': each((trial, server) => trial.with(OffsetReset).assertKeptBy(server)),
-  'withholds messages that no other broker has': each(assertUnreplicatedWithheld),
-  'returns the same messages': logs.assertSameMessagesServed,
-  'acknowledges only flushed messages': each(assertAcksWaitForFlush),
-  'acknowledges sends unevenly': each(assertAckJitter),
-  'stores messages with future timestamps': each(assertStoreTimeAhead),
-  'refuses messages': assertBrokersRefuseSends,
-  'refuses a message that is larger than a commit log file': each(assertOversizedMessageRefused),
-  'has the same epochs and the same log': logs.assertLogsConverge,
-  'has caught up': (trial) => logs.assertLogsConverge(trial),
-  "has the master's log": each(awaitCopiedLog),
-  'has only whole messages in its log': logs.assertOnlyWholeMessages,
-  'has its epochs in its epoch file': each(assertEpochFile),
-  'keeps the earlier entries of the epoch list': logs.assertEpochsKept,
-  'has an epoch list that ends with the epoch of the master': logs.awaitCurrentEpoch,
-  "has a log that begins at the first file of the master's log": each((trial, one) =>
-    assertLogBeginsAt(trial, one, 'first'),
+  'stays listed as master': ofEach(assertStaysListedAsMaster, ofMaster, mayBeStopped),
+  'stays registered': ofAll(assertStayListed),
+  'stays master': ofEach(assertStaysMaster, ofMaster, mayBeStopped),
+  'is in the SyncStateSet': ofAll(set.awaitInSync, elected, { instead: 'the slave has caught up' }),
+  'leaves the SyncStateSet': ofAll(set.awaitLeaveSet, elected, ofSlaves, mayBeStopped),
+  'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before': ofAll(
+    set.assertLeaveSetInTime,
+    elected,
+    ofSlaves,
+    mayBeStopped,
+    after(brokerFault),
   ),
-  "has a log that begins at the last file of the master's log": each((trial, one) =>
-    assertLogBeginsAt(trial, one, 'last'),
+  'left the SyncStateSet meanwhile': ofAll(
+    set.assertLeftSetMeanwhile,
+    elected,
+    ofSlaves,
+    mayBeStopped,
+    after(disturbance),
   ),
-  'reports the same log end to the controllers': logs.assertSameLogEndReported,
-  'has only one broker id': each(assertSingleId),
-  'has a new broker id, and its old one counts as dead': each(assertNewId),
-  'has the same broker id at its new address': each(assertKeptId),
-  'counts only the connections of its slaves': assertOnlySlavesConnected,
-  'finds messages by key': each(assertLookupByKey),
+  'stays outside the SyncStateSet': ofAll(set.assertStayOutsideSet, elected, ofSlaves, mayBeStopped),
+  'counts as alive': ofAll(set.awaitCountedAlive, elected),
+  'counts as dead': ofAll(set.awaitCountedDead, elected, mayBeStopped, after(disturbance)),
+  'counts as dead after controllerHeartBeatTimeoutMills, not before': ofAll(
+    set.assertCountedDeadInTime,
+    elected,
+    mayBeStopped,
+    after(brokerFault),
+  ),
+  'has the topic of the producers': ofAll(logs.awaitTopicOnReplicas, copies, after(traffic)),
+  'has these topics': ofAll((trial, servers) => trial.with(NewTopics).assertOn(servers), copies, after(filledTopics)),
+  'has all of those topics': ofEach(
+    (trial, server) => trial.with(ManyTopics).assertOn(server),
+    copies,
+    after('100 topics are created'),
+  ),
+  'lacks the deleted topic': ofEach(
+    (trial, server) => trial.with(DeletedTopic).awaitGoneFrom(server),
+    copies,
+    after('a topic with messages is deleted'),
+  ),
+  'has that offset': ofEach(
+    awaitLightOffset,
+    copies,
+    after('a consumer group of a light message queue commits an offset'),
+  ),
+  'has that consumer group in POP mode': ofEach(
+    awaitGroupInPopMode,
+    copies,
+    after('an operator switches a consumer group to POP'),
+  ),
+  'appends to that queue': ofEach(
+    assertAppendsToSingleQueue,
+    ofMaster,
+    after('a queue whose messages the slave has copied'),
+  ),
+  'gets each of these timer messages once': ofEach(
+    (trial, server) => trial.with(ForwardedTimers).assertArriveOnceAt(server),
+    { modes: ['fixed'], subjects: ['outsider'] },
+    after('timer messages that the slave has copied'),
+  ),
+  'keeps no threads for closed HA connections': ofEach(assertNoHaThreadLeak, { modes: ['elected', 'fixed'] }),
+  'acknowledges single sends within a second': ofEach(assertSingleSendsQuick, ofMaster),
+  'has these topics and consumer groups': ofAll(
+    (trial, servers) => trial.with(CopiedTables).assertOn(servers),
+    copies,
+    after(createdTables),
+  ),
+  'keeps these topics and consumer groups': ofAll(
+    (trial, servers) => trial.with(CopiedTables).assertStillOn(servers),
+    after(createdTables),
+  ),
+  'lacks these topics and consumer groups, because brokers have no account': ofEach(
+    (trial, server) => trial.with(CopiedTables).assertMissingWithoutAccount(server),
+    { subjects: subjects.oneReplica },
+    after('brokers with access control', createdTables),
+  ),
+  'lets this user read but not send': ofEach(
+    (trial, server) => trial.with(ReadOnlyUser).assertKnownTo(server),
+    ofMaster,
+    after('a user on every broker who can read the topic but not send to it', traffic),
+  ),
+  'returns the messages of these topics': ofEach(
+    (trial, server) => trial.with(NewTopics).assertReadableFrom(server),
+    ofMaster,
+    after(filledTopics),
+  ),
+  'returns every acknowledged message': ofEach(assertReadableFrom, copies, { readsMessages: true }, after(traffic)),
+  'has the offset that the operator set': ofEach(
+    (trial, server) => trial.with(OffsetReset).assertKeptBy(server),
+    after('an operator sets a consumer group back'),
+  ),
+  'withholds messages that no other broker has': ofEach(
+    assertUnreplicatedWithheld,
+    ofMaster,
+    after(traffic, brokerFault),
+  ),
+  'returns the same messages': ofAll(
+    withMaster(logs.assertSameMessagesServed),
+    comparesWithMaster,
+    stopsProducers,
+    { readsMessages: true },
+    after(traffic, settingPrerequisite('broker', 'slaveReadEnable')),
+  ),
+  'acknowledges only flushed messages': ofEach(
+    assertAcksWaitForFlush,
+    ofMaster,
+    after(traffic, producing, 'the master has a slow disk'),
+  ),
+  'acknowledges sends unevenly': ofEach(
+    assertAckJitter,
+    ofMaster,
+    after(traffic, producing, 'the master has network jitter'),
+  ),
+  'stores messages with future timestamps': ofEach(
+    assertStoreTimeAhead,
+    { readsMessages: true },
+    after(traffic, 'the master has a clock that jumps'),
+  ),
+  'refuses messages': ofAll(assertBrokersRefuseSends),
+  'refuses a message that is larger than a commit log file': ofEach(
+    assertOversizedMessageRefused,
+    ofMaster,
+    after(traffic),
+  ),
+  'has the same epochs and the same log': ofAll(
+    withMaster(logs.assertLogsConverge),
+    elected,
+    comparesWithMaster,
+    stopsProducers,
+    after(traffic),
+    { instead: 'the slave has caught up' },
+  ),
+  'has caught up': ofAll(withMaster(assertCaughtUp), comparesWithMaster, stopsProducers, after(traffic)),
+  "has the master's log": ofAll(withMaster(awaitMastersLog), comparesWithMaster),
+  'has only whole messages in its log': ofAll(logs.assertOnlyWholeMessages, elected),
+  'has its epochs in its epoch file': ofEach(assertEpochFile, elected),
+  'keeps the earlier entries of the epoch list': ofAll(logs.assertEpochsKept, elected, after(disturbance)),
+  'has an epoch list that ends with the epoch of the master': ofAll(logs.awaitCurrentEpoch, elected, copies),
+  "has a log that begins at the first file of the master's log": ofEach(
+    (trial, server) => assertLogBeginsAt(trial, server, 'first'),
+    ofSlaves,
+    copies,
+  ),
+  "has a log that begins at the last file of the master's log": ofEach(
+    (trial, server) => assertLogBeginsAt(trial, server, 'last'),
+    elected,
+    ofSlaves,
+    copies,
+    after(disturbance),
+  ),
+  'reports the same log end to the controllers': ofAll(
+    withMaster(logs.assertSameLogEndReported),
+    elected,
+    comparesWithMaster,
+    stopsProducers,
+    after(traffic),
+  ),
+  'has only one broker id': ofEach(assertSingleId, elected, mayBeStopped),
+  'has a new broker id, and its old one counts as dead': ofEach(assertNewId, elected, after(disturbance)),
+  'has the same broker id at its new address': ofEach(
+    assertKeptId,
+    elected,
+    ofSlaves,
+    after('a slave restarts at another address'),
+  ),
+  'counts only the connections of its slaves': ofEach(assertCountsOnlySlaves, ofMaster, {
+    modes: ['elected', 'fixed'],
+    needsRelease5: true,
+  }),
+  'finds messages by key': ofEach(assertLookupByKey, ofMaster, after(traffic)),
 };
 
-const ofControllers: Readonly<Record<string, Holds>> = {
-  'forms one group with one leader': assertOneControllerGroup,
-  'has the same log': async (trial) =>
-    assertNoViolations(await divergentControllers(watchedGroup(trial)), trial.options.evidenceFolder),
-  'has no leader': assertNoControllerLeader,
-  'stays out of the group': each(assertControllerStaysOut),
-  'votes once in a term': each(assertOneVotePerTerm),
-  'refuses to start with its settings': each(assertRefusesToStart),
-  'counts every running replica in its metrics': each(assertActiveBrokerMetric),
-  'has files under controllerStorePath': each(assertHasFilesInStorePath),
-  'knows no broker of the group': assertGroupUnknown,
-  'reports every replica as in sync': (trial) => trial.with(ControllerRecord).everyControllerListsEveryReplica(),
-  'has the same master, epochs and SyncStateSet as before': (trial) => trial.with(ControllerRecord).assertKept(),
-  'elects a running replica from the former SyncStateSet': (trial) => trial.with(ControllerRecord).awaitAnotherMaster(),
-  'has recorded that replica as master': (trial) => trial.with(ControllerRecord).assertRequestedMaster(),
+async function assertCountsOnlySlaves(trial: Trial, master: PlannedServer): Promise<void> {
+  await awaitListedAsMaster(trial, master);
+  await assertOnlySlavesConnected(trial);
+}
+
+const ofControllers: Readonly<Record<string, ServerState>> = {
+  'forms one group with one leader': ofAll(assertOneControllerGroup, ofAllRunning),
+  'has the same log': ofAll(assertSameControllerLogs, ofAllRunning, { least: { controller: 2 } }),
+  'has no leader': ofAll(assertNoControllerLeader, ofAllRunning, after(disturbance)),
+  'stays out of the group': ofEach(assertControllerStaysOut, mayBeStopped, { least: { controller: 2 } }),
+  'votes once in a term': ofEach(
+    assertOneVotePerTerm,
+    { least: { controller: 3 } },
+    after(prerequisites.controllerFault),
+  ),
+  'refuses to start with its settings': ofEach(assertRefusesToStart, mayBeStopped, after(prerequisites.heldBack)),
+  'counts every running replica in its metrics': ofEach(
+    assertActiveBrokerMetric,
+    elected,
+    after('a single controller that exports metrics'),
+  ),
+  'has files under controllerStorePath': ofEach(assertHasFilesInStorePath),
+  'knows no broker of the group': ofAll(assertGroupUnknown, ofAllRunning),
+  'reports every replica as in sync': ofAll(
+    (trial) => trial.with(ControllerRecord).everyControllerListsEveryReplica(),
+    elected,
+    ofAllRunning,
+  ),
+  'has the same master, epochs and SyncStateSet as before': ofAll(
+    (trial) => trial.with(ControllerRecord).assertKept(),
+    elected,
+    ofAllRunning,
+    after(disturbance),
+  ),
+  'elects a running replica from the former SyncStateSet': ofAll(
+    (trial) => trial.with(ControllerRecord).awaitAnotherMaster(),
+    elected,
+    ofAllRunning,
+    after(lostMaster),
+    { awaits: 'failover' },
+  ),
+  'has recorded that replica as master': ofAll(
+    (trial) => trial.with(ControllerRecord).assertRequestedMaster(),
+    elected,
+    ofAllRunning,
+    after('an operator elects a slave'),
+  ),
 };
 
-const ofNamesrvs: Readonly<Record<string, Holds>> = {
-  'returns the same routes': awaitSameRoutes,
-  'runs no controller': each(assertRunsNoController),
-  'lists no writable queue': awaitNoWritableQueue,
-  'continues to list no writable queue': assertStaysUnwritable,
+async function assertSameControllerLogs(trial: Trial): Promise<void> {
+  const watched = watchedGroup(trial);
+  const whyNot = whyLogsAreNotCompared(watched);
+  if (whyNot !== null) throw new Inconclusive(`No logs of controllers were compared: ${whyNot}.`);
+  assertNoViolations(await divergentControllers(watched), trial.options.evidenceFolder);
+}
+
+async function assertSameRoutes(trial: Trial): Promise<void> {
+  if (trial.cluster.running('namesrv').length < 2)
+    throw new Inconclusive('No routes were compared: only one NameServer runs.');
+  await awaitSameRoutes(trial);
+}
+
+const ofNamesrvs: Readonly<Record<string, ServerState>> = {
+  'returns the same routes': ofAll(assertSameRoutes, ofAllRunning, { least: { namesrv: 2 } }),
+  'runs no controller': ofEach(assertRunsNoController, { least: { controller: 1 } }),
+  'lists no writable queue': ofAll(awaitNoWritableQueue, ofAllRunning, after(traffic)),
+  'continues to list no writable queue': ofAll(assertStaysUnwritable, ofAllRunning, after(traffic)),
 };
 
 /**
- * The states of servers, by their step text in the singular. A row works with every way of naming servers of its role. A state that a
- * snapshot decides is a row of `tools/model/cluster/conditions`, and has only its deadline and its report here.
+ * The states of servers, by their step text in the singular. A row works with every way of naming servers of its role, in every mode,
+ * unless it declares otherwise. A state that a snapshot decides is a row of `tools/model/cluster/conditions`, and has only its deadline and
+ * its report here.
  */
-export const serverStates: Readonly<Record<Role, Readonly<Record<string, Holds>>>> = {
+export const serverStates: Readonly<Record<Role, Readonly<Record<string, ServerState>>>> = {
   broker: ofBrokers,
   controller: ofControllers,
   namesrv: ofNamesrvs,
 };
-
-export async function assertState(trial: Trial, who: string, state: string): Promise<void> {
-  const servers = await serversOf(trial, who);
-  const row = serverStates[servers[0]!.role][state];
-  if (row === undefined)
-    throw new ScenarioError(`"${state}" cannot be true of ${who}: it applies to servers with another role.`);
-  await row(trial, servers);
-}

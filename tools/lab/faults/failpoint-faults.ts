@@ -45,6 +45,7 @@ function faultAt(point: Failpoint, action: string): Fault {
   return {
     what: `${what} ${point.text}`,
     how: `${point.text}: ${how}`,
+    role: point.role,
     isInternal: true,
     endsProcess: action === 'killed',
     arm: ({ internals }) => internals.giveOrder(point, order),

@@ -11,6 +11,8 @@ export interface Fault {
   readonly how: string;
   /** Only Switchlab's own server supports the fault. */
   readonly isOwn?: true;
+  /** Why no other server supports it, even in simulation. */
+  readonly whyOnlyOwn?: string;
   /** The only kind of server that can have the fault. */
   readonly role?: Role;
   /** The fault acts inside the server, and leaves no signal or link event in the timeline. */

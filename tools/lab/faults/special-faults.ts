@@ -2,10 +2,10 @@ import { Unsupported } from '../../base/errors.ts';
 import type { Fault } from './faulty-server.ts';
 import type { Malfunction } from './internals.ts';
 
-export const readOnlyDiskLimit =
+const whyOnlyOwn =
   "Only Switchlab's own server can have a read-only disk. A Java server writes through memory-mapped files, which the lab cannot make fail.";
 
-const readOnlyDisk: Malfunction = { own: { file: 'read-only-disk', value: 1 }, whyOnlyOwn: readOnlyDiskLimit };
+const readOnlyDisk: Malfunction = { own: { file: 'read-only-disk', value: 1 }, whyOnlyOwn };
 
 /** The faults that random searches, upgrade plans and the release gate leave out, because few servers or clusters can have them. */
 export const specialFaults = {
@@ -28,6 +28,7 @@ export const specialFaults = {
     what: 'has a read-only disk',
     how: "every write fails with EROFS, and the server is killed and started when the fault ends; only for Switchlab's own server",
     isOwn: true,
+    whyOnlyOwn,
     isInternal: true,
     role: 'broker',
     inject: ({ internals }) => internals.begin(readOnlyDisk),

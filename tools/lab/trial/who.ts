@@ -1,14 +1,29 @@
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { roleOf } from '../settings/overridden-settings.ts';
-import type { FaultTrait } from '../settings/step-traits.ts';
+import {
+  failoverModes,
+  type FaultTrait,
+  prerequisites,
+  type StepRequirements,
+  type SubjectKind,
+} from '../settings/step-traits.ts';
 import { areaExamples, areaOf, isArea } from './areas.ts';
 import { nameAt } from './descriptions.ts';
+import { explainMissingMaster } from './missing-master.ts';
+import { isTakenDown, takenDownError } from './taken-down.ts';
 import type { Trial } from './trial.ts';
 
 type Servers = readonly PlannedServer[];
-type Find = (trial: Trial) => Servers | Promise<Servers>;
+
+/** A way to name servers, with what a scenario needs in order to have them. */
+export interface Subject extends Pick<StepRequirements, 'modes' | 'instead' | 'needs' | 'least'> {
+  /** Null if it may be any server. */
+  readonly kind: SubjectKind | null;
+  find(trial: Trial): Servers | Promise<Servers>;
+  /** For a phrase that picks servers by their present role: those that had this role at a fault which still lasts. */
+  findFaulty?(trial: Trial): Servers;
+}
 
 /** Phrases that name a server by its position in the topology. They also work before the cluster runs. */
 export const serversByPosition = {
@@ -22,130 +37,213 @@ export const serversByPosition = {
   'the first NameServer': 'namesrv-0',
 } as const;
 
-const everyReplica: Find = ({ replicas }) => replicas;
-const everyController: Find = ({ controllers }) => controllers;
-const everyNamesrv: Find = ({ cluster }) => cluster.plan.servers.filter(({ role }) => role === 'namesrv');
-/** The brokers that are held back until a step starts them. */
-const newBrokers: Find = ({ replicas, options }) => replicas.filter(({ name }) => options.heldBack?.includes(name));
-const oldMaster: Find = ({ faults }) => [faults.lostMaster.server];
-const killedControllers: Find = ({ controllers, faults }) =>
-  controllers.filter((server) => faults.open.includes(server));
+const ofSlaves = { kind: 'slave', least: { broker: 2 }, findFaulty: faultySlaves } as const;
+const ofControllers = { kind: 'controller', least: { controller: 1 } } as const;
+const ofFollowers = { kind: 'controller', least: { controller: 2 } } as const;
+const afterControllerFault = { ...ofControllers, needs: [prerequisites.controllerFault] } as const;
 
-/**
- * Maps each phrase to the servers that it means, resolved when the step runs. Every phrase works in every step with a
- * `{who}` parameter.
- */
-const table: Readonly<Record<string, Find>> = {
-  'the master': async (trial) => [await trial.master()],
-  'the new master': async (trial) => [await newMaster(trial)],
+const everyReplica: Subject = { kind: 'all replicas', find: ({ replicas }) => replicas };
+const everyController: Subject = { ...ofControllers, find: ({ controllers }) => controllers };
+const everyNamesrv: Subject = {
+  kind: 'namesrv',
+  find: ({ cluster }) => cluster.plan.servers.filter(({ role }) => role === 'namesrv'),
+};
+/** The brokers that are held back until a step starts them. */
+const newBrokers: Subject = {
+  kind: 'replica',
+  needs: [prerequisites.heldBack],
+  find: ({ replicas, options }) => replicas.filter(({ name }) => options.heldBack?.includes(name)),
+};
+const oldMaster: Subject = {
+  kind: 'replica',
+  needs: [prerequisites.lostMaster],
+  find: ({ faults }) => [faults.lostMaster.server],
+};
+const killedControllers: Subject = { ...afterControllerFault, find: faultyControllers };
+
+/** Maps each phrase to the servers that it means, resolved when the step runs. */
+const table: Readonly<Record<string, Subject>> = {
+  'the master': {
+    kind: 'master',
+    find: async (trial) => [stoppedFixedMaster(trial) ?? (await trial.master())],
+    findFaulty: ({ faults }) => faults.lostMasters.filter((server) => faults.open.includes(server)).slice(0, 1),
+  },
+  'the new master': {
+    kind: 'master',
+    modes: failoverModes,
+    instead: 'the master',
+    find: async (trial) => [await newMaster(trial)],
+  },
   'the old master': oldMaster,
   'that master': oldMaster,
-  'the master before it': ({ faults }) => faults.lostMasters.slice(1, 2),
-  'a slave': async (trial) => (await trial.slaves()).slice(0, 1),
-  'an electable slave': async (trial) =>
-    (await trial.slaves()).filter((server) => trial.electable.includes(server)).slice(0, 1),
-  'the slave': async (trial) => {
-    const hit = trial.faults.lastSlaveFault;
-    return hit === undefined ? (await trial.slaves()).slice(0, 1) : [hit.server];
+  'the master before it': { ...oldMaster, modes: failoverModes, find: ({ faults }) => faults.lostMasters.slice(1, 2) },
+  'a slave': {
+    ...ofSlaves,
+    find: async (trial) => (await slaves(trial)).slice(0, 1),
+    findFaulty: (trial) => faultySlaves(trial).slice(-1),
   },
-  'every slave': (trial) => trial.slaves(),
+  'an electable slave': {
+    ...ofSlaves,
+    find: async (trial) => (await slaves(trial)).filter((server) => trial.electable.includes(server)).slice(0, 1),
+    findFaulty: (trial) => faultySlaves(trial).slice(-1),
+  },
+  // It may have been elected since its fault.
+  'the slave': {
+    kind: 'replica',
+    least: { broker: 2 },
+    async find(trial) {
+      const hit = trial.faults.lastSlaveFault;
+      return hit === undefined ? (await slaves(trial)).slice(0, 1) : [hit.server];
+    },
+  },
+  'every slave': { ...ofSlaves, find: slaves },
   'every replica': everyReplica,
   'all replicas': everyReplica,
   'every broker': everyReplica,
-  'the last broker': ({ running }) => running.slice(0, 1),
-  'the learner': ({ electable, replicas }) => replicas.filter((server) => !electable.includes(server)),
+  'the last broker': { kind: 'replica', find: ({ running }) => running.slice(0, 1) },
+  // Apache's controllers can elect a learner.
+  'the learner': {
+    kind: 'replica',
+    needs: [prerequisites.learner],
+    find: ({ electable, replicas }) => replicas.filter((server) => !electable.includes(server)),
+  },
   'the new broker': newBrokers,
   'the new brokers': newBrokers,
   'both new brokers': newBrokers,
-  'the leading controller': async (trial) => [await leadingController(trial)],
-  'a following controller': async (trial) => (await followingControllers(trial)).slice(0, 1),
-  'every following controller': followingControllers,
-  'the former leader': formerLeader,
-  'the former followers': (trial) => trial.controllers.filter((server) => !formerLeader(trial).includes(server)),
+  'the leading controller': {
+    ...ofControllers,
+    find: async (trial) => [await leadingController(trial)],
+    findFaulty: (trial) => formerLeader(trial).filter((server) => trial.faults.open.includes(server)),
+  },
+  'a following controller': {
+    ...ofFollowers,
+    find: async (trial) => (await followingControllers(trial)).slice(0, 1),
+    findFaulty: (trial) => faultyFollowers(trial).slice(0, 1),
+  },
+  'every following controller': { ...ofFollowers, find: followingControllers, findFaulty: faultyFollowers },
+  'the former leader': { ...afterControllerFault, find: formerLeader },
+  'the former followers': {
+    ...afterControllerFault,
+    ...ofFollowers,
+    find: (trial) => trial.controllers.filter((server) => !formerLeader(trial).includes(server)),
+  },
   'every controller': everyController,
   'the controllers': everyController,
   'the controller': everyController,
-  'the controller that is left': ({ controllers, faults }) =>
-    controllers.filter((server) => !faults.open.includes(server)),
+  'the controller that is left': {
+    ...ofControllers,
+    find: ({ controllers, faults }) => controllers.filter((server) => !faults.open.includes(server)),
+  },
   'the killed controllers': killedControllers,
   'the killed controller': killedControllers,
   'every NameServer': everyNamesrv,
   'the NameServer': everyNamesrv,
-  it: ({ faults }) => faults.last,
-  they: ({ faults }) => faults.open,
+  it: { kind: null, needs: [prerequisites.serverFault], find: ({ faults }) => faults.last },
+  they: { kind: null, needs: [prerequisites.serverFault], find: ({ faults }) => faults.open },
 };
 
 const countedPhrase = /^(\d+) (\w+?)s?$/;
-const counted: Readonly<Record<string, (trial: Trial, count: number) => Promise<Servers>>> = {
-  slave: async (trial, count) => (await trial.slaves()).slice(0, count),
-  // Select from the end, to spare the first controller and the NameServer that it may be embedded in.
-  controller: async ({ cluster }, count) => cluster.running('controller').slice(-count),
+const counted: Readonly<Record<string, (count: number) => Subject>> = {
+  slave: (count) => ({
+    kind: 'slave',
+    least: { broker: count + 1 },
+    find: async (trial) => atLeast(count, (await slaves(trial)).slice(0, count)),
+    findFaulty: (trial) => faultySlaves(trial).slice(-count),
+  }),
+  controller: (count) => ({
+    kind: 'controller',
+    least: { controller: count },
+    // Select from the end, to spare the first controller and the NameServer that it may be embedded in.
+    find: ({ cluster }) => atLeast(count, cluster.running('controller').slice(-count)),
+    findFaulty: (trial) => faultyControllers(trial).slice(-count),
+  }),
 };
 
 /** Every phrase for servers, except those with a count such as `2 slaves`. */
 export const whoWords = [...Object.keys(table), ...Object.keys(serversByPosition)];
 export const countedWords = Object.keys(counted);
 
-const finds = Object.values(table);
+const rows = Object.values(table);
 /** The phrases to show in lists. Of several synonyms, only the first is included. */
 export const listedWords = [
-  ...Object.keys(table).filter((_, i) => finds.indexOf(finds[i]!) === i),
+  ...Object.keys(table).filter((_, i) => rows.indexOf(rows[i]!) === i),
   ...Object.keys(serversByPosition),
   ...countedWords.map((kind) => `2 ${kind}s`),
   ...areaExamples,
 ];
 
+/** What a value of `{who}` means. */
+export function subjectOf(who: string): Subject {
+  if (isArea(who)) return { kind: null, find: (trial) => areaOf(trial, who).servers };
+  const [, count, kind] = countedPhrase.exec(who) ?? [];
+  if (kind !== undefined) return counted[kind]!(Number(count));
+  return table[who] ?? subjectAt(serversByPosition[who as keyof typeof serversByPosition]);
+}
+
+/** The subject for a value of `serversByPosition`. */
+export function subjectAt(name: string): Subject {
+  const count = Number(name.split('-').at(-1)) + 1;
+  // In a user's cluster, the group under test has another name.
+  const find = ({ cluster, group }: Trial) =>
+    cluster.plan.servers.filter((server) => server.name === name.replace(/^broker-a(?=-)/, group));
+  if (name.startsWith('broker-a-')) return { kind: 'replica', least: { broker: count }, find };
+  if (name.startsWith('broker-')) return { kind: 'outsider', least: { group: 2 }, find };
+  const role = name.startsWith('controller-') ? 'controller' : 'namesrv';
+  return { kind: role, least: { [role]: count }, find };
+}
+
 /** Whether a phrase means the current master, which may differ between two lookups. */
 export function meansCurrentMaster(who: string): boolean {
-  return who === 'the master' || who === 'the new master';
+  return subjectOf(who).kind === 'master';
 }
 
-const ofMaster: ReadonlySet<Find | undefined> = new Set(
-  ['the master', 'the new master', 'the old master', 'the master before it', 'every replica'].map((who) => table[who]),
-);
-const ofControllers: ReadonlySet<Find | undefined> = new Set(
-  [
-    'the leading controller',
-    'a following controller',
-    'every following controller',
-    'the former leader',
-    'the former followers',
-    'every controller',
-    'the controller that is left',
-    'the killed controllers',
-  ].map((who) => table[who]),
-);
-
-/** What a phrase names, as far as that is known before the cluster runs. Any broker that may be a slave counts as one. */
+/** The target of a fault, for planning endings. Any broker that may be a slave counts as one, unless it has been master. */
 export function kindOfServers(who: string): FaultTrait['on'] {
   if (isArea(who)) return 'area';
-  const named: string | undefined =
-    serversByPosition[who as keyof typeof serversByPosition] ?? countedPhrase.exec(who)?.[2];
-  const role = named === undefined ? undefined : roleOf(named);
-  if (role === 'controller' || ofControllers.has(table[who])) return 'controller';
-  if (role === 'namesrv' || table[who] === everyNamesrv) return 'namesrv';
-  return ofMaster.has(table[who]) ? 'master' : 'slave';
+  const { kind, needs = [] } = subjectOf(who);
+  if (kind === 'controller' || kind === 'namesrv') return kind;
+  return kind === 'master' || kind === 'all replicas' || needs.includes(prerequisites.lostMaster) ? 'master' : 'slave';
 }
 
-/** Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few. */
+/** Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few, or cannot have the master that it needs. */
 export async function serversOf(trial: Trial, who: string): Promise<Servers> {
-  if (isArea(who)) return areaOf(trial, who).servers;
-  const [, count, kind] = countedPhrase.exec(who) ?? [];
-  const servers = await findServers(trial, who, Number(count), kind);
-  if (servers.length === 0 || (count !== undefined && servers.length < Number(count)))
-    throw new ScenarioError(
-      `This step needs a server for "${who}", and the cluster has ${servers.length || 'none'} at this point.`,
-    );
+  const subject = subjectOf(who);
+  let servers: Servers;
+  try {
+    servers = await subject.find(trial);
+  } catch (thrown) {
+    if (subject.kind === 'controller') throw thrown;
+    throw explainMissingMaster(trial, who === 'the new master' ? 'failover' : 'master', thrown);
+  }
+  if (servers.length === 0)
+    throw new ScenarioError(`This step needs a server for "${who}", and the cluster has too few at this point.`);
   return servers;
 }
 
-async function findServers(trial: Trial, who: string, count: number, kind?: string): Promise<Servers> {
-  if (kind !== undefined) return await counted[kind]!(trial, count);
-  const byPosition: string | undefined = serversByPosition[who as keyof typeof serversByPosition];
-  // In a user's cluster, the group under test has another name.
-  const wanted = byPosition?.replace(/^broker-a(?=-)/, trial.group);
-  const place = trial.cluster.plan.servers.find(({ name }) => name === wanted);
-  return place === undefined ? ((await table[who]?.(trial)) ?? []) : [place];
+/** For a step that acts on one server. */
+export async function serverOf(trial: Trial, who: string): Promise<PlannedServer> {
+  const servers = await serversOf(trial, who);
+  if (servers.length > 1)
+    throw new ScenarioError(
+      `This step needs one server, but "${who}" names ${servers.length}. Name one, such as "a slave".`,
+    );
+  return servers[0]!;
+}
+
+/** For a step that sends requests. A paused server counts, because a step may be about its silence. */
+export async function runningServersOf(trial: Trial, who: string): Promise<Servers> {
+  const servers = await serversOf(trial, who);
+  const stopped = servers.find(
+    (server) => isTakenDown(trial, server) && trial.cluster.process(server.name).state !== 'paused',
+  );
+  if (stopped !== undefined) throw takenDownError(stopped);
+  return servers;
+}
+
+/** For a step that ends faults. After "a slave is killed", the phrase "a slave" means that broker, and not one that runs. */
+export async function returningServersOf(trial: Trial, who: string): Promise<Servers> {
+  const faulty = subjectOf(who).findFaulty?.(trial) ?? [];
+  return faulty.length > 0 ? faulty : await serversOf(trial, who);
 }
 
 export async function leadingController(trial: Trial): Promise<PlannedServer> {
@@ -163,6 +261,32 @@ export async function leadingController(trial: Trial): Promise<PlannedServer> {
 export async function followingControllers(trial: Trial): Promise<Servers> {
   const leader = await leadingController(trial);
   return trial.cluster.running('controller').filter((server) => server !== leader);
+}
+
+function atLeast(count: number, servers: Servers): Servers {
+  return servers.length < count ? [] : servers;
+}
+
+/** With fixed roles, the master keeps its role while it is down, although no NameServer lists it. */
+function stoppedFixedMaster(trial: Trial): PlannedServer | undefined {
+  const [master] = trial.replicas;
+  return trial.mode === 'fixed' && isTakenDown(trial, master!) ? master : undefined;
+}
+
+async function slaves(trial: Trial): Promise<Servers> {
+  return stoppedFixedMaster(trial) === undefined ? await trial.slaves() : trial.running;
+}
+
+function faultySlaves({ faults, replicas }: Trial): Servers {
+  return faults.open.filter((server) => replicas.includes(server) && !faults.of(server).wasMaster);
+}
+
+function faultyControllers({ controllers, faults }: Trial): Servers {
+  return controllers.filter((server) => faults.open.includes(server));
+}
+
+function faultyFollowers(trial: Trial): Servers {
+  return faultyControllers(trial).filter((server) => !formerLeader(trial).includes(server));
 }
 
 /** The controller that was the leader when the first controller fault was injected. */

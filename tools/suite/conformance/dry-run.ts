@@ -6,7 +6,7 @@ import type { CommandResult } from '../../base/text/result.ts';
 import { counted } from '../../base/text/units.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import { assertKnownKeys } from '../../lab/settings/server-keys.ts';
-import { lateSettingsText, type StepTraits } from '../../lab/settings/step-traits.ts';
+import type { StepTraits } from '../../lab/settings/step-traits.ts';
 import { readTopology } from '../../lab/settings/topology.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { readPlan } from '../../lab/upgrade/plan-file.ts';
@@ -14,6 +14,8 @@ import { readCheckedCluster } from '../user-cluster/checked-cluster.ts';
 import { type DefinedScenario, pathsOf } from '../report/scenarios/scenario-ids.ts';
 import type { ISupportCodeLibrary } from './runner/cucumber.ts';
 import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
+import { type DescribedScenario, described } from './selection/describe.ts';
+import { misfitTexts, mistakeText } from './selection/scenario-mistakes.ts';
 import { planScenarios, selectScenarios } from './selection/select-scenarios.ts';
 import { stepTextsOf, traitsOf } from './runner/step-library.ts';
 import { loadStepsWithoutRun } from './steps/step-list.ts';
@@ -37,11 +39,19 @@ export async function dryRun(request: ConformanceRequest): Promise<DryRun> {
   const unmatched = await findUnmatchedSteps({ paths: pathsOf(scenarios) }, library);
   const mistakes = unmatched.map(renderUnmatchedStep);
   const release = targets.of('broker', 'new').rocketmq;
-  for (const scenario of scenarios) mistakes.push(...(await mistakesOf(scenario, library, release)));
+  const selection = described(
+    scenarios,
+    scenarios.map((scenario) => traitsOf(scenario, library)),
+    profile,
+  );
+  for (const scenario of selection) mistakes.push(...(await mistakesInValues(scenario, release)));
+  mistakes.push(...misfitTexts(selection));
   if (mistakes.length > 0) throw new SetupError(mistakes.join('\n'));
+  const ofUser = selection.filter(({ uri }) => !uri.startsWith('features/'));
+  const unsupported = targets.of('broker', 'new').isReference ? [] : ofUser.flatMap(unsupportedSteps);
   return {
     scenarios: scenarios.map((one) => ({ name: one.name, place: placeText(one) })),
-    notes: scenarios.filter(({ uri }) => !uri.startsWith('features/')).flatMap((one) => actionsAfterThen(one, library)),
+    notes: [...unsupported, ...ofUser.flatMap((scenario) => actionsAfterThen(scenario, library))],
   };
 }
 
@@ -59,42 +69,35 @@ export function dryRunResult({ scenarios, notes }: DryRun): CommandResult {
   };
 }
 
-const startsCluster = ({ topology, clusterFiles, plan }: StepTraits) =>
-  (topology ?? clusterFiles ?? plan) !== undefined;
-
-async function mistakesOf(
-  scenario: DefinedScenario,
-  library: ISupportCodeLibrary,
-  release: string | null,
-): Promise<string[]> {
-  const steps = scenario.steps.flatMap((step) =>
-    traitsOf({ ...scenario, steps: [step] }, library).map((traits) => ({ text: step.text, traits })),
-  );
+async function mistakesInValues(scenario: DescribedScenario, release: string | null): Promise<string[]> {
   const mistakes: string[] = [];
-  for (const [i, { text, traits }] of steps.entries()) {
+  for (const step of scenario.traits) {
     try {
-      await checkStep(
-        traits,
-        steps.slice(0, i).some((earlier) => startsCluster(earlier.traits)),
-        release,
-      );
+      await checkValues(step, release);
     } catch (thrown) {
       if (!(thrown instanceof SetupError || thrown instanceof ScenarioError)) throw thrown;
-      mistakes.push(`${placeText(scenario)}: in the step "${text}": ${thrown.message}`);
+      mistakes.push(mistakeText(scenario, step, thrown.message));
     }
   }
   return mistakes;
 }
 
-async function checkStep(traits: StepTraits, hasCluster: boolean, release: string | null): Promise<void> {
-  const { topology, clusterFiles, plan, role, settings = {}, faults } = traits;
+/** Checks the files and the settings that a step names. */
+async function checkValues(traits: StepTraits, release: string | null): Promise<void> {
+  const { topology, clusterFiles, plan, role, settings = {} } = traits;
   if (topology !== undefined) readTopology(...topology);
   if (plan !== undefined) readPlan(plan);
   if (clusterFiles !== undefined)
     await readCheckedCluster({ base: userFolder(), path: displayPath(clusterFiles), sites: {}, hosts: [], release });
-  if (role !== undefined && hasCluster) throw new ScenarioError(lateSettingsText);
   if (role !== undefined) assertKnownKeys(role, settings);
-  if (faults !== undefined && !hasCluster) throw new ScenarioError('No earlier step starts a cluster.');
+}
+
+function unsupportedSteps(scenario: DescribedScenario): string[] {
+  return scenario.traits.flatMap((step) =>
+    step.whyOnlyOwn === undefined
+      ? []
+      : mistakeText(scenario, step, `The result will be "unsupported". ${step.whyOnlyOwn}`),
+  );
 }
 
 function actionsAfterThen(scenario: DefinedScenario, library: ISupportCodeLibrary): string[] {

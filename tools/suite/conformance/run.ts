@@ -42,6 +42,7 @@ import { buildIssuesOf } from './verdict/expected-failures.ts';
 import { patchedIssues, seriesOf } from '../../lab/targets/build-issues.ts';
 import { expectedOn, expectedPace } from './output/expected-pace.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
+import { misfitTexts } from './selection/scenario-mistakes.ts';
 import { guideOpening, lineNumbers, planScenarios, selectScenarios } from './selection/select-scenarios.ts';
 import { renderUnmatchedStep } from './steps/wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
@@ -205,6 +206,8 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     if (patches.length > 0) screen.say(`Patched in the source: ${patches.join(', ')}.`);
     const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios) });
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));
+    const misfits = misfitTexts(scenarios);
+    if (misfits.length > 0) throw new SetupError(misfits.join('\n'));
     const lacking = await unmetPrerequisitesText(asked, targets);
     if (lacking !== null) screen.say(lacking);
     await using linkServer = request.isSimulated ? null : await startLinkServer({ runFolder, stop });

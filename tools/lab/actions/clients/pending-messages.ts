@@ -231,6 +231,13 @@ function single(
 export const campaignPendingSteps: Readonly<Record<string, string>> = Object.fromEntries(
   kinds.filter(({ least }) => least === undefined).map(({ begins, ends }) => [begins, ends]),
 );
+
+/** The first `Given` step that has the same check as this `Given` or `Then` step. It names the prerequisite of that check. */
+export function pendingPrerequisite(text: string): string {
+  const check = kinds.find(({ begins, ends }) => begins === text || ends === text)!.ends;
+  return kinds.find(({ ends }) => ends === check)!.begins;
+}
+
 export const pendingGivenSteps = kinds.map(({ begins }) => begins);
 export const pendingThenSteps = [...new Set(kinds.map(({ ends }) => ends))];
 

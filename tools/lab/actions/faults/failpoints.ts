@@ -6,6 +6,9 @@ import { type FaultName, faults } from '../../faults/faults.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { injectFault } from './faults.ts';
 
+/** The prerequisite of the steps that wait for a failpoint. */
+export const armedFailpoint = 'from now on a slave is held before it appends copied bytes';
+
 /**
  * Starts stopped servers with a failpoint armed, and resolves when they reach it, which can be before they are ready.
  * @param durationMs how long the fault lasts, or null if a later step clears it

@@ -8,6 +8,9 @@ import { siteArea } from '../../trial/areas.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { serversOf } from '../../trial/who.ts';
 
+/** The prerequisite of the step that restores the network. A fault of a server, such as "is disconnected", ends when it comes back. */
+export const networkCut = 'the network from the master to the slave is cut';
+
 type Servers = readonly PlannedServer[];
 
 interface Cut {

@@ -10,12 +10,13 @@ import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
 import { awaitJoined } from '../../assertions/roles/sync-state-set.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
+import { controllerMode, prerequisites, type StepTraits, subjects } from '../../settings/step-traits.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { followingControllers, serversOf } from '../../trial/who.ts';
+import { followingControllers, returningServersOf, serversOf } from '../../trial/who.ts';
 import { addEmptyLogFile, addUnwrittenQueueFile, raiseTopicVersion } from './damaged-store.ts';
 import { injectFault, isAlive, oncePerProcess } from './faults.ts';
 import { LostServers } from './lost-servers.ts';
-import { UnreplicatedWrites } from './unreplicated-writes.ts';
+import { UnreplicatedWrites, unreplicatedWrites } from './unreplicated-writes.ts';
 import { removeOwnedAsync } from '../../machine/ownership.ts';
 
 type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promise<void> | void;
@@ -28,38 +29,52 @@ export interface RecoveryVariant {
   /** The name of this function is used as the step's fault trait when endings are planned. */
   readonly change?: OfServer;
   readonly outcome?: OfServer;
+  readonly traits?: StepTraits;
 }
+
+const ofBrokers: StepTraits = { subjects: subjects.broker };
 
 export const plainRecovery: RecoveryVariant = {};
 
 /** The variations of "comes back" and "restarts", by their phrase in the step. */
 export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
   '': plainRecovery,
-  ' as a slave': { outcome: followsAnother },
-  ' as master': { outcome: awaitListedAsMaster },
+  ' as a slave': { outcome: followsAnother, traits: { subjects: subjects.oneReplica } },
+  ' as master': { outcome: awaitListedAsMaster, traits: { subjects: subjects.oneReplica } },
   ' and truncates its log to match the new master': {
+    traits: {
+      modes: controllerMode,
+      subjects: subjects.oneReplica,
+      needs: [prerequisites.lostMaster, unreplicatedWrites],
+    },
     async outcome(trial, server, sinceMs) {
       await followsAnother(trial, server, sinceMs);
       await trial.with(UnreplicatedWrites).assertTruncated();
       await assertLogsConverge(trial);
     },
   },
-  ' at another address': { change: move },
+  ' at another address': { change: move, traits: { ...ofBrokers, gives: ['a slave restarts at another address'] } },
   ' without its data': { change: loseData },
   ' without their data': { change: loseData },
-  ' without its messages': { change: loseMessages },
-  ' without its commit log': { change: loseLog },
-  ' without its identity files': { change: loseIdentity },
-  ' with a peer missing in its file': { change: lackPeer },
+  ' without its messages': { change: loseMessages, traits: ofBrokers },
+  ' without its commit log': { change: loseLog, traits: { ...ofBrokers, modes: ['elected', 'fixed'] } },
+  ' without its identity files': { change: loseIdentity, traits: { ...ofBrokers, modes: controllerMode } },
+  ' with a peer missing in its file': {
+    change: lackPeer,
+    traits: { subjects: subjects.controller, least: { controller: 3 } },
+  },
   ' without enableControllerInNamesrv in its file': { change: lackControllerSwitch },
-  ' with diskMaxUsedSpaceRatio=90 added to its file': { change: addLine },
-  ' with an empty file at the end of its commit log': { change: addEmptyLogFile },
-  ' with an unwritten file in a consume queue': { change: addUnwrittenQueueFile },
-  ' with a version counter of 3000000000 in its topic table': { change: raiseTopicVersion },
+  ' with diskMaxUsedSpaceRatio=90 added to its file': { change: addLine, traits: ofBrokers },
+  ' with an empty file at the end of its commit log': {
+    change: addEmptyLogFile,
+    traits: { ...ofBrokers, modes: ['elected', 'fixed'] },
+  },
+  ' with an unwritten file in a consume queue': { change: addUnwrittenQueueFile, traits: ofBrokers },
+  ' with a version counter of 3000000000 in its topic table': { change: raiseTopicVersion, traits: ofBrokers },
 };
 
 export async function recoverServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
-  const servers = await serversOf(trial, who);
+  const servers = await returningServersOf(trial, who);
   await trial.with(LostServers).end(servers);
   if (way.change !== undefined) await end(trial, servers);
   // Check first, because the restarted broker's registration would hide a stale entry.

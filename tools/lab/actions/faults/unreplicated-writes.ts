@@ -7,6 +7,9 @@ import { appendTornRecord } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { injectFault } from './faults.ts';
 
+/** The prerequisite of the steps that expect a truncation. */
+export const unreplicatedWrites = 'the master writes 16 KiB';
+
 /** Tracks messages that only the master has, and their truncation after a failover. */
 export class UnreplicatedWrites {
   readonly #trial: Trial;

@@ -79,3 +79,10 @@ function runningGroups(watched: WatchedGroup): WatchedServer[][] {
   const withDLedger = running.filter((server) => currentSettings(server).controllerType !== 'jRaft');
   return [...Map.groupBy(withDLedger, (server) => currentSettings(server).controllerDLegerGroup).values()];
 }
+
+export function whyLogsAreNotCompared(watched: WatchedGroup): string | null {
+  if (watched.brokenLinks.length > 0) return 'the network still has a fault';
+  return runningGroups(watched).every(({ length }) => length < 2)
+    ? 'fewer than two run whose logs the lab can read'
+    : null;
+}

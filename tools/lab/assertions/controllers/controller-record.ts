@@ -186,6 +186,10 @@ export class ControllerRecord {
     return records!.get(this.#trial.group)!;
   }
 
+  get hasSaved(): boolean {
+    return this.#before !== null;
+  }
+
   get remembered(): ReplicasInfoResponse {
     assertBrokerIds(this.#trial.options.targets, 'The record');
     return this.before;

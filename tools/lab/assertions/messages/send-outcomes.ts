@@ -95,6 +95,7 @@ export async function assertNotStored(trial: Trial, outcome: OutcomeKind): Promi
 export async function assertReadableFrom(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group } = trial;
   const acknowledged = traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key);
+  if (acknowledged.length === 0) throw new Inconclusive('Nothing was compared: no message was acknowledged.');
   const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
   const missing = async () => {
     const readable = new Set((await drainBroker(operator, from)).map(({ key }) => key));

@@ -3,8 +3,8 @@ import type { BrokerEpochs, EpochEntry } from '../../../../reference-impl/client
 import type { Violation } from '../../judge/history/ledger.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import { ConditionFailure } from '../../../base/errors.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
+import { type Deadline, throughout, until } from '../../../base/waiting/until.ts';
 import { segmentsUpTo, wholeRecordsEnd } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -40,9 +40,12 @@ export function logFolder({ cluster }: Trial, server: PlannedServer): string {
 export async function awaitTopicOnReplicas(trial: Trial, servers: Servers = trial.running): Promise<void> {
   const poll = () =>
     Promise.all(servers.map((one) => trial.operator.topicStats(trial.cluster.addressOf(one), trial.traffic.topic)));
+  await until('every replica has the topic', poll, () => true, topicCopyDeadline(trial));
+}
+
+export function topicCopyDeadline(trial: Trial): Deadline {
   const within = trial.within('online');
-  const deadlineMs = within.deadlineMs + (trial.isElected ? 0 : classicCopyMs);
-  await until('every replica has the topic', poll, () => true, { ...within, deadlineMs });
+  return { ...within, deadlineMs: within.deadlineMs + (trial.isElected ? 0 : classicCopyMs) };
 }
 
 /** Stops the producers, and asserts that the running replicas converge on the same epochs and byte-identical logs. */
@@ -207,6 +210,7 @@ export async function assertSameMessagesServed(trial: Trial, servers: Servers): 
     });
   });
   const count = logs[0]!.length;
+  if (count === 0) throw new Inconclusive('Nothing was compared: no replica returns a message.');
   trial.observe('equal', count, `${logs.length} replicas return the same ${count} messages`);
 }
 

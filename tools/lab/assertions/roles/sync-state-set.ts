@@ -105,12 +105,27 @@ export async function assertStayOutsideSet(trial: Trial, servers: Servers): Prom
   );
 }
 
-export async function awaitSetChanged(trial: Trial): Promise<void> {
+/** A short absence can fall between two polls, so any change of the set counts, unless only other replicas were seen to leave it. */
+export async function assertLeftSetMeanwhile(trial: Trial, servers: Servers): Promise<void> {
   const earlierRecord = trial.with(ControllerRecord).before;
   await new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord }).until(
     'the SyncStateSet changes',
     trial.within('switch'),
   );
+  const sets = trial.cluster.observer.history.flatMap((event) =>
+    event.kind === 'record' && event.group === trial.group && event.syncStateSetEpoch > earlierRecord.syncStateSetEpoch
+      ? [event.inSync]
+      : [],
+  );
+  const left = namesOf(trial, earlierRecord.inSyncReplicas).filter((name) =>
+    sets.some((members) => !members.includes(name)),
+  );
+  const stayed = servers.filter(({ name }) => !left.includes(name));
+  if (left.length > 0 && stayed.length > 0)
+    throw new ConditionFailure(
+      `${textOf(stayed)} should have left the SyncStateSet, but only ${left.join(', ')} did.`,
+      { isLate: true },
+    );
 }
 
 export async function assertSetUnchanged(trial: Trial): Promise<void> {

@@ -1,5 +1,5 @@
 import type { RunSettings } from '../../../lab/settings/run-settings.ts';
-import type { StepTraits } from '../../../lab/settings/step-traits.ts';
+import type { PlacedStep } from '../selection/step-fit.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { StartedStep } from '../../report/messages.ts';
 import type { ScenarioResult } from '../../report/types.ts';
@@ -31,7 +31,7 @@ export type RunnerMessage =
     }
   | { readonly what: 'begins' | 'ended'; readonly scenario: ScenarioResult }
   | ({ readonly what: 'step' } & StartedStep)
-  | { readonly what: 'described'; readonly traits: readonly (readonly StepTraits[])[] }
+  | { readonly what: 'described'; readonly traits: readonly (readonly PlacedStep[])[] }
   | { readonly what: 'played' }
   /** The runner is exiting because of a system error, such as a full disk or a missing permission. */
   | { readonly what: 'cannot go on'; readonly text: string };

@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { type RunSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
-import type { StepTraits } from '../../../lab/settings/step-traits.ts';
+import type { PlacedStep } from '../selection/step-fit.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { RunnerCommand, RunnerMessage } from './runner-messages.ts';
 import type { ScenarioSelection } from './step-library.ts';
@@ -41,7 +41,7 @@ export class Runner implements AsyncDisposable {
   }
 
   /** The traits of each scenario's steps. */
-  async traitsOf(scenarios: readonly DefinedScenario[]): Promise<readonly (readonly StepTraits[])[]> {
+  async traitsOf(scenarios: readonly DefinedScenario[]): Promise<readonly (readonly PlacedStep[])[]> {
     return (await this.#do({ do: 'describe', scenarios }, 'described', () => undefined)).traits;
   }
 

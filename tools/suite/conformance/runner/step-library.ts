@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { currentStepsOf } from '../../../lab/settings/former-steps.ts';
-import type { StepTraits } from '../../../lab/settings/step-traits.ts';
+import { mergeTraits, prerequisites, type StepTraits } from '../../../lab/settings/step-traits.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
+import type { PlacedStep } from '../selection/step-fit.ts';
 import { DataTable, type ISupportCodeLibrary, loadConfiguration, loadSupport } from './cucumber.ts';
 import { moduleExtension, projectRoot } from '../../../base/paths/project-root.ts';
 
@@ -31,6 +32,8 @@ export interface StepText {
   readonly line: number;
   /** `after: …` or `before: …`. Null if the step needs only a running cluster. */
   readonly order: string | null;
+  /** The traits that do not depend on its parameters. */
+  readonly declared: StepTraits;
   /** Whether this is a step text of an earlier version, kept for compatibility. */
   readonly former: boolean;
   /** Whether a step in a feature file matches this definition. */
@@ -80,12 +83,14 @@ interface Definitions {
     /** `regexp.test` is much faster than `match`, which also locates the parameters. */
     readonly expression: {
       readonly regexp: RegExp;
-      match(sentence: string): readonly { getValue(world: null): unknown }[] | null;
+      match(
+        sentence: string,
+      ): readonly { getValue(world: null): unknown; getParameterType(): { readonly name?: string } }[] | null;
     };
     /** The options set by `steps/support`. */
     readonly options: {
       readonly wrapperOptions?: {
-        readonly order?: string;
+        readonly declared?: StepTraits;
         readonly former?: boolean;
         readonly traits?: (...parameters: unknown[]) => StepTraits;
       };
@@ -99,9 +104,9 @@ export function stepTextsOf(library: ISupportCodeLibrary): Map<string, StepText>
   return new Map(
     stepDefinitions.map((definition) => {
       const { id, keyword, pattern, uri, line, options } = definition;
-      const { order = null, former = false } = options.wrapperOptions ?? {};
+      const { declared = {}, former = false } = options.wrapperOptions ?? {};
       const fits = (sentence: string) => definition.expression.regexp.test(sentence);
-      return [id, { keyword, text: String(pattern), uri, line, order, former, fits }];
+      return [id, { keyword, text: String(pattern), uri, line, order: orderText(declared), declared, former, fits }];
     }),
   );
 }
@@ -113,23 +118,37 @@ export function parameterPatternsOf(library: ISupportCodeLibrary): Map<string, s
   return new Map(own.map(({ name, regexpStrings }) => [name, regexpStrings.join('|')]));
 }
 
-/** The traits that the steps of a scenario declare. A step without a definition has none. */
-export function traitsOf({ uri, steps }: DefinedScenario, library: ISupportCodeLibrary): StepTraits[] {
+/** The steps of a scenario with the traits that they declare. */
+export function traitsOf({ uri, steps, stepLines }: DefinedScenario, library: ISupportCodeLibrary): PlacedStep[] {
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   const featureFolder = path.dirname(path.resolve(projectRoot, uri));
-  const ofSentence = (sentence: string, table: readonly DataTable[]): StepTraits[] => {
-    const definition = stepDefinitions.find(({ expression }) => expression.regexp.test(sentence));
-    const { former = false, traits } = definition?.options.wrapperOptions ?? {};
-    if (former) return currentStepsOf(sentence).flatMap((current) => ofSentence(current, table));
-    if (traits === undefined) return [];
-    const parameters = definition!.expression.match(sentence)!.map((one) => one.getValue(null));
+  const ofSentence = (text: string, table: readonly DataTable[]): Omit<PlacedStep, 'written' | 'line'>[] => {
+    const definition = stepDefinitions.find(({ expression }) => expression.regexp.test(text));
+    if (definition === undefined) return [{ text, whos: [], isUndefined: true }];
+    const { former = false, declared = {}, traits } = definition.options.wrapperOptions ?? {};
+    if (former) return currentStepsOf(text).flatMap((current) => ofSentence(current, table));
+    // Matching is slow, and most steps have nothing that depends on it.
+    if (traits === undefined && !String(definition.pattern).includes('{who}')) return [{ ...declared, text, whos: [] }];
+    const found = definition.expression.match(text)!;
+    const parameters = found.map((argument) => argument.getValue(null));
+    const whos = parameters.filter((_, i) => found[i]!.getParameterType().name === 'who') as string[];
     try {
-      return [traits(...parameters, ...table, featureFolder)];
+      return [{ ...mergeTraits(declared, traits?.(...parameters, ...table, featureFolder) ?? {}), text, whos }];
     } catch {
-      return []; // a missing or malformed table, which the step reports when it runs
+      return [{ text, whos, isUndefined: true }]; // a missing or malformed table, which the step reports when it runs
     }
   };
-  return steps.flatMap(({ text, argument }) =>
-    ofSentence(text, argument?.dataTable ? [new DataTable(argument.dataTable)] : []),
+  return steps.flatMap(({ text, argument }, i) =>
+    ofSentence(text, argument?.dataTable ? [new DataTable(argument.dataTable)] : []).map((step) =>
+      Object.assign(step, { written: text, line: stepLines?.[i] }),
+    ),
   );
+}
+
+function orderText({ place, needs = [] }: StepTraits): string | null {
+  if (place === 'before the start') return 'before: the step that starts the cluster';
+  const earlier = place === 'in an upgrade' ? ['a cluster before an upgrade plan', ...needs] : needs;
+  // Producers run unless a step has stopped them.
+  const shown = earlier.filter((need) => need !== prerequisites.producing);
+  return shown.length === 0 ? null : `after: ${shown.join('; ')}`;
 }

@@ -7,7 +7,7 @@ import { inputLimits } from '../../../base/input/input-limits.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
-import type { StepTraits } from '../../../lab/settings/step-traits.ts';
+import type { PlacedStep } from './step-fit.ts';
 import { readTopology, type Topology } from '../../../lab/settings/topology.ts';
 import { readPlan, type PlanStep } from '../../../lab/upgrade/plan-file.ts';
 import { hashOf } from '../../matrix/content-hash.ts';
@@ -15,7 +15,7 @@ import { isPrecondition } from '../../report/decide.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 
 export interface DescribedScenario extends DefinedScenario {
-  readonly traits: readonly StepTraits[];
+  readonly traits: readonly PlacedStep[];
   /** Undefined if no step names a topology, or if it cannot be read. */
   readonly topology: Topology | undefined;
   /** A hash of the steps with their tables, the files that they name, and the profile. Titles, line numbers and comments are excluded. */
@@ -28,7 +28,7 @@ const decidingTag = /^@(ending:|as-far-as-possible$)/;
 /** @param traits the traits of each scenario's steps */
 export function described(
   scenarios: readonly DefinedScenario[],
-  traits: readonly (readonly StepTraits[])[],
+  traits: readonly (readonly PlacedStep[])[],
   profile: Profile,
 ): DescribedScenario[] {
   const [topologyOf, planOf, filesOf] = [once(readTopology), once(hashedPlan), once(hashOfFiles)];

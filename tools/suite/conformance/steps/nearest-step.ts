@@ -3,31 +3,46 @@ import { editDistance as align } from '../../../../reference-impl/base/edit-dist
 import { areOpposite } from './opposites.ts';
 import type { StepText } from '../runner/step-library.ts';
 
-const parameter = /^\{[^}]*\}\S?$/;
 /** The cost of matching a word to a parameter: more than an equal word, less than a different one. */
 const parameterPrice = 0.5;
 /** A step that differs in more than this fraction of its words is not suggested. */
 const differenceMax = 0.5;
+/** A word that differs in more than this fraction of its letters is another word, and not a misspelling. */
+const misspellingMax = 0.34;
+const fillers: ReadonlySet<string> = new Set(['a', 'an', 'the', 'is', 'are', 'has', 'have']);
 
+/** The step of which a sentence is a misspelling or a part. A step that lacks one of its words means something else. */
 export function nearestStep(said: string, steps: readonly StepText[]): StepText | null {
   const words = wordsOf(said);
   const measured = steps
-    .filter(({ text }) => !areOpposite(said, text))
-    .map((step) => {
-      const own = wordsOf(step.text);
-      return { step, difference: distance(words, own) / Math.max(words.length, own.length) };
-    });
+    .map((step) => ({ step, stepWords: wordsOf(step.text) }))
+    .filter(({ stepWords }) =>
+      words.every((word) => fillers.has(word) || stepWords.some((other) => isAlike(word, other))),
+    )
+    .filter(({ step }) => !areOpposite(said, step.text))
+    .map(({ step, stepWords }) => ({
+      step,
+      difference: distance(words, stepWords) / Math.max(words.length, stepWords.length),
+    }));
   const [best] = measured.sort((a, b) => a.difference - b.difference);
   return best !== undefined && best.difference <= differenceMax ? best.step : null;
 }
 
 function wordsOf(text: string): string[] {
-  return text.toLowerCase().replaceAll(/[()]/g, '').split(/\s+/);
+  return text.toLowerCase().replaceAll(/[(),]/g, '').split(/\s+/);
 }
 
-/**
- * Edit distance in words. A replacement costs according to the letters that differ, and a parameter matches any word.
- */
+function isAlike(word: string, ofStep: string): boolean {
+  return fitsParameter(word, ofStep) || editDistanceRatio(word, ofStep) <= misspellingMax;
+}
+
+function fitsParameter(word: string, ofStep: string): boolean {
+  return (ofStep === '{int}' && /^\d+$/.test(word)) || (ofStep === '{setting}' && word.includes('='));
+}
+
+/** Edit distance in words. A replacement costs according to the letters that differ. */
 function distance(said: readonly string[], pattern: readonly string[]): number {
-  return align(said, pattern, (word, own) => (parameter.test(own) ? parameterPrice : editDistanceRatio(word, own)));
+  return align(said, pattern, (word, ofStep) =>
+    fitsParameter(word, ofStep) ? parameterPrice : editDistanceRatio(word, ofStep),
+  );
 }

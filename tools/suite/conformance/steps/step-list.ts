@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { settingsToEnv } from '../../../lab/settings/run-settings.ts';
+import { type GroupMode, modesText } from '../../../lab/settings/step-traits.ts';
 import { sentencesOfFeatures } from './sentences.ts';
 import {
   loadParameterValues,
@@ -24,6 +25,10 @@ export interface ListedStep {
   readonly examples: readonly string[];
   /** `after: …` or `before: …`. Null if the step needs only a running cluster. */
   readonly order: string | null;
+  /** The modes in which the step works. Absent if it works in all, or if that depends on its parameters. */
+  readonly modes?: readonly GroupMode[];
+  /** Which server the step ends with SIGKILL. Absent if it ends none. */
+  readonly kills?: string;
 }
 
 /** Placeholder settings. Step modules read a run's settings when they load, and listing them involves no run. */
@@ -57,7 +62,8 @@ export async function listSteps(words = ''): Promise<ListedStep[]> {
   const sentences = sentencesOfFeatures();
   return steps
     .flatMap((step) => {
-      const { keyword, text, uri, line, order, fits } = step;
+      const { keyword, text, uri, line, order, declared, fits } = step;
+      const { modes, kills } = declared;
       const topic = path.basename(uri).split('.')[0]!.replaceAll('-', ' ');
       const name = `${keyword} ${text}`;
       const written = sentences.filter(fits);
@@ -65,7 +71,7 @@ export async function listSteps(words = ''): Promise<ListedStep[]> {
       const inFeatures = written.filter(isAbout);
       const found = inFeatures.length > 0 ? inFeatures : sentencesWith(step, places).filter(isAbout);
       if (found.length === 0 && !isAbout('')) return [];
-      return [{ name, about: `${uri}:${line}`, topic, keyword, text, examples: shortest(found), order }];
+      return [{ name, about: `${uri}:${line}`, topic, keyword, text, examples: shortest(found), order, modes, kills }];
     })
     .sort((a, b) => a.topic.localeCompare(b.topic));
 }
@@ -100,8 +106,13 @@ function renderTopic([topic, steps]: readonly [string, readonly ListedStep[]]): 
   return [topic].concat(steps.flatMap(lines)).join('\n');
 }
 
-function lines({ name, text, examples, order }: ListedStep): string[] {
+function lines({ name, text, examples, order, modes, kills }: ListedStep): string[] {
   const others = examples.filter((example) => example !== text);
-  const more = [...(others.length === 0 ? [] : [`such as: ${others.join(' | ')}`]), ...(order === null ? [] : [order])];
+  const more = [
+    others.length > 0 && `such as: ${others.join(' | ')}`,
+    order,
+    modes && `only: ${modesText(modes)}`,
+    kills && `kills: ${kills}`,
+  ].filter(Boolean);
   return [`  ${name}`, ...more.map((line) => `      ${line}`)];
 }

@@ -22,7 +22,15 @@ export function renderOverview(steps: readonly ListedStep[], places: ParameterVa
   const isExplained = (name: string) =>
     name !== 'int' && name !== 'place' && stepLines.some((line) => line.includes(`{${name}}`));
   const valueLines = [...places].flatMap(([name, values]) => (isExplained(name) ? section(`{${name}}`, values) : []));
-  return [...stepLines, 'Values of the parameters:', '', ...valueLines, notes].join('\n');
+  const killing = steps.flatMap(({ name, kills }) => (kills === undefined ? [] : [`${name}: kills ${kills}`]));
+  return [
+    ...stepLines,
+    ...section('steps that kill a process (SIGKILL)', killing),
+    'Values of the parameters:',
+    '',
+    ...valueLines,
+    notes,
+  ].join('\n');
 }
 
 function section(title: string, lines: readonly string[]): string[] {
@@ -46,4 +54,4 @@ function expanded(text: string, places: ParameterValues): string[] {
 
 const notes = `Text in (…) is optional. {place} is a server identified by its position, such as the second replica.
 The keyword is a convention: each step can follow Given, When, Then or And.
-For examples and prerequisites, add a word: ${switchlabCommand('list', 'steps partition')}`;
+For examples, modes and prerequisites, add a word: ${switchlabCommand('list', 'steps partition')}`;

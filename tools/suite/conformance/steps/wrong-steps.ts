@@ -4,6 +4,10 @@ import type { Envelope, GherkinDocument, Pickle } from '@cucumber/messages';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { displayPath } from '../../../base/paths/user-folder.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
+import { serverStates } from '../../../lab/assertions/states.ts';
+import { allFaultNames, faults } from '../../../lab/faults/faults.ts';
+import { whoWords } from '../../../lab/trial/who.ts';
+import { stepLines } from '../../report/scenarios/scenario-ids.ts';
 import { type DroppedLine, droppedLinesOf, droppedLineText } from './dropped-steps.ts';
 import { nearestStep } from './nearest-step.ts';
 import { sentencesOfFeatures } from './sentences.ts';
@@ -14,6 +18,7 @@ import {
   type StepText,
   stepTextsOf,
 } from '../runner/step-library.ts';
+import { type Rewording, rewordingOf } from './usual-wordings.ts';
 import { nullStream } from '../runner/silent.ts';
 
 /** A step in a feature file that matches no definition or more than one, or that Gherkin does not read as a step. */
@@ -26,6 +31,7 @@ interface Mismatch {
   /** All matching definitions if the step is ambiguous. Otherwise the closest one, if any is close. */
   readonly candidates: readonly StepText[];
   readonly ambiguous: boolean;
+  readonly rewording?: Rewording | null;
 }
 
 /**
@@ -44,6 +50,7 @@ export async function findUnmatchedSteps(
   const sources = new Map<string, string>();
   const scenarios = new Set<string>();
   const documents: GherkinDocument[] = [];
+  const isCurrentStep = (text: string) => [...steps.values()].some(({ former, fits }) => !former && fits(text));
   const listen = (envelope: Envelope) => {
     also(envelope);
     const { source, gherkinDocument, pickle, testCase } = envelope;
@@ -56,7 +63,8 @@ export async function findUnmatchedSteps(
       if (pickleStepId === undefined || stepDefinitionIds.length === 1) continue;
       const { uri, steps: own } = pickles.get(testCase!.pickleId)!;
       const { text, astNodeIds } = own.find(({ id }) => id === pickleStepId)!;
-      const near = nearestStep(text, withSentences([...steps.values()]));
+      const rewording = rewordingOf(text, isCurrentStep);
+      const near = rewording === null ? nearestStep(text, withSentences([...steps.values()], text)) : null;
       const candidates =
         stepDefinitionIds.length > 0 ? stepDefinitionIds.map((id) => steps.get(id)!) : near ? [near] : [];
       const wrong = {
@@ -65,6 +73,7 @@ export async function findUnmatchedSteps(
         text,
         candidates,
         ambiguous: stepDefinitionIds.length > 0,
+        rewording,
       };
       found.set(`${uri}:${wrong.line}`, wrong);
     }
@@ -83,25 +92,23 @@ export async function findUnmatchedSteps(
 
 /**
  * The current steps, plus their uses in the built-in features: a mistyped step is closer to a text with values than to
- * a pattern.
+ * a pattern. The subject of `said` is tried with every fault and state.
  */
-function withSentences(steps: readonly StepText[]): StepText[] {
+function withSentences(steps: readonly StepText[], said: string): StepText[] {
   const present = steps.filter(({ former }) => !former);
-  const sentences = sentencesOfFeatures();
+  const subjects = whoWords.filter((who) => said.toLowerCase().startsWith(`${who.toLowerCase()} `));
+  const predicates = [
+    ...allFaultNames.map((name) => faults[name].what),
+    ...Object.values(serverStates).flatMap((states) => Object.keys(states)),
+  ];
+  const sentences = [
+    ...sentencesOfFeatures(),
+    ...subjects.flatMap((who) => predicates.map((predicate) => `${who} ${predicate}`)),
+  ];
   const asWritten = present
     .filter(({ text }) => /\{\w+\}/.test(text))
     .flatMap((step) => sentences.filter(step.fits).map((text) => Object.assign({}, step, { text })));
   return present.concat(asWritten);
-}
-
-/** The line of each step in a Gherkin document, by id. Recurses into rules, backgrounds and scenarios. */
-function stepLines(node: object): (readonly [id: string, line: number])[] {
-  return Object.values(node).flatMap((value: unknown) => {
-    if (typeof value !== 'object' || value === null) return [];
-    const { id, keywordType, location } = value as { id?: string; keywordType?: string; location?: { line: number } };
-    if (id !== undefined && keywordType !== undefined && location) return [[id, location.line] as const];
-    return stepLines(value);
-  });
 }
 
 /** Cucumber's paths are relative to Switchlab's folder, and the user's to their own. */
@@ -112,9 +119,17 @@ export function placeText({ uri, line }: Pick<Mismatch, 'uri' | 'line'>): string
 export function renderUnmatchedStep(wrong: UnmatchedStep): string {
   const head = `${placeText(wrong)}: `;
   if ('problem' in wrong) return head + droppedLineText(wrong);
-  const { text, candidates, ambiguous } = wrong;
+  const { text, candidates, ambiguous, rewording } = wrong;
   const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);
   if (ambiguous) return [`${head}several steps match "${text}":`, ...places].join('\n');
+  if (rewording) {
+    const steps = rewording.steps.map((step) => `  ${step}`);
+    return [
+      `${head}there is no step "${text}". Write:`,
+      ...steps,
+      ...(rewording.note === undefined ? [] : [rewording.note]),
+    ].join('\n');
+  }
   if (places.length === 0)
     return `${head}there is no step "${text}", and none is similar. All steps: ${switchlabCommand('list', 'steps')}`;
   return [`${head}there is no step "${text}". The closest match:`, ...places].join('\n');

@@ -21,6 +21,8 @@ const idTagPrefix = '@id:';
 export interface DefinedScenario extends NamedScenario {
   readonly tags: readonly string[];
   readonly steps: Pickle['steps'];
+  /** The line of each step. */
+  readonly stepLines?: readonly number[];
 }
 
 /** Returns undefined for a scenario without the tag. Without an `id` column, a row is identified by its number. */
@@ -73,6 +75,7 @@ export function scenariosOfFile(uri: string): DefinedScenario[] {
   const newId = IdGenerator.incrementing();
   const parser = new Parser(new AstBuilder(newId), new GherkinClassicTokenMatcher());
   const document = parser.parse(readFileSync(path.resolve(projectRoot, uri), 'utf8'));
+  const lines = new Map(stepLines(document));
   return compile(document, uri, newId).map((pickle) => ({
     id: scenarioId(document, pickle),
     uri,
@@ -80,7 +83,18 @@ export function scenariosOfFile(uri: string): DefinedScenario[] {
     name: pickle.name,
     tags: scenarioTags(document, pickle),
     steps: pickle.steps,
+    stepLines: pickle.steps.map(({ astNodeIds }) => lines.get(astNodeIds[0]!)!),
   }));
+}
+
+/** The line of each step in a Gherkin document, by id. Recurses into rules, backgrounds and scenarios. */
+export function stepLines(node: object): (readonly [id: string, line: number])[] {
+  return Object.values(node).flatMap((value: unknown) => {
+    if (typeof value !== 'object' || value === null) return [];
+    const { id, keywordType, location } = value as { id?: string; keywordType?: string; location?: { line: number } };
+    if (id !== undefined && keywordType !== undefined && location) return [[id, location.line] as const];
+    return stepLines(value);
+  });
 }
 
 let builtIn: readonly DefinedScenario[] | undefined;

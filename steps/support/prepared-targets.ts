@@ -1,0 +1,18 @@
+import { prepareTargets } from '../../tools/lab/cluster/prepare-targets.ts';
+import { settingsFromEnv } from '../../tools/lab/settings/run-settings.ts';
+import { allWithLabDefect } from '../../tools/lab/targets/lab-defects.ts';
+import { parseTargets, type Targets } from '../../tools/lab/targets/targets.ts';
+
+export const settings = settingsFromEnv();
+let prepared: Promise<Targets> | null = null;
+
+/** Resolves the targets once per worker. The runner has already downloaded and cached them. */
+export function preparedTargets(): Promise<Targets> {
+  return (prepared ??= prepare());
+}
+
+async function prepare(): Promise<Targets> {
+  const targets = allWithLabDefect(parseTargets(settings.target, settings.guest, settings.roles), settings.labDefect);
+  await (settings.isSimulated ? targets.new.prepare() : prepareTargets(targets.all));
+  return targets;
+}

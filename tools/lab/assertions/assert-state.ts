@@ -1,0 +1,61 @@
+import { ScenarioError } from '../../base/errors.ts';
+import { isOn } from '../../base/input/settings-file.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
+import { type Role, roles } from '../settings/role.ts';
+import { settingPrerequisite, type StepTraits, subjects, wrongModeText } from '../settings/step-traits.ts';
+import { explainCutOff, explainTakenDown, isTakenDown, takenDownError } from '../trial/taken-down.ts';
+import type { Trial } from '../trial/trial.ts';
+import { serversOf, subjectOf } from '../trial/who.ts';
+import type { ServerState } from './server-state.ts';
+import { serverStates } from './states.ts';
+
+const slaveRead = settingPrerequisite('broker', 'slaveReadEnable');
+
+/** The traits of the step "{who} {state}". */
+export function stateTraits(who: string, text: string): StepTraits {
+  const { role, state } = stateNamed(text);
+  const { holds: _holds, stopped: _stopped, needsCopy: _needsCopy, readsMessages, needs = [], ...traits } = state;
+  const { kind } = subjectOf(who);
+  const readsSlave = readsMessages && (kind === 'slave' || kind === 'all replicas');
+  return {
+    subjects: role === 'broker' ? subjects.replicas : subjects[role],
+    ...traits,
+    needs: readsSlave ? [...needs, slaveRead] : needs,
+  };
+}
+
+export async function assertState(trial: Trial, who: string, text: string): Promise<void> {
+  const { role, state } = stateNamed(text);
+  const wrongMode = wrongModeText(state, trial.mode);
+  if (wrongMode !== null) throw new ScenarioError(wrongMode);
+  // A host or a site has servers of several roles.
+  const servers = (await serversOf(trial, who)).filter((server) => server.role === role);
+  if (servers.length === 0)
+    throw new ScenarioError(`"${text}" cannot be true of ${who}: it applies to servers with another role.`);
+  if (state.stopped === 'skipped' && servers.every((server) => isTakenDown(trial, server)))
+    throw takenDownError(servers[0]!);
+  if (state.readsMessages) requireReadable(trial, servers);
+  try {
+    await state.holds(trial, servers);
+  } catch (thrown) {
+    const explained = state.stopped === undefined ? explainTakenDown(trial, servers, thrown) : thrown;
+    throw state.needsCopy ? explainCutOff(trial, servers, explained) : explained;
+  }
+}
+
+function stateNamed(text: string): { role: Role; state: ServerState } {
+  const role = roles.find((candidate) => Object.hasOwn(serverStates[candidate], text))!;
+  return { role, state: serverStates[role][text]! };
+}
+
+function requireReadable({ cluster, group, running }: Trial, servers: readonly PlannedServer[]): void {
+  const master = cluster.observer.lastListed(group);
+  const refusesReads = (server: PlannedServer) =>
+    server.name !== master &&
+    running.includes(server) &&
+    cluster.prepared(server.name).target.release === 'new' &&
+    !isOn(cluster.settingsOverTime(server).at(-1)!.slaveReadEnable);
+  const slave = servers.find(refusesReads);
+  if (slave !== undefined && master !== null)
+    throw new ScenarioError(`This step reads messages from the slave ${slave.name}. Add "Given ${slaveRead}".`);
+}

@@ -1,0 +1,54 @@
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { serverOf } from '../../trial/who.ts';
+import { topicCopyDeadline } from '../replication/replica-logs.ts';
+
+const topic = 'SwitchlabDeleted';
+
+/** A topic that an operator deletes, as `mqadmin deleteTopic` does. It is not the traffic's, whose messages must all be found. */
+export class DeletedTopic {
+  readonly #trial: Trial;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Creates the topic with a message, waits until every replica without a fault has it, and deletes it. */
+  async createAndDelete(): Promise<void> {
+    const { cluster, faults, group, operator, running } = this.#trial;
+    const master = cluster.addressOf(await serverOf(this.#trial, 'the master'));
+    await operator.createTopic(master, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
+    const queue = { topic, brokerName: group, queueId: 0 };
+    const { outcome } = await operator.send(master, 'PID_deleted_topic', queue, { body: Buffer.from(topic) });
+    if (outcome.kind === 'refused')
+      throw new ConditionFailure(`The master refused a message for ${topic}: ${outcome.remark}`, { isLate: true });
+    for (const replica of running.filter((server) => !faults.open.includes(server)))
+      await until(
+        `${replica.name} has the topic ${topic}`,
+        () => this.#isOn(replica),
+        Boolean,
+        topicCopyDeadline(this.#trial),
+        () => 'it lacked it',
+      );
+    await operator.deleteTopic(master, topic);
+    for (const namesrv of cluster.running('namesrv'))
+      await operator.deleteTopicInNamesrv(cluster.addressOf(namesrv), topic, null);
+  }
+
+  async awaitGoneFrom(server: PlannedServer): Promise<void> {
+    await until(
+      `${server.name} lacks the deleted topic`,
+      () => this.#isOn(server),
+      (isThere) => !isThere,
+      { ...topicCopyDeadline(this.#trial), id: 'topic-deleted' },
+      () => `it still had ${topic}`,
+    );
+  }
+
+  async #isOn(server: PlannedServer): Promise<boolean> {
+    const { cluster, operator } = this.#trial;
+    return topic in (await operator.topicConfigs(cluster.addressOf(server)));
+  }
+}

@@ -1,0 +1,42 @@
+// The states that compare replicas. Each includes the master, so that no replica is compared only with itself or with another that is just as wrong.
+import { Inconclusive } from '../../../base/errors.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { isTakenDown, takenDownError } from '../../trial/taken-down.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { serverOf } from '../../trial/who.ts';
+import type { Holds } from '../server-state.ts';
+import { awaitCopiedLog } from './log-files.ts';
+import { assertLogsConverge } from './replica-logs.ts';
+
+type Servers = readonly PlannedServer[];
+
+/** Gives `compare` the running subjects and the master. Throws `Inconclusive` if that is a single replica. */
+export function withMaster(compare: Holds): Holds {
+  return async (trial, subjects) => {
+    const namesAll = trial.running.every((replica) => subjects.includes(replica));
+    const wanted = namesAll ? subjects : [...subjects, await serverOf(trial, 'the master')];
+    const compared = trial.running.filter((replica) => wanted.includes(replica));
+    if (compared.length < 2)
+      throw new Inconclusive(
+        `Nothing was compared: of the replicas that this step names and the master, only ${compared[0]?.name ?? 'none'} runs.`,
+      );
+    await compare(trial, compared);
+  };
+}
+
+/** Waits until the slaves among the subjects have as much log as the master has now. */
+export async function awaitMastersLog(trial: Trial, subjects: Servers): Promise<void> {
+  const master = await serverOf(trial, 'the master');
+  if (isTakenDown(trial, master)) throw takenDownError(master);
+  for (const slave of subjects) if (slave !== master) await awaitCopiedLog(trial, slave);
+}
+
+/** Stops the producers, and waits for the subjects' logs. In controller mode, it compares those of all replicas that have no fault. */
+export async function assertCaughtUp(trial: Trial, subjects: Servers): Promise<void> {
+  if (!trial.isElected) {
+    await trial.traffic.stopProducing();
+    return await awaitMastersLog(trial, subjects);
+  }
+  const isSound = (replica: PlannedServer) => !isTakenDown(trial, replica) && !trial.faults.open.includes(replica);
+  await assertLogsConverge(trial, [...subjects, ...trial.replicas.filter(isSound)]);
+}

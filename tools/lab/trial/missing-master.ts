@@ -1,0 +1,143 @@
+import { ConditionFailure, failureDetails, Inconclusive, ScenarioError } from '../../base/errors.ts';
+import { isOn } from '../../base/input/settings-file.ts';
+import type { InjectedFault } from '../cluster/fault-list.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
+import { type FaultName, faults } from '../faults/faults.ts';
+import type { Timed } from '../judge/history/events.ts';
+import { faultPeriods } from '../judge/history/fault-periods.ts';
+import type { AwaitedMaster } from '../settings/step-traits.ts';
+import { type ElectionFacts, type ReplicaFacts, setText, whyNoMaster } from './no-election.ts';
+import { isCut, isTakenDown, mayComeFromFault } from './taken-down.ts';
+import type { Trial } from './trial.ts';
+
+/** A slave of Apache RocketMQ dials its master every 5 s, and may need two attempts. */
+const rejoinMs = 10_000;
+const silencingLinkFaults: ReadonlySet<string> = new Set(['blackholed', 'refused', 'frozen', 'half-open', 'late']);
+/** A lower bound of the timeout after which DLedger's followers elect, in every profile. */
+const dledgerTimeoutMs = 500;
+
+/**
+ * Returns the error to report for a step that waited in vain for a master. If the scenario's faults rule one out, that is a
+ * `ScenarioError`. Otherwise a missing election is reported with the SyncStateSet.
+ */
+export function explainMissingMaster(trial: Trial, awaited: AwaitedMaster, thrown: unknown): unknown {
+  const facts = isExplainable(trial, thrown) ? electionFacts(trial) : null;
+  const why = facts && whyNoMaster(facts, awaited);
+  if (why) return new ScenarioError(`In ${trial.group}, ${why.reason}. ${why.remedy}`, { cause: thrown });
+  return facts && awaited === 'failover' ? withSyncStateSet(thrown, facts) : thrown;
+}
+
+/** Like `explainMissingMaster`, for a step that states what a deployment must achieve. It fails whatever the reason, but names it. */
+export function explainMissedObjective(trial: Trial, thrown: unknown): unknown {
+  const facts = isExplainable(trial, thrown) ? electionFacts(trial) : null;
+  if (facts === null) return thrown;
+  const why = whyNoMaster(facts, 'failover');
+  return why === null ? withSyncStateSet(thrown, facts) : withClause(thrown, why.reason);
+}
+
+/** A generated scenario cuts its waits short on purpose. */
+function isExplainable(trial: Trial, thrown: unknown): boolean {
+  return failureDetails(thrown).kind === 'timeout' && !trial.hurries && mayComeFromFault(thrown);
+}
+
+function withSyncStateSet(thrown: unknown, { mode, successor, syncStateSet }: ElectionFacts): unknown {
+  return mode === 'elected' && successor === null ? withClause(thrown, setText(syncStateSet)) : thrown;
+}
+
+function withClause(thrown: unknown, clause: string): Error {
+  const { message, ...details } = failureDetails(thrown);
+  const seen = details.seen ?? details.wait?.last;
+  const Failure = thrown instanceof Inconclusive ? Inconclusive : ConditionFailure;
+  return new Failure(`${message.replace(/\.$/, '')}; ${clause}.`, {
+    ...details,
+    seen: `${seen}; ${clause}`,
+    cause: thrown,
+  });
+}
+
+/** Null if no fault can have cost the group its master. */
+function electionFacts(trial: Trial): ElectionFacts | null {
+  const { cluster, controllers, group, mode, replicas } = trial;
+  const lost = trial.faults.ofMasters.findLast(({ server }) => replicas.includes(server));
+  if (lost === undefined && mode === 'elected') return null;
+  const master = lost?.server ?? replicas[0]!;
+  const settings = cluster.configOf(master);
+  // An acting master can forward sends to another group.
+  if (isOn(settings.enableSlaveActingMaster)) return null;
+  const record = cluster.observer.history
+    .filter((event) => event.kind === 'record')
+    .findLast((event) => event.group === group);
+  const current = mode === 'elected' ? record?.master : cluster.observer.lastListed(group);
+  const others = replicas.filter((replica) => replica !== master);
+  const isAvailable = (server: PlannedServer) =>
+    !isTakenDown(trial, server) && !trial.faults.has(server, 'disconnected');
+  return {
+    mode,
+    master: replicaFacts(trial, master, lost),
+    isMasterHeard: lost !== undefined && isStillHeard(trial, lost),
+    successor: others.find((replica) => replica.name === current && !isTakenDown(trial, replica))?.name ?? null,
+    others: others.map((replica) => replicaFacts(trial, replica, lost)),
+    syncStateSet: record?.inSync ?? [],
+    controllers: { all: controllers.length, available: controllers.filter(isAvailable).length },
+    electsUnclean: controllers.some((controller) => isOn(cluster.configOf(controller).enableElectUncleanMaster)),
+    leastReplicas: Math.max(
+      Number(settings.minInSyncReplicas ?? 1),
+      isOn(settings.allAckInSyncStateSet) ? 1 : Number(settings.inSyncReplicas ?? 1),
+    ),
+  };
+}
+
+function replicaFacts(trial: Trial, replica: PlannedServer, lost: InjectedFault | undefined): ReplicaFacts {
+  return {
+    name: replica.name,
+    isTakenDown: isTakenDown(trial, replica),
+    isCutOff: voters(trial, replica).every((voter) => isCut(trial, replica, voter)),
+    isLearner: !trial.electable.includes(replica),
+    wasKeptBehind: lost !== undefined && wasKeptBehind(trial.cluster.observer.history, replica.name, lost),
+  };
+}
+
+function voters({ mode, controllers, replicas }: Trial, replica: PlannedServer): PlannedServer[] {
+  return mode === 'elected' ? controllers : replicas.filter((other) => other !== replica);
+}
+
+function isStillHeard(trial: Trial, { server, name, atMs }: InjectedFault): boolean {
+  const { cluster, mode } = trial;
+  const { isOfLinks, isInternal, endsProcess } = faults[name];
+  // A broker may give up its role because of a fault inside it.
+  if (isInternal || endsProcess || isTakenDown(trial, server)) return false;
+  const peers = new Set(voters(trial, server).map((voter) => voter.name));
+  const isSilence = (event: Timed) =>
+    event.kind === 'link' &&
+    event.link[0] === server.name &&
+    peers.has(event.link[1]) &&
+    silencingLinkFaults.has(event.what);
+  const { history } = cluster.observer;
+  if (isOfLinks && !history.some(isSilence)) return true;
+  const timeoutMs =
+    mode === 'elected' ? Number(cluster.configOf(server).controllerHeartBeatTimeoutMills ?? 10_000) : dledgerTimeoutMs;
+  const periods = faultPeriods(history).filter(
+    ({ servers, untilMs }) => servers.includes(server.name) && untilMs >= atMs,
+  );
+  return periods.every(({ fromMs, untilMs }) => untilMs - fromMs < timeoutMs);
+}
+
+function wasKeptBehind(history: readonly Timed[], replica: string, { server: master, atMs }: InjectedFault): boolean {
+  const isCutAt = (fromMs: number) =>
+    history.some(
+      (event) =>
+        event.kind === 'link' && event.atMs === fromMs && (event.what === 'blackholed' || event.what === 'refused'),
+    );
+  return faultPeriods(history).some(({ servers, fault, fromMs, untilMs }) => {
+    const stopsCopy =
+      fault === null
+        ? servers.includes(replica) && servers.includes(master.name) && isCutAt(fromMs)
+        : fault === 'stalled-replication'
+          ? servers.includes(replica) || servers.includes(master.name)
+          : servers.includes(replica) && (fault === 'paused' || faults[fault as FaultName].endsProcess === true);
+    const hasRejoined = history.some(
+      (event) => event.kind === 'record' && event.atMs > untilMs && event.inSync.includes(replica),
+    );
+    return stopsCopy && fromMs < atMs && untilMs > atMs - rejoinMs && !hasRejoined;
+  });
+}

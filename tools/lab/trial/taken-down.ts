@@ -1,0 +1,67 @@
+// A server that a step has stopped or cut off cannot do what a later step expects of it. That is a mistake in the scenario.
+import {
+  ConditionFailure,
+  failureDetails,
+  Inconclusive,
+  isLabBug,
+  ScenarioError,
+  Unsupported,
+  ProcessExit,
+} from '../../base/errors.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
+import { isSafetyFailure } from '../judge/checks.ts';
+import type { Trial } from './trial.ts';
+
+/** Whether a step has stopped or paused the server, or has not started it yet. False for a server that exited by itself. */
+export function isTakenDown({ cluster }: Trial, { name }: PlannedServer): boolean {
+  const { state, unexpectedExit } = cluster.process(name);
+  return state !== 'running' && !unexpectedExit;
+}
+
+/** Whether nothing passes, in one direction at least, on the connections that `from` opens to `to`. */
+export function isCut({ cluster }: Trial, from: PlannedServer, to: PlannedServer): boolean {
+  const link = cluster.links.find((candidate) => candidate.from === from.name && candidate.to === to.name);
+  return link?.fault === 'blackholed' || link?.fault === 'refused';
+}
+
+export function takenDownError({ name }: PlannedServer, options?: ErrorOptions): ScenarioError {
+  return new ScenarioError(
+    `This step needs ${name} to run, but the scenario has stopped it or not started it. Bring it back first, as with "they come back", or name another server.`,
+    options,
+  );
+}
+
+/** Returns the error to report for a step that failed on these servers. */
+export function explainTakenDown(trial: Trial, servers: readonly PlannedServer[], thrown: unknown): unknown {
+  const down = servers.find((server) => isTakenDown(trial, server));
+  return down !== undefined && mayComeFromFault(thrown) ? takenDownError(down, { cause: thrown }) : thrown;
+}
+
+/** Like `explainTakenDown`, for a step that waits until these replicas have copied something. */
+export function explainCutOff(trial: Trial, replicas: readonly PlannedServer[], thrown: unknown): unknown {
+  const masterName = trial.cluster.observer.lastListed(trial.group);
+  const master = trial.replicas.find(({ name }) => name === masterName);
+  const isStalled = (server: PlannedServer) => trial.faults.has(server, 'stalled-replication');
+  const cutOff = replicas.find(
+    (replica) =>
+      master !== undefined &&
+      replica !== master &&
+      (isCut(trial, replica, master) || isStalled(replica) || isStalled(master)),
+  );
+  if (
+    cutOff === undefined ||
+    !(thrown instanceof ConditionFailure || thrown instanceof Inconclusive) ||
+    !mayComeFromFault(thrown)
+  )
+    return thrown;
+  return new ScenarioError(
+    `This step needs ${cutOff.name} to copy from ${masterName}, but the scenario has cut it off. End that fault first, with "they come back" or "the network is restored".`,
+    { cause: thrown },
+  );
+}
+
+/** No fault of the scenario excuses a safety violation or a crash. */
+export function mayComeFromFault(thrown: unknown): boolean {
+  const isOtherVerdict = [ScenarioError, Unsupported, ProcessExit].some((kind) => thrown instanceof kind);
+  return !isOtherVerdict && !isLabBug(thrown) && !isSafetyFailure(failureDetails(thrown));
+}

@@ -1,0 +1,37 @@
+import path from 'node:path';
+import { z } from 'zod';
+import { readYaml } from '../../../base/input/yaml-file.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+
+const table = z.strictObject({
+  words: z.record(z.string(), z.string()),
+  sentences: z.array(
+    z.strictObject({ says: z.string(), steps: z.array(z.string()).min(1), note: z.string().optional() }),
+  ),
+});
+
+/** The steps that together do what a sentence says. */
+export interface Rewording {
+  readonly steps: readonly string[];
+  readonly note?: string;
+}
+
+let known: z.output<typeof table> | undefined;
+
+/** Looks a sentence up in `matrix/step-wordings.yaml`. Returns null unless that gives existing steps. */
+export function rewordingOf(said: string, isStep: (sentence: string) => boolean): Rewording | null {
+  known ??= readYaml(path.join(projectRoot, 'matrix/step-wordings.yaml'), table);
+  let sentence = said.replace(/\.$/, '');
+  for (const [pattern, words] of Object.entries(known.words))
+    sentence = sentence.replaceAll(new RegExp(pattern, 'gi'), words);
+  if (isStep(sentence)) return { steps: [sentence] };
+  for (const { says, steps, note } of known.sentences) {
+    const groups = new RegExp(`^(?:${says})$`, 'i').exec(sentence);
+    if (groups === null) continue;
+    const filledIn = steps.map((step) =>
+      step.replaceAll(/\$(\d)/g, (_, number: string) => groups[Number(number)] ?? ''),
+    );
+    if (filledIn.every(isStep)) return { steps: filledIn, note };
+  }
+  return null;
+}
