@@ -4,8 +4,8 @@ import { ReadOnlyUser } from '../tools/lab/assertions/metadata/read-only-user.ts
 import { awaitOffsetsCopied, assertCommittedOffsetsKept } from '../tools/lab/assertions/metadata/committed-offsets.ts';
 import { DeletedTopic } from '../tools/lab/assertions/metadata/deleted-topic.ts';
 import { NewTopics } from '../tools/lab/assertions/metadata/new-topics.ts';
-import { after, afterTraffic } from './support/after.ts';
-import { declares } from './support/traits.ts';
+import { after, afterTraffic, withFailover } from './support/after.ts';
+import { allOf, declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 When('topics and consumer groups are created', async function (this: SwitchlabWorld) {
@@ -50,7 +50,7 @@ Given(
 
 Given(
   'a consumer group whose committed offsets the slaves had time to copy',
-  afterTraffic,
+  allOf(afterTraffic, withFailover),
   async function (this: SwitchlabWorld) {
     await awaitOffsetsCopied(this.trial);
   },

@@ -107,19 +107,19 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     awaits: 'failover',
     instead: 'the slave is the master',
   }),
-  'is notified of the election': ofEach(awaitNotified, elected, after(recordedRequests, disturbance)),
+  'is notified of the election': ofEach(awaitNotified, elected, after(recordedRequests, lostMaster)),
   'sends heartbeats to every controller': ofEach(awaitHeartbeatsToAll, elected, after(recordedRequests)),
   'is not notified of the election': ofAll(
     assertNotNotified,
     elected,
     mayBeStopped,
-    after(recordedRequests, disturbance),
+    after(recordedRequests, lostMaster),
   ),
   'stands in for the master': ofEach(
     awaitActingMaster,
     ofSlaves,
     { modes: ['fixed'], instead: 'the slave is the master' },
-    after(settingPrerequisite('broker', 'enableSlaveActingMaster'), traffic, lostMaster),
+    after(settingPrerequisite('broker', 'enableSlaveActingMaster'), traffic),
   ),
   'stays listed as master': ofEach(assertStaysListedAsMaster, ofMaster, mayBeStopped),
   'stays registered': ofAll(assertStayListed),
@@ -142,7 +142,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   ),
   'stays outside the SyncStateSet': ofAll(set.assertStayOutsideSet, elected, ofSlaves, mayBeStopped),
   'counts as alive': ofAll(set.awaitCountedAlive, elected),
-  'counts as dead': ofAll(set.awaitCountedDead, elected, mayBeStopped, after(disturbance)),
+  'counts as dead': ofAll(set.awaitCountedDead, elected, mayBeStopped),
   'counts as dead after controllerHeartBeatTimeoutMills, not before': ofAll(
     set.assertCountedDeadInTime,
     elected,
@@ -301,14 +301,10 @@ async function assertCountsOnlySlaves(trial: Trial, master: PlannedServer): Prom
 const ofControllers: Readonly<Record<string, ServerState>> = {
   'forms one group with one leader': ofAll(assertOneControllerGroup, ofAllRunning),
   'has the same log': ofAll(assertSameControllerLogs, ofAllRunning, { least: { controller: 2 } }),
-  'has no leader': ofAll(assertNoControllerLeader, ofAllRunning, after(disturbance)),
+  'has no leader': ofAll(assertNoControllerLeader, ofAllRunning),
   'stays out of the group': ofEach(assertControllerStaysOut, mayBeStopped, { least: { controller: 2 } }),
-  'votes once in a term': ofEach(
-    assertOneVotePerTerm,
-    { least: { controller: 3 } },
-    after(prerequisites.controllerFault),
-  ),
-  'refuses to start with its settings': ofEach(assertRefusesToStart, mayBeStopped, after(prerequisites.heldBack)),
+  'votes once in a term': ofEach(assertOneVotePerTerm, { least: { controller: 3 } }),
+  'refuses to start with its settings': ofEach(assertRefusesToStart, mayBeStopped),
   'counts every running replica in its metrics': ofEach(
     assertActiveBrokerMetric,
     elected,
@@ -331,7 +327,7 @@ const ofControllers: Readonly<Record<string, ServerState>> = {
     (trial) => trial.with(ControllerRecord).awaitAnotherMaster(),
     elected,
     ofAllRunning,
-    after(lostMaster),
+    after(disturbance),
     { awaits: 'failover' },
   ),
   'has recorded that replica as master': ofAll(

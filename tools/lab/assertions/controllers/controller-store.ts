@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { ConditionFailure } from '../../../base/errors.ts';
+import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { throughout } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { probeRequests } from '../../cluster/prepared-process.ts';
@@ -16,6 +16,8 @@ export async function assertHasFilesInStorePath(trial: Trial, controller: Planne
 /** Asserts that nothing responds at the address that this NameServer's file lists for its controller. */
 export async function assertRunsNoController(trial: Trial, namesrv: PlannedServer): Promise<void> {
   const listed = trial.controllers.filter(({ process }) => process === namesrv.process);
+  if (listed.length === 0)
+    throw new Inconclusive(`Nothing was checked: the file of ${namesrv.name} lists no controller.`);
   const ask = async ({ ports }: PlannedServer) => {
     const { outcome } = await probe({ address: ports[0].listens, question: probeRequests.controller, waitMs: 1_000 });
     return outcome;

@@ -11,6 +11,7 @@ import type { Trial } from '../../trial/trial.ts';
 import { syncRemovalRangeMs } from '../intervals.ts';
 import { syncStateSetNames } from '../roles/sync-state-set.ts';
 import { slowFlushMs } from '../../faults/internals.ts';
+import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 /** Tolerance for rounding: client and broker each measure in whole ms, with separate clocks. */
 const roundingMs = 5;
@@ -101,7 +102,7 @@ export async function assertReadableFrom(trial: Trial, server: PlannedServer): P
     const readable = new Set((await drainBroker(operator, from)).map(({ key }) => key));
     return acknowledged.filter((key) => !readable.has(key));
   };
-  const deadline = { ...trial.within('online'), pollMs: 500 };
+  const deadline = { ...tableCopyDeadline(trial), pollMs: 500 };
   await until(
     `${server.name} returns every acknowledged message`,
     missing,

@@ -6,6 +6,7 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { listText } from '../../../base/text/list.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { brokerAccountKey, whyCopyIsRefused, explainRefusedCopy } from './copy-permission.ts';
+import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 /** Enough entries that a poll catches a table that is cleared and refilled. */
 const count = 40;
@@ -55,7 +56,7 @@ export class CopiedTables {
           'every replica has the new topics and consumer groups',
           poll,
           none,
-          { ...this.#trial.within('online'), id: 'tables-copied' },
+          { ...tableCopyDeadline(this.#trial), id: 'tables-copied' },
           listText,
         );
       const missing = await poll();
@@ -86,7 +87,7 @@ export class CopiedTables {
         this.#missed.push(...seen.flatMap(({ missing }) => missing));
         return seen.filter(({ topics }) => !topics.has(topicName)).length;
       };
-      const deadline = { ...this.#trial.within('online'), pollMs: 5 };
+      const deadline = { ...tableCopyDeadline(this.#trial), pollMs: 5 };
       await until(
         `every replica has ${topicName}`,
         poll,

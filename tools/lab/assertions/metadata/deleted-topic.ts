@@ -3,7 +3,7 @@ import { until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { serverOf } from '../../trial/who.ts';
-import { topicCopyDeadline } from '../replication/replica-logs.ts';
+import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 const topic = 'SwitchlabDeleted';
 
@@ -17,19 +17,23 @@ export class DeletedTopic {
 
   /** Creates the topic with a message, waits until every replica without a fault has it, and deletes it. */
   async createAndDelete(): Promise<void> {
-    const { cluster, faults, group, operator, running } = this.#trial;
+    const { cluster, faults, group, mode, operator, running } = this.#trial;
     const master = cluster.addressOf(await serverOf(this.#trial, 'the master'));
-    await operator.createTopic(master, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
+    const replicas = running.filter((server) => !faults.open.includes(server));
+    // With fixed roles, a slave would copy the topic only after a minute.
+    const holders = mode === 'fixed' ? replicas.map((replica) => cluster.addressOf(replica)) : [];
+    for (const address of new Set([master, ...holders]))
+      await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
     const queue = { topic, brokerName: group, queueId: 0 };
     const { outcome } = await operator.send(master, 'PID_deleted_topic', queue, { body: Buffer.from(topic) });
     if (outcome.kind === 'refused')
       throw new ConditionFailure(`The master refused a message for ${topic}: ${outcome.remark}`, { isLate: true });
-    for (const replica of running.filter((server) => !faults.open.includes(server)))
+    for (const replica of replicas)
       await until(
         `${replica.name} has the topic ${topic}`,
         () => this.#isOn(replica),
         Boolean,
-        topicCopyDeadline(this.#trial),
+        tableCopyDeadline(this.#trial),
         () => 'it lacked it',
       );
     await operator.deleteTopic(master, topic);
@@ -42,7 +46,7 @@ export class DeletedTopic {
       `${server.name} lacks the deleted topic`,
       () => this.#isOn(server),
       (isThere) => !isThere,
-      { ...topicCopyDeadline(this.#trial), id: 'topic-deleted' },
+      { ...tableCopyDeadline(this.#trial), id: 'topic-deleted' },
       () => `it still had ${topic}`,
     );
   }

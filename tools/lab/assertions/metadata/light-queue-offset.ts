@@ -2,6 +2,7 @@ import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 const committed = { topic: '%LMQ%queue', consumerGroup: '%LMQ%group', queueId: 0, offset: 7 };
 
@@ -21,7 +22,7 @@ export async function awaitLightOffset(trial: Trial, server: PlannedServer): Pro
     `${server.name} has offset ${offset} of ${consumerGroup}`,
     async () => (await trial.ask(server, request)).extFields?.offset ?? 'none',
     (found) => found === String(offset),
-    { ...trial.within('switch'), pollMs: 250, id: 'light-offset-copied' },
+    { ...tableCopyDeadline(trial, 'switch'), pollMs: 250, id: 'light-offset-copied' },
     (found) => ({ seen: `it had ${found}`, fields: { offset: found } }),
   );
 }

@@ -1,6 +1,7 @@
 import { until } from '../../../base/waiting/until.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 const inFlight = 8;
 
@@ -34,7 +35,7 @@ export class ManyTopics {
       `${server.name} has all ${total} topics`,
       poll,
       (count) => count === total,
-      { ...this.#trial.within('switch'), pollMs: 1_000, id: 'many-topics-copied' },
+      { ...tableCopyDeadline(this.#trial, 'switch'), pollMs: 1_000, id: 'many-topics-copied' },
       (count) => ({ seen: `it had ${count}`, fields: { copied: String(count) } }),
     );
   }

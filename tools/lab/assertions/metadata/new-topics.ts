@@ -5,6 +5,7 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { listText } from '../../../base/text/list.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { explainRefusedCopy } from './copy-permission.ts';
+import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 const topics = Array.from({ length: 5 }, (_, i) => `New-${i}`);
 
@@ -44,7 +45,7 @@ export class NewTopics {
         `${servers.map(({ name }) => name).join(', ')} have the new topics`,
         poll,
         () => true,
-        this.#trial.within('online'),
+        tableCopyDeadline(this.#trial),
       );
     } catch (thrown) {
       throw await explainRefusedCopy(this.#trial, thrown);

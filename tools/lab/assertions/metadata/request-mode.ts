@@ -3,6 +3,7 @@ import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 const consumerGroup = 'GID_switched_to_pop';
 
@@ -35,7 +36,7 @@ export async function awaitGroupInPopMode(trial: Trial, server: PlannedServer): 
     `${server.name} has the request mode POP for ${consumerGroup}`,
     poll,
     (mode) => mode === 'POP',
-    { ...trial.within('switch'), pollMs: 250, id: 'request-mode-copied' },
+    { ...tableCopyDeadline(trial, 'switch'), pollMs: 250, id: 'request-mode-copied' },
     (mode) => `it had ${mode}`,
   );
 }

@@ -40,11 +40,12 @@ export function logFolder({ cluster }: Trial, server: PlannedServer): string {
 export async function awaitTopicOnReplicas(trial: Trial, servers: Servers = trial.running): Promise<void> {
   const poll = () =>
     Promise.all(servers.map((one) => trial.operator.topicStats(trial.cluster.addressOf(one), trial.traffic.topic)));
-  await until('every replica has the topic', poll, () => true, topicCopyDeadline(trial));
+  await until('every replica has the topic', poll, () => true, tableCopyDeadline(trial));
 }
 
-export function topicCopyDeadline(trial: Trial): Deadline {
-  const within = trial.within('online');
+/** The deadline for a slave's copy of topics, groups or offsets. */
+export function tableCopyDeadline(trial: Trial, name: 'online' | 'switch' = 'online'): Deadline {
+  const within = trial.within(name);
   return { ...within, deadlineMs: within.deadlineMs + (trial.isElected ? 0 : classicCopyMs) };
 }
 
@@ -189,6 +190,7 @@ export async function awaitCurrentEpoch(trial: Trial, servers: Servers): Promise
 export async function assertSameMessagesServed(trial: Trial, servers: Servers): Promise<void> {
   await trial.traffic.stopProducing();
   const running = trial.running.filter((server) => servers.includes(server));
+  if (!trial.isElected) await awaitTopicOnReplicas(trial, running);
   const poll = async () => await Promise.all(running.map((server) => messagesWithOffsets(trial, server)));
   const equal = (logs: readonly string[][]) => logs.every((log) => JSON.stringify(log) === JSON.stringify(logs[0]));
   const logs = await until(

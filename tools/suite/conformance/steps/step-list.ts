@@ -32,7 +32,7 @@ export interface ListedStep {
 }
 
 /** Placeholder settings. Step modules read a run's settings when they load, and listing them involves no run. */
-const noRun = {
+export const noRun = {
   target: 'reference',
   guest: null,
   roles: {},

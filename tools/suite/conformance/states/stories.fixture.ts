@@ -1,0 +1,270 @@
+// The clusters on which the states are tried. Each goes through stages, in which it is known of whom a state is true, and of whom it is false.
+import type { GroupMode } from '../../../lab/settings/step-traits.ts';
+import { modes, startStep } from './cells.fixture.ts';
+
+export interface Stage {
+  /** A step that does not fit the mode is left out, and so are the states that need it. */
+  readonly steps?: readonly string[];
+  /** This replica is replaced by an empty broker of another group, without the lab's knowledge. */
+  readonly breaks?: string;
+  /** States by the servers of which they are true. Every subject that names only such servers must pass. */
+  readonly holds?: Readonly<Record<string, readonly string[]>>;
+  /** States by the servers of which they are false. Every subject that names one of those must fail. */
+  readonly fails?: Readonly<Record<string, readonly string[]>>;
+}
+
+export interface Story {
+  readonly name: string;
+  readonly modes: readonly GroupMode[];
+  readonly stages: readonly Stage[];
+}
+
+/** The states that hold once a replica has copied from its master. */
+const copied = [
+  'has the topic of the producers',
+  'has these topics',
+  'has all of those topics',
+  'has that offset',
+  'has that consumer group in POP mode',
+  'has these topics and consumer groups',
+  'returns every acknowledged message',
+  "has the master's log",
+  'is in the SyncStateSet',
+  'counts as alive',
+  'stays registered',
+  'has an epoch list that ends with the epoch of the master',
+];
+const compared = [
+  'keeps these topics and consumer groups',
+  'has the offset that the operator set',
+  'returns the same messages',
+  'has the same epochs and the same log',
+  'has caught up',
+  'reports the same log end to the controllers',
+  'keeps the earlier entries of the epoch list',
+];
+const onlyOfMaster = [
+  'is the master',
+  'stays listed as master',
+  'stays master',
+  'returns the messages of these topics',
+  'counts only the connections of its slaves',
+  'finds messages by key',
+];
+const outsideTheSet = ['leaves the SyncStateSet', 'stays outside the SyncStateSet', 'counts as dead'];
+const beginsAtFirstFile = "has a log that begins at the first file of the master's log";
+
+const copies: Story = {
+  name: 'a healthy group, and then an empty slave',
+  modes,
+  stages: [
+    {
+      steps: [
+        'brokers with enableLmq=true',
+        'brokers with enableMultiDispatch=true',
+        'the requests between brokers and controllers are recorded',
+        startStep,
+        'the master changes 1 times under traffic',
+        'a topic with messages is deleted',
+        'a queue whose messages the slave has copied',
+        'topics are created and get a message each',
+        'topics and consumer groups are created',
+        '10 topics are created',
+        'a consumer group of a light message queue commits an offset',
+        'an operator switches a consumer group to POP',
+        'an operator sets a consumer group back',
+        'a slave restarts',
+        'the group is online',
+      ],
+      holds: {
+        'every replica': [
+          ...copied,
+          'lacks the deleted topic',
+          'sends heartbeats to every controller',
+          'has only whole messages in its log',
+          'has its epochs in its epoch file',
+          'has only one broker id',
+          'keeps no threads for closed HA connections',
+        ],
+        'the master': [
+          ...onlyOfMaster,
+          'appends to that queue',
+          'refuses a message that is larger than a commit log file',
+        ],
+        'every slave': ['is a slave', 'refuses messages', beginsAtFirstFile],
+        'the controllers': [
+          'forms one group with one leader',
+          'has the same log',
+          'has files under controllerStorePath',
+          'reports every replica as in sync',
+        ],
+        'every NameServer': ['returns the same routes'],
+      },
+      fails: {
+        'the master': ['is a slave', 'refuses messages', ...outsideTheSet],
+        'every slave': [
+          ...onlyOfMaster,
+          ...outsideTheSet,
+          'appends to that queue',
+          'has a new broker id, and its old one counts as dead',
+        ],
+        'the controllers': ['has no leader', 'stays out of the group', 'knows no broker of the group'],
+        'every NameServer': ['runs no controller', 'lists no writable queue', 'continues to list no writable queue'],
+      },
+    },
+    {
+      holds: { 'the master': ['acknowledges single sends within a second'] },
+      fails: { 'every slave': ['acknowledges single sends within a second'] },
+    },
+    { steps: ['producers stop'], holds: { 'every replica': compared } },
+    {
+      steps: ['an operator wipes the write permission of the group'],
+      holds: { 'every NameServer': ['lists no writable queue'] },
+    },
+    {
+      breaks: 'the slave',
+      fails: {
+        'the slave': [...copied, ...compared, 'is a slave', beginsAtFirstFile],
+        'the controllers': ['reports every replica as in sync'],
+      },
+    },
+  ],
+};
+
+const failover: Story = {
+  name: 'a lost slave, and a failover',
+  modes: ['elected'],
+  stages: [
+    {
+      steps: [
+        'the requests between brokers and controllers are recorded',
+        startStep,
+        'an operator elects a slave',
+        'the group is online',
+      ],
+      holds: { 'the controllers': ['has recorded that replica as master'] },
+    },
+    {
+      steps: ['a slave is paused'],
+      holds: {
+        'the slave': [
+          'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before',
+          'counts as dead after controllerHeartBeatTimeoutMills, not before',
+          'leaves the SyncStateSet',
+          'counts as dead',
+        ],
+      },
+    },
+    {
+      holds: { 'the slave': ['stays outside the SyncStateSet', 'left the SyncStateSet meanwhile'] },
+      fails: { 'a slave': ['left the SyncStateSet meanwhile'] },
+    },
+    {
+      steps: ['the slave comes back', 'the group is online', 'a slave has a slow disk'],
+      holds: { 'the controllers': ['has the same master, epochs and SyncStateSet as before'] },
+      fails: {
+        'the slave': [
+          'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before',
+          'counts as dead after controllerHeartBeatTimeoutMills, not before',
+        ],
+      },
+    },
+    {
+      steps: ['the slave comes back', 'the master is killed', 'another replica becomes master and accepts writes'],
+      holds: {
+        'the new master': ['is elected', 'is notified of the election'],
+        'the old master': ['is not notified of the election'],
+        'the controllers': ['elects a running replica from the former SyncStateSet'],
+      },
+      fails: {
+        'a slave': ['is elected'],
+        'the new master': ['is not notified of the election'],
+        'the controllers': ['has the same master, epochs and SyncStateSet as before'],
+      },
+    },
+    {
+      steps: ['the old master comes back as a slave'],
+      holds: { 'every slave': ['is a slave', 'is in the SyncStateSet'] },
+      fails: {
+        'the old master': ['is notified of the election'],
+        'the controllers': ['has recorded that replica as master'],
+      },
+    },
+    {
+      steps: ['a slave restarts without its data'],
+      holds: { 'the slave': ['has a new broker id, and its old one counts as dead'] },
+    },
+    { fails: { 'the slave': ['has only one broker id'] } },
+    {
+      steps: ['2 controllers are killed'],
+      holds: { 'the controller that is left': ['has no leader'] },
+      fails: { 'the controller that is left': ['forms one group with one leader'] },
+    },
+    { holds: { 'the controller that is left': ['votes once in a term'] } },
+  ],
+};
+
+const disks: Story = {
+  name: 'a slow disk, a clock that jumps, and a read-only topic',
+  modes,
+  stages: [
+    {
+      steps: [startStep, 'the master has a slow disk'],
+      fails: { 'the master': ['acknowledges only flushed messages'] },
+    },
+    {
+      steps: ['the master comes back', 'the master has a clock that jumps'],
+      holds: { 'the master': ['stores messages with future timestamps'] },
+    },
+    {
+      steps: ['an operator makes the topic read-only'],
+      holds: { 'every NameServer': ['continues to list no writable queue'] },
+    },
+  ],
+};
+
+export const stories: readonly Story[] = [copies, failover, disks];
+
+/** The states that need a cluster of their own in order to be true. The built-in features have one for each. */
+export const provedByFeatures = [
+  'stands in for the master',
+  'gets each of these timer messages once',
+  'lacks these topics and consumer groups, because brokers have no account',
+  'lets this user read but not send',
+  'withholds messages that no other broker has',
+  'acknowledges only flushed messages',
+  'acknowledges sends unevenly',
+  "has a log that begins at the last file of the master's log",
+  'has the same broker id at its new address',
+  'stays out of the group',
+  'refuses to start with its settings',
+  'counts every running replica in its metrics',
+  'knows no broker of the group',
+  'runs no controller',
+];
+
+/** The states that no story makes false. */
+export const neverFalse = [
+  'sends heartbeats to every controller',
+  'lacks the deleted topic',
+  'gets each of these timer messages once',
+  'keeps no threads for closed HA connections',
+  'lacks these topics and consumer groups, because brokers have no account',
+  'lets this user read but not send',
+  'stands in for the master',
+  'withholds messages that no other broker has',
+  'acknowledges sends unevenly',
+  'stores messages with future timestamps',
+  'refuses a message that is larger than a commit log file',
+  'has only whole messages in its log',
+  'has its epochs in its epoch file',
+  "has a log that begins at the last file of the master's log",
+  'has the same broker id at its new address',
+  'has the same log',
+  'votes once in a term',
+  'refuses to start with its settings',
+  'counts every running replica in its metrics',
+  'has files under controllerStorePath',
+  'elects a running replica from the former SyncStateSet',
+  'returns the same routes',
+];
