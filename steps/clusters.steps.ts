@@ -10,27 +10,36 @@ import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import { assertOnlySlavesConnected } from '../tools/lab/assertions/replication/connections.ts';
 import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/controllers.ts';
 import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
+import { isOn, type Settings } from '../tools/base/input/settings-file.ts';
+import type { Role } from '../tools/lab/settings/role.ts';
 import { roleOf } from '../tools/lab/settings/overridden-settings.ts';
-import { prerequisites } from '../tools/lab/settings/step-traits.ts';
+import { controllerMode, prerequisites, type StepTraits } from '../tools/lab/settings/step-traits.ts';
 import { leadingController, serversOf, subjectAt } from '../tools/lab/trial/who.ts';
 import { anywhere, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { SettingParameter } from './support/params.ts';
 import { state } from './support/state.ts';
-import { declares, traits } from './support/traits.ts';
+import { declares, oneOf, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const fixedRoles = (release: string) =>
   release === 'old' ? ['nameservers/old', 'brokers/old'] : ['nameservers/new-without-controller', 'brokers/fixed-role'];
+const masterRoles = ['SYNC_MASTER', 'ASYNC_MASTER'];
 const withTwoSlaves = ['nameservers/new-without-controller', 'brokers/fixed-role-three'];
 const withDefaults = ['nameservers/new-with-controller', 'brokers/fixed-role'];
 const withSlaveOf = (party: MixedClusterParty) => ['nameservers/new-with-controller', `brokers/${party}-follows`];
 const mixedControllers = ['nameservers/two-controllers-and-a-guest', 'brokers/controller-mode'];
 const dledgerStoreOf = (party: MixedClusterParty) => ['nameservers/old', `brokers/dledger-store-of-the-${party}`];
 
+/** The step that starts the cluster chooses the mode, and a setting cannot turn on another. */
+function settingTraits(role: Role, settings: Settings): StepTraits {
+  if (isOn(settings.enableControllerMode)) return { role, settings, modes: controllerMode };
+  return isOn(settings.enableDLegerCommitLog) ? { role, settings, modes: ['dledger'] } : { role, settings };
+}
+
 Given(
   'brokers with the settings',
-  traits((table: DataTable) => ({ settings: table.rowsHash(), role: 'broker' }), beforeCluster),
+  traits((table: DataTable) => settingTraits('broker', table.rowsHash()), beforeCluster),
   function (this: SwitchlabWorld, table: DataTable) {
     this.set('broker', table.rowsHash());
   },
@@ -59,7 +68,7 @@ for (const [servers, role] of Object.entries({
 } as const))
   Given(
     `${servers} with {setting}`,
-    traits((settings: SettingParameter) => ({ settings, role }), beforeCluster),
+    traits((settings: SettingParameter) => settingTraits(role, settings), beforeCluster),
     function (this: SwitchlabWorld, setting: SettingParameter) {
       this.set(role, setting);
     },
@@ -117,6 +126,8 @@ When('a group of 2 {brokers} brokers starts with {nameservers}', ofPair, startPa
 Given(
   'a {word} with a slave, {word} brokers, with traffic',
   traits((brokerRole: string, release: string) => ({
+    ...oneOf(release, ['old', 'new']),
+    ...oneOf(brokerRole, masterRoles),
     topology: fixedRoles(release),
     settings: { brokerRole },
     hasTraffic: true,
@@ -132,7 +143,12 @@ Given(
 
 Given(
   'a {word} with two slaves, new brokers, with traffic',
-  traits((brokerRole: string) => ({ topology: withTwoSlaves, settings: { brokerRole }, hasTraffic: true })),
+  traits((brokerRole: string) => ({
+    ...oneOf(brokerRole, masterRoles),
+    topology: withTwoSlaves,
+    settings: { brokerRole },
+    hasTraffic: true,
+  })),
   async function (this: SwitchlabWorld, brokerRole: string) {
     this.setOf('broker-a-0', { brokerRole });
     await startGroup(this, withTwoSlaves);

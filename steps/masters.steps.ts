@@ -32,13 +32,13 @@ import { allOf, declares, plannedElection, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const awaitsFailover = declares(
-  { awaits: 'failover', instead: 'no other replica becomes master', least: { broker: 2 } },
+  { awaits: 'failover', asks: ['namesrv'], instead: 'no other replica becomes master', least: { broker: 2 } },
   afterLostMaster,
 );
 const masterChanges = 'the master changes 2 times under traffic';
 const secondGroup = 'a second group whose slaves report logs of 1 GiB and 4 GiB';
 
-Then('the group is online', async function (this: SwitchlabWorld) {
+Then('the group is online', declares({ asks: ['namesrv', 'controller'] }), async function (this: SwitchlabWorld) {
   const faulty = this.trial.replicas.filter((replica) => this.trial.faults.open.includes(replica));
   await awaitGroupOnline(this.trial).catch((thrown: unknown) => {
     throw explainTakenDown(this.trial, faulty, thrown);
@@ -70,9 +70,13 @@ Then(
   },
 );
 
-Then('no other replica becomes master', allOf(afterLostMaster, afterTraffic), async function (this: SwitchlabWorld) {
-  await assertNoFailover(this.trial);
-});
+Then(
+  'no other replica becomes master',
+  declares({ asks: ['namesrv'] }, allOf(afterLostMaster, afterTraffic)),
+  async function (this: SwitchlabWorld) {
+    await assertNoFailover(this.trial);
+  },
+);
 
 Then(
   'another replica is elected after controllerHeartBeatTimeoutMills, within one scan',
@@ -109,6 +113,7 @@ When(
     declares({ gives: ['an operator elects a slave'] }),
     withFailover,
     ofOneReplica,
+    declares({ asks: ['controller'] }),
   ),
   async function (this: SwitchlabWorld, who: string) {
     const server = await serverOf(this.trial, who);

@@ -41,12 +41,21 @@ import {
   stopsProducers,
   whileProducing,
 } from './support/after.ts';
-import { allOf, declares, faultOn, traits } from './support/traits.ts';
+import { allOf, declares, faultOn, oneOf, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const pinnedProducer = 'a producer that knows only the master';
 const afterOwnProducer = after(pinnedProducer);
 const pendingMessages = 'a step that starts such messages, as "transactions, some of them open" does';
+const outcomes = [
+  'SEND_OK',
+  'FLUSH_DISK_TIMEOUT',
+  'FLUSH_SLAVE_TIMEOUT',
+  'SLAVE_NOT_AVAILABLE',
+  'refused',
+  'unknown',
+] satisfies OutcomeKind[];
+const ofOutcome = (outcome: string) => oneOf(outcome, outcomes);
 const afterLargeMessages = after('producers that send large messages as fast as they can');
 
 Given(
@@ -135,15 +144,19 @@ Then('producers find no route', declares({ gives: givenByTraffic }), async funct
 
 Then(
   'sends {outcome}',
-  traits((outcome: OutcomeKind) => (outcome === 'SEND_OK' ? { awaits: 'master' } : {}), whileProducing),
+  traits((outcome: OutcomeKind) => (outcome === 'SEND_OK' ? { awaits: 'master' } : ofOutcome(outcome)), whileProducing),
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
     await answers.awaitSendOutcome(this.trial, outcome);
   },
 );
 
-Then('sends keep ending with {word}', whileProducing, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-  await answers.assertSendOutcomeStays(this.trial, outcome);
-});
+Then(
+  'sends keep ending with {word}',
+  traits(ofOutcome, whileProducing),
+  async function (this: SwitchlabWorld, outcome: OutcomeKind) {
+    await answers.assertSendOutcomeStays(this.trial, outcome);
+  },
+);
 
 Then('sends that arrive in small pieces are acknowledged', afterTraffic, async function (this: SwitchlabWorld) {
   await sendInPieces(this.trial);
@@ -184,7 +197,7 @@ Then('no refused message is stored', afterTraffic, async function (this: Switchl
 
 Then(
   'messages that ended with {word} are delivered',
-  afterTraffic,
+  traits(ofOutcome, afterTraffic),
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
     await answers.assertDelivered(this.trial, outcome);
   },

@@ -45,6 +45,8 @@ const killsByFault = declares({
 function recoveryTraits(who: string, way: RecoveryVariant, fault = way.change?.name): StepTraits {
   return mergeTraits(
     fault === undefined ? { gives: [prerequisites.disturbance] } : faultOf(fault, who),
+    // The step then waits until that replica has rejoined.
+    who === 'the old master' ? { asks: ['namesrv', 'controller'] } : {},
     way.traits ?? {},
   );
 }
@@ -219,7 +221,7 @@ Then('{who} {state}', traits(stateTraits), async function (this: SwitchlabWorld,
 
 Then(
   'only {who} is in the SyncStateSet',
-  allOf(inControllerMode, ofReplicas),
+  declares({ asks: ['controller'] }, allOf(inControllerMode, ofReplicas)),
   async function (this: SwitchlabWorld, who: string) {
     await awaitOnlyInSync(this.trial, await serversOf(this.trial, who));
   },
@@ -227,7 +229,7 @@ Then(
 
 Then(
   'the SyncStateSet stays the same{period}',
-  inControllerMode,
+  declares({ asks: ['controller'] }, inControllerMode),
   async function (this: SwitchlabWorld, durationMs: number | null) {
     await assertSetStaysTheSame(this.trial, durationMs);
   },
@@ -235,7 +237,7 @@ Then(
 
 Then(
   'no replica left the SyncStateSet meanwhile',
-  allOf(inControllerMode, afterDisturbance),
+  declares({ asks: ['controller'] }, allOf(inControllerMode, afterDisturbance)),
   async function (this: SwitchlabWorld) {
     await assertSetUnchanged(this.trial);
   },

@@ -52,3 +52,15 @@ Feature: Replication of topic and consumer-group configuration
       When more topics and consumer groups are created
       Then no replica dropped a topic or consumer group meanwhile
       And no acknowledged message is lost
+
+  Rule: A deleted topic stays deleted
+
+    @id:deleted-topic-after-failover
+    Scenario: a topic that an operator has deleted does not return with a failover
+      Given a group under one controller, with traffic
+      When a topic with messages is deleted
+      Then every replica lacks the deleted topic
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      When the old master comes back as a slave
+      Then every replica lacks the deleted topic

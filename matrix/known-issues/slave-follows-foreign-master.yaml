@@ -40,6 +40,9 @@ shows:
       traits: [former-master]
     failure:
       - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch] }
+note: >-
+  On 5.3.3, the source refuses a truncation in the middle of a message. The loss then needs a stranger whose log is empty, as in the scenario, or
+  ends where a message of the slave ends.
 audit:
   leavesDamage: true
 ownServer: Asks who is at the address before it truncates or copies (reference-impl/broker/role/master-identity.ts).

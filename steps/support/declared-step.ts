@@ -1,6 +1,7 @@
 import { ScenarioError } from '../../tools/base/errors.ts';
 import { mergeTraits, wrongModeText } from '../../tools/lab/settings/step-traits.ts';
 import { explainMissingMaster } from '../../tools/lab/trial/missing-master.ts';
+import { explainNobodyToAsk } from '../../tools/lab/trial/taken-down.ts';
 import type { Declaration } from './traits.ts';
 import type { SwitchlabWorld } from './world.ts';
 
@@ -23,6 +24,7 @@ export async function runAsDeclared(
   try {
     return await step.call(world, ...parameters);
   } catch (thrown) {
-    throw all.awaits === undefined ? thrown : explainMissingMaster(world.trial, all.awaits, thrown);
+    const explained = all.awaits === undefined ? thrown : explainMissingMaster(world.trial, all.awaits, thrown);
+    throw explainNobodyToAsk(world.trial, all.asks ?? [], explained);
   }
 }

@@ -30,6 +30,11 @@ export function traits(of: (...parameters: never[]) => StepTraits, ...others: re
   return { wrapperOptions: { ...allOf(...others).wrapperOptions, traits: of } };
 }
 
+/** The traits of a step with a `{word}` that has only some values. */
+export function oneOf(word: string, words: readonly string[]): StepTraits {
+  return words.includes(word) ? {} : { mistake: `"${word}" is not one of ${words.join(', ')}.` };
+}
+
 const { disturbance, serverFault, brokerFault, controllerFault, lostMaster } = prerequisites;
 
 const givenByFaultOn: Readonly<Record<FaultTrait['on'], readonly string[]>> = {

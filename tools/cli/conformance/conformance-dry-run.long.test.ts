@@ -47,7 +47,7 @@ test('a dry run reports every mistake with its place', async () => {
   });
   const { exitCode, stderr } = await dryRun({ 'a.feature': feature }, 'a.feature');
   assert.equal(exitCode, 3);
-  assert.deepEqual(stderr.match(/(?<=(?:^|\s)a\.feature:)\d+/g), ['4', '5', '7', '9', '12'], stderr);
+  assert.deepEqual(stderr.match(/(?<=(?:^|\s)a\.feature:)\d+/g), ['4', '6', '8', '11', '13'], stderr);
 });
 
 test('the built-in features have no mistake', async () => {

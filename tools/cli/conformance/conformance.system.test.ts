@@ -29,19 +29,33 @@ test('a misspelt step makes the run exit with 3 before any server starts', async
   assert.equal(existsSync(path.join(projectRoot, 'test-results', name, 'scenarios')), false);
 });
 
+test('a step that does not fit its place makes the run exit with 3 before any server starts', async (t) => {
+  const name = `test-misfit-${process.pid}`;
+  const { exitCode, stderr } = await conformance(
+    t,
+    name,
+    'Given a group under one controller',
+    'Then sends are acknowledged',
+  );
+  assert.equal(exitCode, 3, stderr);
+  assert.match(stderr, /own\.feature:4: in the step "sends are acknowledged": .* producers and consumers work/);
+  assert.equal(existsSync(path.join(projectRoot, 'test-results', name, 'scenarios')), false);
+});
+
 test(
-  'a step with an unmet precondition is reported as an error in the feature, not in the target',
+  'a mistake that a step finds is reported as an error in the feature, not in the target',
   onlyInFullRun,
   async (t) => {
     const name = `test-mistake-${process.pid}`;
-    const { exitCode, stdout } = await conformance(t, name, 'When the master is killed');
+    const { exitCode, stdout } = await conformance(t, name, 'Given the topology "missing"');
     assert.equal(exitCode, 3, stdout);
     const file = path.join(projectRoot, 'test-results', name, 'report.json');
     const { scenarios } = JSON.parse(readFileSync(file, 'utf8')) as RunReport;
     assert.deepEqual(
-      scenarios.map(({ verdict, failure }) => [verdict, failure]),
-      [['inconclusive', 'The feature is wrong: This step needs a running group, but no earlier step starts one.']],
+      scenarios.map(({ verdict }) => verdict),
+      ['inconclusive'],
     );
+    assert.match(scenarios[0]!.failure!, /^The feature is wrong: .*missing/);
   },
 );
 
@@ -52,7 +66,7 @@ async function interruptThenResume(t: TestContext, signal: NodeJS.Signals) {
   const rows = Array.from({ length: scenarioCount }, (_, i) => `| ${i} |`);
   writeFileSync(
     feature,
-    ['Feature: F', 'Scenario: S', 'When the master is killed', 'Examples:', '| n |', ...rows].join('\n'),
+    ['Feature: F', 'Scenario: S', 'Given the topology "missing"', 'Examples:', '| n |', ...rows].join('\n'),
   );
   const name = `test-rest-${signal}-${process.pid}`;
   const runFolder = path.join(projectRoot, 'test-results', name);

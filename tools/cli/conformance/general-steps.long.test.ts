@@ -83,8 +83,8 @@ async function run({ roles, replicas }: Layout, scenarios: Readonly<Record<strin
     '--no-endings',
     '--no-confirm',
   );
-  assert.notEqual(stdout, '', stderr);
-  return { verdicts: (JSON.parse(stdout) as RunReport).scenarios.map(({ verdict }) => verdict), stderr, exitCode };
+  const results = stdout === '' ? [] : (JSON.parse(stdout) as RunReport).scenarios;
+  return { verdicts: results.map(({ verdict }) => verdict), stderr, exitCode };
 }
 
 for (const [name, layout] of Object.entries(layouts))
@@ -106,7 +106,7 @@ test('a state that is false after Then fails, instead of being brought about', a
   assert.deepEqual(verdicts, ['fail', 'fail', 'fail'], stderr);
 });
 
-test('a step that does not fit the cluster makes the scenario invalid', async () => {
+test('a step that does not fit the cluster is refused', async () => {
   const { exitCode, stderr } = await run(layouts['fixed roles'], {
     mode: 'Then a slave is in the SyncStateSet',
     late: 'Then the first replica with asyncLearner=true',

@@ -1,6 +1,6 @@
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
-import { ConditionFailure } from '../../base/errors.ts';
+import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
 import type { Trial } from '../trial/trial.ts';
 
@@ -12,6 +12,7 @@ const getConfig: Record<Role, number> = {
 
 export async function assertRunningSetting(trial: Trial, role: Role, key: string, value: string): Promise<void> {
   const servers = trial.cluster.running(role);
+  if (servers.length === 0) throw new Inconclusive(`Nothing was checked: no ${role} runs.`);
   for (const server of servers) {
     const actual = (await reportedConfig(trial, server)).get(key);
     if (actual !== value) throw new ConditionFailure(`${server.name} has ${key}=${actual}, not ${value}.`);

@@ -62,6 +62,8 @@ const createdTables = 'topics and consumer groups are created';
 const filledTopics = 'topics are created and get a message each';
 
 const elected: StateTraits = { modes: controllerMode };
+const inRoutes: StateTraits = { asks: ['namesrv'] };
+const inRecord: StateTraits = { modes: controllerMode, asks: ['controller'] };
 const ofMaster: StateTraits = { subjects: subjects.master };
 const ofSlaves: StateTraits = { subjects: subjects.slaves };
 const mayBeStopped: StateTraits = { stopped: 'allowed' };
@@ -101,8 +103,8 @@ async function assertStaysMaster(trial: Trial, server: PlannedServer): Promise<v
 }
 
 const ofBrokers: Readonly<Record<string, ServerState>> = {
-  'is the master': ofEach(awaitListedAsMaster, ofMaster),
-  'is a slave': ofEach(awaitListedAsSlave, ofSlaves),
+  'is the master': ofEach(awaitListedAsMaster, ofMaster, inRoutes, { awaits: 'master' }),
+  'is a slave': ofEach(awaitListedAsSlave, ofSlaves, inRoutes),
   'is elected': ofEach(assertElected, elected, ofMaster, after(lostMaster), {
     awaits: 'failover',
     instead: 'the slave is the master',
@@ -121,31 +123,31 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     { modes: ['fixed'], instead: 'the slave is the master' },
     after(settingPrerequisite('broker', 'enableSlaveActingMaster'), traffic),
   ),
-  'stays listed as master': ofEach(assertStaysListedAsMaster, ofMaster, mayBeStopped),
-  'stays registered': ofAll(assertStayListed),
+  'stays listed as master': ofEach(assertStaysListedAsMaster, ofMaster, inRoutes, mayBeStopped),
+  'stays registered': ofAll(assertStayListed, inRoutes),
   'stays master': ofEach(assertStaysMaster, ofMaster, mayBeStopped),
-  'is in the SyncStateSet': ofAll(set.awaitInSync, elected, { instead: 'the slave has caught up' }),
-  'leaves the SyncStateSet': ofAll(set.awaitLeaveSet, elected, ofSlaves, mayBeStopped),
+  'is in the SyncStateSet': ofAll(awaitElectableInSync, inRecord, { instead: 'the slave has caught up' }),
+  'leaves the SyncStateSet': ofAll(set.awaitLeaveSet, inRecord, ofSlaves, mayBeStopped),
   'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before': ofAll(
     set.assertLeaveSetInTime,
-    elected,
+    inRecord,
     ofSlaves,
     mayBeStopped,
     after(brokerFault),
   ),
   'left the SyncStateSet meanwhile': ofAll(
     set.assertLeftSetMeanwhile,
-    elected,
+    inRecord,
     ofSlaves,
     mayBeStopped,
     after(disturbance),
   ),
-  'stays outside the SyncStateSet': ofAll(set.assertStayOutsideSet, elected, ofSlaves, mayBeStopped),
-  'counts as alive': ofAll(set.awaitCountedAlive, elected),
-  'counts as dead': ofAll(set.awaitCountedDead, elected, mayBeStopped),
+  'stays outside the SyncStateSet': ofAll(set.assertStayOutsideSet, inRecord, ofSlaves, mayBeStopped),
+  'counts as alive': ofAll(set.awaitCountedAlive, inRecord),
+  'counts as dead': ofAll(set.awaitCountedDead, inRecord, mayBeStopped),
   'counts as dead after controllerHeartBeatTimeoutMills, not before': ofAll(
     set.assertCountedDeadInTime,
-    elected,
+    inRecord,
     mayBeStopped,
     after(brokerFault),
   ),
@@ -258,7 +260,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   'has only whole messages in its log': ofAll(logs.assertOnlyWholeMessages, elected),
   'has its epochs in its epoch file': ofEach(assertEpochFile, elected),
   'keeps the earlier entries of the epoch list': ofAll(logs.assertEpochsKept, elected, after(disturbance)),
-  'has an epoch list that ends with the epoch of the master': ofAll(logs.awaitCurrentEpoch, elected, copies),
+  'has an epoch list that ends with the epoch of the master': ofAll(logs.awaitCurrentEpoch, inRecord, copies),
   "has a log that begins at the first file of the master's log": ofEach(
     (trial, server) => assertLogBeginsAt(trial, server, 'first'),
     ofSlaves,
@@ -278,11 +280,11 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     stopsProducers,
     after(traffic),
   ),
-  'has only one broker id': ofEach(assertSingleId, elected, mayBeStopped),
-  'has a new broker id, and its old one counts as dead': ofEach(assertNewId, elected, after(disturbance)),
+  'has only one broker id': ofEach(assertSingleId, inRecord, mayBeStopped),
+  'has a new broker id, and its old one counts as dead': ofEach(assertNewId, inRecord, after(disturbance)),
   'has the same broker id at its new address': ofEach(
     assertKeptId,
-    elected,
+    inRecord,
     ofSlaves,
     after('a slave restarts at another address'),
   ),
@@ -292,6 +294,12 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   }),
   'finds messages by key': ofEach(assertLookupByKey, ofMaster, after(traffic)),
 };
+
+/** "Every replica" does not include a learner here. A learner that is named alone is not in the set. */
+async function awaitElectableInSync(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
+  const electable = servers.filter((server) => trial.electable.includes(server));
+  await set.awaitInSync(trial, electable.length > 0 ? electable : servers);
+}
 
 async function assertCountsOnlySlaves(trial: Trial, master: PlannedServer): Promise<void> {
   await awaitListedAsMaster(trial, master);
@@ -314,12 +322,12 @@ const ofControllers: Readonly<Record<string, ServerState>> = {
   'knows no broker of the group': ofAll(assertGroupUnknown, ofAllRunning),
   'reports every replica as in sync': ofAll(
     (trial) => trial.with(ControllerRecord).everyControllerListsEveryReplica(),
-    elected,
+    inRecord,
     ofAllRunning,
   ),
   'has the same master, epochs and SyncStateSet as before': ofAll(
     (trial) => trial.with(ControllerRecord).assertKept(),
-    elected,
+    inRecord,
     ofAllRunning,
     after(disturbance),
   ),

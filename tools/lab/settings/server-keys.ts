@@ -75,6 +75,15 @@ export function assertKnownKeys(role: Role, given: Settings): void {
   }
 }
 
+/** Like `assertKnownKeys`, and also checks the values. An empty value leaves a key unset. */
+export function assertValidSettings(role: Role, given: Settings): void {
+  assertKnownKeys(role, given);
+  for (const [key, value] of Object.entries(given)) {
+    const why = value === '' ? null : checkValue(role, key, String(value));
+    if (why !== null) throw new ScenarioError(`${key} ${why}`);
+  }
+}
+
 export function settingsSchemaOf(role: Role): typeof settings {
   return settings.superRefine((given, context) => {
     for (const [key, value] of Object.entries(given)) {

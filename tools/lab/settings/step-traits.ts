@@ -28,6 +28,10 @@ export interface StepTraits extends StepRequirements {
   readonly kills?: string;
   /** The step waits for a master, or for another one. If the scenario's own faults rule that out, the scenario is invalid. */
   readonly awaits?: AwaitedMaster;
+  /** The step gets its answers from these servers, so the scenario is invalid if it has stopped them. */
+  readonly asks?: readonly ('namesrv' | 'controller')[];
+  /** What is wrong with a parameter of the step, and the remedy. */
+  readonly mistake?: string;
 }
 
 export type AwaitedMaster = 'master' | 'failover';

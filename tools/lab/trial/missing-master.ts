@@ -10,6 +10,9 @@ import { type ElectionFacts, type ReplicaFacts, setText, whyNoMaster } from './n
 import { isCut, isTakenDown, mayComeFromFault } from './taken-down.ts';
 import type { Trial } from './trial.ts';
 
+/** The id of the failure that a replica which should have returned as a slave is master. */
+export const masterAgain = 'master-again';
+
 /** A slave of Apache RocketMQ dials its master every 5 s, and may need two attempts. */
 const rejoinMs = 10_000;
 const silencingLinkFaults: ReadonlySet<string> = new Set(['blackholed', 'refused', 'frozen', 'half-open', 'late']);
@@ -37,7 +40,8 @@ export function explainMissedObjective(trial: Trial, thrown: unknown): unknown {
 
 /** A generated scenario cuts its waits short on purpose. */
 function isExplainable(trial: Trial, thrown: unknown): boolean {
-  return failureDetails(thrown).kind === 'timeout' && !trial.hurries && mayComeFromFault(thrown);
+  const { kind, id } = failureDetails(thrown);
+  return (kind === 'timeout' || id === masterAgain) && !trial.hurries && mayComeFromFault(thrown);
 }
 
 function withSyncStateSet(thrown: unknown, { mode, successor, syncStateSet }: ElectionFacts): unknown {
@@ -46,7 +50,7 @@ function withSyncStateSet(thrown: unknown, { mode, successor, syncStateSet }: El
 
 function withClause(thrown: unknown, clause: string): Error {
   const { message, ...details } = failureDetails(thrown);
-  const seen = details.seen ?? details.wait?.last;
+  const seen = details.seen ?? details.wait?.last ?? message.replace(/\.$/, '');
   const Failure = thrown instanceof Inconclusive ? Inconclusive : ConditionFailure;
   return new Failure(`${message.replace(/\.$/, '')}; ${clause}.`, {
     ...details,
@@ -104,8 +108,8 @@ function voters({ mode, controllers, replicas }: Trial, replica: PlannedServer):
 function isStillHeard(trial: Trial, { server, name, atMs }: InjectedFault): boolean {
   const { cluster, mode } = trial;
   const { isOfLinks, isInternal, endsProcess } = faults[name];
-  // A broker may give up its role because of a fault inside it.
-  if (isInternal || endsProcess || isTakenDown(trial, server)) return false;
+  // Peers notice at once that a process has ended, unless it has lost power. A broker may also give up its role because of a fault inside it.
+  if (name !== 'power-loss' && (isInternal || endsProcess)) return false;
   const peers = new Set(voters(trial, server).map((voter) => voter.name));
   const isSilence = (event: Timed) =>
     event.kind === 'link' &&
@@ -119,7 +123,7 @@ function isStillHeard(trial: Trial, { server, name, atMs }: InjectedFault): bool
   const periods = faultPeriods(history).filter(
     ({ servers, untilMs }) => servers.includes(server.name) && untilMs >= atMs,
   );
-  return periods.every(({ fromMs, untilMs }) => untilMs - fromMs < timeoutMs);
+  return periods.every(({ fromMs, untilMs }) => Math.min(untilMs, Date.now()) - fromMs < timeoutMs);
 }
 
 function wasKeptBehind(history: readonly Timed[], replica: string, { server: master, atMs }: InjectedFault): boolean {

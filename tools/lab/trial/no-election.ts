@@ -45,7 +45,7 @@ export function whyNoMaster(facts: ElectionFacts, awaited: AwaitedMaster): Missi
   if (mode === 'elected') return whyNoElection(facts);
   return {
     reason: `no slave can take over from ${master.name}, because the roles are fixed`,
-    remedy: 'Add "the master comes back" first.',
+    remedy: 'Write "the master comes back" first, or expect "no other replica becomes master".',
   };
 }
 
@@ -107,7 +107,7 @@ function obstacleOf(replica: ReplicaFacts, { syncStateSet, electsUnclean }: Elec
 function noElectionDue({ master, mode, syncStateSet }: ElectionFacts): MissingMaster {
   const set = mode === 'elected' ? `${setText(syncStateSet)}, but ` : '';
   return {
-    reason: `no election is due: ${set}the fault of ${master.name} did not stop its heartbeats for long enough`,
+    reason: `no election is due: ${set}the fault of ${master.name} has not stopped its heartbeats for as long as their timeout`,
     remedy: 'Write "the master is disconnected" or "the master is killed", or expect "the master stays master".',
   };
 }

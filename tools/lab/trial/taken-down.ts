@@ -10,6 +10,7 @@ import {
 } from '../../base/errors.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { isSafetyFailure } from '../judge/checks.ts';
+import type { StepTraits } from '../settings/step-traits.ts';
 import type { Trial } from './trial.ts';
 
 /** Whether a step has stopped or paused the server, or has not started it yet. False for a server that exited by itself. */
@@ -35,6 +36,22 @@ export function takenDownError({ name }: PlannedServer, options?: ErrorOptions):
 export function explainTakenDown(trial: Trial, servers: readonly PlannedServer[], thrown: unknown): unknown {
   const down = servers.find((server) => isTakenDown(trial, server));
   return down !== undefined && mayComeFromFault(thrown) ? takenDownError(down, { cause: thrown }) : thrown;
+}
+
+/** Like `explainTakenDown`, for a step that asks the NameServers or the leading controller. */
+export function explainNobodyToAsk(trial: Trial, asked: NonNullable<StepTraits['asks']>, thrown: unknown): unknown {
+  if (!mayComeFromFault(thrown)) return thrown;
+  for (const role of asked) {
+    const servers = trial.cluster.plan.servers.filter((server) => server.role === role);
+    const running = servers.filter((server) => !isTakenDown(trial, server)).length;
+    const isEnough = role === 'namesrv' ? running > 0 : 2 * running > servers.length;
+    if (servers.length > 0 && !isEnough)
+      return new ScenarioError(
+        `This step asks the ${role === 'namesrv' ? 'NameServers' : 'leading controller'}, but the scenario has left ${running} of ${servers.length} running. Bring them back first, or name brokers by their position, as in "the first replica".`,
+        { cause: thrown },
+      );
+  }
+  return thrown;
 }
 
 /** Like `explainTakenDown`, for a step that waits until these replicas have copied something. */

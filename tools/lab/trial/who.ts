@@ -11,7 +11,7 @@ import {
 import { areaExamples, areaOf, isArea } from './areas.ts';
 import { nameAt } from './descriptions.ts';
 import { explainMissingMaster } from './missing-master.ts';
-import { isTakenDown, takenDownError } from './taken-down.ts';
+import { explainNobodyToAsk, isTakenDown, takenDownError } from './taken-down.ts';
 import type { Trial } from './trial.ts';
 
 type Servers = readonly PlannedServer[];
@@ -212,8 +212,9 @@ export async function serversOf(trial: Trial, who: string): Promise<Servers> {
   try {
     servers = await subject.find(trial);
   } catch (thrown) {
-    if (subject.kind === 'controller') throw thrown;
-    throw explainMissingMaster(trial, who === 'the new master' ? 'failover' : 'master', thrown);
+    if (subject.kind === 'controller') throw explainNobodyToAsk(trial, ['controller'], thrown);
+    const awaited = who === 'the new master' ? 'failover' : 'master';
+    throw explainMissingMaster(trial, awaited, explainNobodyToAsk(trial, ['namesrv'], thrown));
   }
   if (servers.length === 0)
     throw new ScenarioError(`This step needs a server for "${who}", and the cluster has too few at this point.`);

@@ -5,7 +5,7 @@ import { displayPath, userFolder } from '../../base/paths/user-folder.ts';
 import type { CommandResult } from '../../base/text/result.ts';
 import { counted } from '../../base/text/units.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
-import { assertKnownKeys } from '../../lab/settings/server-keys.ts';
+import { assertValidSettings } from '../../lab/settings/server-keys.ts';
 import type { StepTraits } from '../../lab/settings/step-traits.ts';
 import { readTopology } from '../../lab/settings/topology.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
@@ -89,7 +89,7 @@ async function checkValues(traits: StepTraits, release: string | null): Promise<
   if (plan !== undefined) readPlan(plan);
   if (clusterFiles !== undefined)
     await readCheckedCluster({ base: userFolder(), path: displayPath(clusterFiles), sites: {}, hosts: [], release });
-  if (role !== undefined) assertKnownKeys(role, settings);
+  if (role !== undefined) assertValidSettings(role, settings);
 }
 
 function unsupportedSteps(scenario: DescribedScenario): string[] {

@@ -11,6 +11,7 @@ import { awaitJoined } from '../../assertions/roles/sync-state-set.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { controllerMode, prerequisites, type StepTraits, subjects } from '../../settings/step-traits.ts';
+import { explainMissingMaster, masterAgain } from '../../trial/missing-master.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { followingControllers, returningServersOf, serversOf } from '../../trial/who.ts';
 import { addEmptyLogFile, addUnwrittenQueueFile, raiseTopicVersion } from './damaged-store.ts';
@@ -39,8 +40,11 @@ export const plainRecovery: RecoveryVariant = {};
 /** The variations of "comes back" and "restarts", by their phrase in the step. */
 export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
   '': plainRecovery,
-  ' as a slave': { outcome: followsAnother, traits: { subjects: subjects.oneReplica } },
-  ' as master': { outcome: awaitListedAsMaster, traits: { subjects: subjects.oneReplica } },
+  ' as a slave': {
+    outcome: followsAnother,
+    traits: { subjects: subjects.oneReplica, asks: ['namesrv', 'controller'] },
+  },
+  ' as master': { outcome: awaitListedAsMaster, traits: { subjects: subjects.oneReplica, asks: ['namesrv'] } },
   ' and truncates its log to match the new master': {
     traits: {
       modes: controllerMode,
@@ -111,10 +115,10 @@ async function mendAll(
 
 async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
   await awaitJoined(trial);
-  if ((await trial.master()) === server)
-    throw new ConditionFailure(`${server.name} should be a slave of the new master, but is master again.`, {
-      isLate: true,
-    });
+  if ((await trial.master()) === server) {
+    const text = `${server.name} should be a slave of the new master, but is master again.`;
+    throw explainMissingMaster(trial, 'failover', new ConditionFailure(text, { id: masterAgain, isLate: true }));
+  }
   const afterMs = Date.now() - sinceMs;
   trial.observe('returned', afterMs, `${server.name} is a slave of the new master after ${afterMs} ms`);
 }

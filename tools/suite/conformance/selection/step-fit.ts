@@ -69,6 +69,7 @@ export function misfitsOf(steps: readonly PlacedStep[], topology: Topology | und
 
 function whyMisfit(step: PlacedStep, situation: Situation): string | null {
   const reasons = [
+    step.mistake ?? null,
     wrongPlace(step, situation),
     unmetRequirement(step, situation),
     ...step.whos.flatMap((who) => [wrongSubject(who, step.subjects), unmetBySubject(who, situation)]),

@@ -10,6 +10,7 @@ const steps = ['the master is killed', 'the master is paused', 'the master write
 for (const [said, suggested] of [
   ['THE MASTER IS PAUSD', 'the master is paused'],
   ['master writes 16 KB', 'the master writes {int} KiB'],
+  ['the master is elected', undefined],
   ['a consumer reads every queue', undefined],
 ] as const)
   test(`the suggestion for "${said}" is ${suggested ?? 'none'}`, () => {

@@ -6,7 +6,12 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 const table = z.strictObject({
   words: z.record(z.string(), z.string()),
   sentences: z.array(
-    z.strictObject({ says: z.string(), steps: z.array(z.string()).min(1), note: z.string().optional() }),
+    z.strictObject({
+      example: z.string(),
+      says: z.string(),
+      steps: z.array(z.string()).min(1),
+      note: z.string().optional(),
+    }),
   ),
 });
 
@@ -14,24 +19,30 @@ const table = z.strictObject({
 export interface Rewording {
   readonly steps: readonly string[];
   readonly note?: string;
+  /** The pattern of the row that matched. Absent if the replacement of words was enough. */
+  readonly says?: string;
 }
 
 let known: z.output<typeof table> | undefined;
 
+export function usualWordings(): z.output<typeof table> {
+  return (known ??= readYaml(path.join(projectRoot, 'matrix/step-wordings.yaml'), table));
+}
+
 /** Looks a sentence up in `matrix/step-wordings.yaml`. Returns null unless that gives existing steps. */
 export function rewordingOf(said: string, isStep: (sentence: string) => boolean): Rewording | null {
-  known ??= readYaml(path.join(projectRoot, 'matrix/step-wordings.yaml'), table);
+  const { words: replacements, sentences } = usualWordings();
   let sentence = said.replace(/\.$/, '');
-  for (const [pattern, words] of Object.entries(known.words))
+  for (const [pattern, words] of Object.entries(replacements))
     sentence = sentence.replaceAll(new RegExp(pattern, 'gi'), words);
   if (isStep(sentence)) return { steps: [sentence] };
-  for (const { says, steps, note } of known.sentences) {
+  for (const { says, steps, note } of sentences) {
     const groups = new RegExp(`^(?:${says})$`, 'i').exec(sentence);
     if (groups === null) continue;
     const filledIn = steps.map((step) =>
       step.replaceAll(/\$(\d)/g, (_, number: string) => groups[Number(number)] ?? ''),
     );
-    if (filledIn.every(isStep)) return { steps: filledIn, note };
+    if (filledIn.every(isStep)) return { steps: filledIn, note, says };
   }
   return null;
 }
