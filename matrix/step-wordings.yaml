@@ -5,9 +5,9 @@
 words:
   '\b(name ?server|namesrv)(s?)\b': NameServer$2
   '\b(sync ?state ?set|in-sync set|ISR)\b': SyncStateSet
-  '\b(the )?(controller leader|leader controller|active controller|leader of the controllers)\b': the leading controller
+  '\bthe (controller leader|leader controller|active controller|leader of the controllers)\b': the leading controller
   '\b(a|one|the) (follower controller|controller follower)\b': a following controller
-  '^(a|one) controller\b': a following controller
+  '^(a|one) controller\b(?![- ]mode)': a following controller
   '^all (the )?controllers\b': the controllers
   '^(a|one) NameServer\b': the first NameServer
   '^(all (the )?|the )NameServers\b': every NameServer
@@ -24,7 +24,7 @@ words:
 # Matched against the whole sentence, after those replacements. The first that matches counts. `$1` is its first group.
 sentences:
   # Clusters and settings
-  - example: a cluster in controller mode
+  - example: a controller mode cluster with traffic
     says: 'a (cluster|group|broker group)( of (2|two) (brokers|replicas))?( in controller mode| with (a|one) controller| under a controller)?(,? with traffic)?|a controller[- ]mode (cluster|group)(,? with traffic)?'
     steps: ['a group under one controller, with traffic']
   - example: a cluster with 3 brokers
@@ -55,6 +55,9 @@ sentences:
   - example: 100 messages are sent
     says: '(?:a producer sends|the producer sends) (\d+) messages|(\d+) messages are (?:sent|produced|acknowledged)'
     steps: ['the scenario waits until $1$2 more messages are acknowledged']
+  - example: a delayed message is sent
+    says: 'an? (ordinary|batch|ordered|tagged|delayed|timer|transactional) message is sent'
+    steps: [the master is sent 1 direct $1 message]
   - example: the traffic stops
     says: '(the )?(traffic|producers?) (stops?|(is|are) stopped)'
     steps: [producers stop]
@@ -135,6 +138,16 @@ sentences:
   - example: a new master is elected
     says: 'a (new master|new leader|slave) (is elected|takes over|becomes (the )?master|is promoted)|(a )?failover (happens|occurs|succeeds)|the (group|cluster) fails over|the slave (takes over|is promoted( to master)?|becomes (the )?(new )?master)|another replica (is elected|takes over|becomes master)'
     steps: [another replica becomes master and accepts writes]
+  - example: a new controller leader is elected
+    says: '(a new|another) (controller leader|leading controller|controller) (is elected|takes over|leads)|the controllers elect a (new )?leader'
+    steps: [the controllers form one group with one leader]
+  - example: the learner is not elected
+    says: '(.+) (?:is not elected|does not become master|does not take over)'
+    steps: [$1 is a slave]
+    note: If no replica may take over, write "no other replica becomes master".
+  - example: the consumer offsets are not lost
+    says: '(the )?consumer (offsets|progress) (is|are) (not lost|kept)|consumers (resume|continue) where they stopped'
+    steps: [the new master has the committed offsets of the consumer group]
   - example: no failover happens
     says: 'no (new master|new leader|master|slave) (is elected|takes over)|no (failover|election) (happens|occurs|takes place)|there is no (failover|election)'
     steps: [no other replica becomes master]
