@@ -30,6 +30,7 @@ analysis:
     The handshake has no field for a group, so a fix needs a new frame or a request beside it. Switchlab's own server
     [asks the broker at the address](../development/protocol.md#identifying-the-master).
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAClient.java]
+searched: 2027-01-04
 proof:
   scenario: stranger-at-master-address
 shows:

@@ -12,6 +12,8 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   '**/*.apache.test.ts': weights.core,
   // This file runs several clusters at a time.
   'tools/lab/upgrade/round-trip.long.test.ts': weights.machine,
+  // These files run three or more clusters at a time.
+  '**/{cells,scenario-mistakes}.long.test.ts': weights.core + weights.cluster,
   // This file runs two clusters at a time.
   'tools/suite/planted/statements.long.test.ts': 2 * weights.cluster,
   // Simulations use virtual time, so they never wait.
