@@ -52,6 +52,14 @@ const onlyOfMaster = [
   'finds messages by key',
 ];
 const outsideTheSet = ['leaves the SyncStateSet', 'stays outside the SyncStateSet', 'counts as dead'];
+/** These are inconclusive if their subject turns out to be the master alone. */
+export const comparisons = [
+  "has the master's log",
+  'returns the same messages',
+  'has the same epochs and the same log',
+  'has caught up',
+  'reports the same log end to the controllers',
+];
 const beginsAtFirstFile = "has a log that begins at the first file of the master's log";
 
 const copies: Story = {
@@ -109,7 +117,7 @@ const copies: Story = {
           'has a new broker id, and its old one counts as dead',
         ],
         'the controllers': ['has no leader', 'stays out of the group', 'knows no broker of the group'],
-        'every NameServer': ['runs no controller', 'lists no writable queue', 'continues to list no writable queue'],
+        'every NameServer': ['runs no controller', 'lists no writable queue'],
       },
     },
     {
@@ -204,18 +212,27 @@ const failover: Story = {
   ],
 };
 
-const disks: Story = {
-  name: 'a slow disk, a clock that jumps, and a read-only topic',
-  modes,
+const slowDisk: Story = {
+  name: 'a slow disk, and a clock that jumps',
+  // A DLedger leader with a slow disk soon loses its role.
+  modes: ['elected', 'fixed'],
   stages: [
     {
-      steps: [startStep, 'the master has a slow disk'],
+      steps: ['brokers with controllerHeartBeatTimeoutMills=10000', startStep, 'the master has a slow disk'],
       fails: { 'the master': ['acknowledges only flushed messages'] },
     },
     {
       steps: ['the master comes back', 'the master has a clock that jumps'],
       holds: { 'the master': ['stores messages with future timestamps'] },
     },
+  ],
+};
+
+const readOnlyTopic: Story = {
+  name: 'a read-only topic',
+  modes,
+  stages: [
+    { steps: [startStep], fails: { 'every NameServer': ['continues to list no writable queue'] } },
     {
       steps: ['an operator makes the topic read-only'],
       holds: { 'every NameServer': ['continues to list no writable queue'] },
@@ -223,9 +240,9 @@ const disks: Story = {
   ],
 };
 
-export const stories: readonly Story[] = [copies, failover, disks];
+export const stories: readonly Story[] = [copies, failover, slowDisk, readOnlyTopic];
 
-/** The states that need a cluster of their own in order to be true. The built-in features have one for each. */
+/** The states that need a cluster of their own in order to be true, in some mode at least. The built-in features have one for each. */
 export const provedByFeatures = [
   'stands in for the master',
   'gets each of these timer messages once',
@@ -234,6 +251,7 @@ export const provedByFeatures = [
   'withholds messages that no other broker has',
   'acknowledges only flushed messages',
   'acknowledges sends unevenly',
+  'stores messages with future timestamps',
   "has a log that begins at the last file of the master's log",
   'has the same broker id at its new address',
   'stays out of the group',
@@ -243,7 +261,7 @@ export const provedByFeatures = [
   'runs no controller',
 ];
 
-/** The states that no story makes false. */
+/** The states that no story makes false, in some mode at least. */
 export const neverFalse = [
   'sends heartbeats to every controller',
   'lacks the deleted topic',
@@ -253,6 +271,7 @@ export const neverFalse = [
   'lets this user read but not send',
   'stands in for the master',
   'withholds messages that no other broker has',
+  'acknowledges only flushed messages',
   'acknowledges sends unevenly',
   'stores messages with future timestamps',
   'refuses a message that is larger than a commit log file',

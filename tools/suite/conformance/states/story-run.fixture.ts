@@ -10,7 +10,7 @@ import { serverOf, serversOf } from '../../../lab/trial/who.ts';
 import { verdictOfError } from '../../report/verdict-of-error.ts';
 import type { ISupportCodeLibrary } from '../runner/cucumber.ts';
 import { allSubjects, misfitsIn, topologyOf } from './cells.fixture.ts';
-import type { Stage } from './stories.fixture.ts';
+import { comparisons, type Stage } from './stories.fixture.ts';
 
 interface World {
   readonly trial: Trial;
@@ -129,7 +129,15 @@ export class StoryRun implements AsyncDisposable {
   async #tryCell(expected: Expectation, who: string, state: string): Promise<void> {
     const thrown = await assertState(this.#world.trial, who, state).catch((error: unknown) => error as Error);
     const verdict = thrown === undefined ? 'pass' : verdictOfError({ type: thrown.name, message: thrown.message });
-    if (verdict === (expected === 'holds' ? 'pass' : 'fail')) return;
+    if (verdict === (await this.#rightVerdict(expected, who, state))) return;
     this.wrongCells.push(`"${who} ${state}" ${expected}, but got ${verdict}${thrown ? `: ${errorText(thrown)}` : ''}`);
+  }
+
+  async #rightVerdict(expected: Expectation, who: string, state: string): Promise<string> {
+    if (expected === 'fails') return 'fail';
+    if (!comparisons.includes(state)) return 'pass';
+    const { trial } = this.#world;
+    const master = await trial.master();
+    return (await serversOf(trial, who)).every((server) => server === master) ? 'inconclusive' : 'pass';
   }
 }
