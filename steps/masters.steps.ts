@@ -72,7 +72,7 @@ Then(
 
 Then(
   'no other replica becomes master',
-  declares({ asks: ['namesrv'] }, allOf(afterLostMaster, afterTraffic)),
+  declares({ asks: ['namesrv'] }, afterLostMaster, afterTraffic),
   async function (this: SwitchlabWorld) {
     await assertNoFailover(this.trial);
   },

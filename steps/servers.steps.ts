@@ -221,7 +221,7 @@ Then('{who} {state}', traits(stateTraits), async function (this: SwitchlabWorld,
 
 Then(
   'only {who} is in the SyncStateSet',
-  declares({ asks: ['controller'] }, allOf(inControllerMode, ofReplicas)),
+  declares({ asks: ['controller'] }, inControllerMode, ofReplicas),
   async function (this: SwitchlabWorld, who: string) {
     await awaitOnlyInSync(this.trial, await serversOf(this.trial, who));
   },
@@ -237,7 +237,7 @@ Then(
 
 Then(
   'no replica left the SyncStateSet meanwhile',
-  declares({ asks: ['controller'] }, allOf(inControllerMode, afterDisturbance)),
+  declares({ asks: ['controller'] }, inControllerMode, afterDisturbance),
   async function (this: SwitchlabWorld) {
     await assertSetUnchanged(this.trial);
   },
