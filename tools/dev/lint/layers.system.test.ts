@@ -16,7 +16,12 @@ async function refusedIn(samples: readonly Sample[]): Promise<string[]> {
     writeFileSync(path.join(root.path, folder, 'sample.ts'), source);
   }
   mkdirSync(path.join(root.path, 'tools/dev/lint'), { recursive: true });
-  for (const file of ['oxlint.config.ts', 'tools/dev/lint/plugin.ts', 'tools/dev/lint/layers.ts'])
+  for (const file of [
+    'oxlint.config.ts',
+    'tools/dev/lint/plugin.ts',
+    'tools/dev/lint/layers.ts',
+    'tools/dev/lint/verb-names.ts',
+  ])
     copyFileSync(path.join(projectRoot, file), path.join(root.path, file));
   symlinkSync(path.join(projectRoot, 'node_modules'), path.join(root.path, 'node_modules'));
   const { stdout } = await execa('oxlint', ['--format', 'json', 'reference-impl', 'tools', 'steps'], {
@@ -26,7 +31,7 @@ async function refusedIn(samples: readonly Sample[]): Promise<string[]> {
     reject: false,
   });
   const { diagnostics } = JSON.parse(stdout) as { diagnostics: { code: string; filename: string }[] };
-  const refused = diagnostics.filter(({ code }) => /no-restricted-|layers/.test(code));
+  const refused = diagnostics.filter(({ code }) => /no-restricted-|layers|verb-names/.test(code));
   return refused.map(({ filename }) => path.dirname(filename)).sort();
 }
 
@@ -48,15 +53,20 @@ const forbidden: readonly Sample[] = [
   ['tools/operate/unlisted', "import '../../base/errors.ts';"],
   ['tools/unlisted', "import '../base/errors.ts';"],
   ['steps', "import '../reference-impl/client/call.ts';"],
+  ['tools/lab/upgrade/equal', "export const stops = (step) => step.action?.verb === 'stop';"],
+  ['tools/lab/upgrade/switch', "export function f({ verb }) { switch (verb) { case 'stop': } }"],
+  ['tools/operate/upgrade/list', "export const stops = ({ verb }) => ['stop'].includes(verb);"],
+  ['tools/operate/upgrade/table', 'export const seconds = ({ verb }) => ({ stop: 5 })[verb];'],
 ];
 
 const allowed: readonly Sample[] = [
   ['reference-impl/ha', "import '../base/bytes.ts';"],
   ['tools/lab/trial/nested', "import '../../cluster/cluster.ts';"],
+  ['tools/lab/upgrade/effects', 'export const effectsOf = (verbs, { verb }) => verbs[verb].effects;'],
   ['tools/operate/other/nested', "import '../own.ts';"],
 ];
 
-test('the linter rejects exactly the imports that the layer table does not allow', async () => {
+test('the linter rejects exactly the imports that the layer table does not allow, and tests of the name of a verb', async () => {
   assert.deepEqual(await refusedIn([...forbidden, ...allowed]), forbidden.map(([folder]) => folder).sort());
 });
 

@@ -1,6 +1,7 @@
 // The oxlint rule `switchlab/layers`. It resolves each relative import, which patterns over import strings cannot do.
 import path from 'node:path';
 import { componentOf, mayImport, pureImports } from './layers.ts';
+import { verbNames } from './verb-names.ts';
 
 interface ImportNode {
   readonly source?: { readonly value?: unknown } | null;
@@ -43,4 +44,4 @@ function isPure({ importKind, specifiers = [] }: ImportNode): boolean {
   return importKind === 'type' || (specifiers.length > 0 && isListed);
 }
 
-export default { meta: { name: 'switchlab' }, rules: { layers: { create } } };
+export default { meta: { name: 'switchlab' }, rules: { layers: { create }, 'verb-names': verbNames } };

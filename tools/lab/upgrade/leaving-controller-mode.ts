@@ -6,7 +6,6 @@
 
 import { isOn } from '../../base/input/settings-file.ts';
 import { t } from '../../base/text/language.ts';
-import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
 import type { StepContexts } from './instructions/delivered-settings.ts';
 import type { InstructionContext } from './instructions/instruction-context.ts';
@@ -15,11 +14,12 @@ import { renameLeftovers } from './instructions/leftover-commands.ts';
 import { liveUpdate } from './instructions/write-permission.ts';
 import { firstBrokerId, type RollbackTask, type ScriptRollback } from './rollback-task.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from './site.ts';
+import type { Effects } from './effects.ts';
 
 interface Step {
   readonly number: number;
   readonly stage: string;
-  readonly action: PlanAction;
+  readonly effects: Effects;
   readonly members: readonly SiteMember[];
   readonly before: readonly Condition[];
   readonly rollback: ScriptRollback | null;
@@ -34,8 +34,8 @@ interface Group {
 }
 
 /** The brokers whose configuration a step switches to controller mode. */
-export function enteringControllerMode({ action, members }: Step): SiteMember[] {
-  if (action.verb !== 'set' || !isOn(action.of.enableControllerMode)) return [];
+export function enteringControllerMode({ effects, members }: Step): SiteMember[] {
+  if (!isOn(effects.setKeys?.enableControllerMode)) return [];
   return members.filter((one) => !one.joins && roleModeOf(one.settings ?? one.prepared.config) !== 'elected');
 }
 
@@ -56,13 +56,13 @@ export function withRollbackTasks<S extends Step>(
     const own = visited.flatMap(({ step }) => (step.rollback === null ? [] : step));
     const switching = own.find((step) => enteringControllerMode(step).length > 0);
     if (name === null || switching === undefined) continue;
-    const starts = own.filter(({ number, action }) => number > switching.number && action.verb === 'start');
+    const starts = own.filter(({ number, effects }) => number > switching.number && effects.process === 'starts');
     const started = new Map(starts.flatMap(({ number }) => [...contexts[number - 1]!]));
     const [master, replicas] = [masters.get(name)!, [...started.keys()].filter(({ group }) => group === name)];
     if (!replicas.includes(master)) continue;
     const group = { name, master, replicas, contexts: started };
     if (replicas.length > 1 && isConfiguredMaster(master.prepared.config)) add(starts.at(-1)!, handover(group));
-    const stop = own.findLast(({ number, action }) => number < starts[0]!.number && action.verb === 'stop');
+    const stop = own.findLast(({ number, effects }) => number < starts[0]!.number && effects.process === 'stops');
     const first = own.find(({ stage }) => stage === (stop ?? switching).stage)!;
     add(first, cleanup(group));
     if (first.number > controllersStart)

@@ -2,13 +2,13 @@
 // something else. The scenario therefore tests the plan that operators get, and cannot describe it wrongly.
 import { isDeepStrictEqual } from 'node:util';
 import { ScenarioError } from '../../base/errors.ts';
-import type { PlanAction, PlanVerb } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
-import { actionText } from './plan-runner.ts';
 import type { Masters, ScriptStep } from './script-step.ts';
+import type { Effects } from './effects.ts';
+import { actionText } from './verbs/verbs.ts';
 
 type Replicas = 'master' | 'slaves' | 'replicas';
-type ActionTest = (action: PlanAction) => boolean;
+type ActionTest = (effects: Effects) => boolean;
 
 interface ActionPhrase {
   readonly does: ActionTest;
@@ -17,48 +17,46 @@ interface ActionPhrase {
   readonly on?: Replicas;
 }
 
-const is =
-  (verb: PlanVerb, of?: PlanAction['of']): ActionTest =>
-  (action) =>
-    action.verb === verb && (of === undefined || isDeepStrictEqual(action.of, of));
-
-const sets =
-  (key: string, value: boolean | number): ActionTest =>
-  (action) =>
-    action.verb === 'set' && action.of[key] === value;
-
-const allowsWrites: ActionTest = (action) => action.verb === 'allow writes' || sets('brokerPermission', 6)(action);
+const has =
+  (wanted: Effects): ActionTest =>
+  (effects) =>
+    Object.entries(wanted).every(([kind, value]) => isDeepStrictEqual(effects[kind as keyof Effects], value));
+const waitsUntil = (condition: Condition) => has({ waits: 'until condition', condition });
+const allowsWrites: ActionTest = ({ writes, setKeys }) => writes === 'allows' || setKeys?.brokerPermission === 6;
 
 /** What "the operator" does. The master is the broker that had this role before the upgrade. */
 export const upgradeActions = {
-  'forbids writes to the group': { does: is('forbid writes'), includes: [is('freeze'), is('wait', 'not written')] },
-  'allows writes again': { does: allowsWrites },
-  'waits until the commit logs are equal': { does: is('wait', 'aligned') },
-  'waits until the master has messages that its slaves lack': { does: is('wait', 'not aligned') },
-  'waits until every message of the group is consumed': {
-    does: is('wait', 'drained'),
-    includes: [is('wait', 'nothing pending'), is('wait', 'topics known')],
+  'forbids writes to the group': {
+    does: has({ writes: 'forbids' }),
+    includes: [has({ appends: 'freezes' }), waitsUntil('not written')],
   },
-  'stops the slaves': { does: is('stop'), on: 'slaves' },
-  'stops the master': { does: is('stop'), on: 'master' },
-  'stops all replicas': { does: is('stop'), on: 'replicas' },
+  'allows writes again': { does: allowsWrites },
+  'waits until the commit logs are equal': { does: waitsUntil('aligned') },
+  'waits until the master has messages that its slaves lack': { does: waitsUntil('not aligned') },
+  'waits until every message of the group is consumed': {
+    does: waitsUntil('drained'),
+    includes: [waitsUntil('nothing pending'), waitsUntil('topics known')],
+  },
+  'stops the slaves': { does: has({ process: 'stops' }), on: 'slaves' },
+  'stops the master': { does: has({ process: 'stops' }), on: 'master' },
+  'stops all replicas': { does: has({ process: 'stops' }), on: 'replicas' },
   "replaces each slave's store with a copy of the master's": {
-    does: is('copy', { from: 'master' }),
-    includes: [is('keep'), is('clear')],
+    does: has({ copy: { from: 'master' } }),
+    includes: [has({ store: 'backs up' }), has({ store: 'empties' })],
     on: 'slaves',
   },
   'empties each store except for topics.json and subscriptionGroup.json': {
-    does: is('clear', { except: ['config/topics.json', 'config/subscriptionGroup.json'] }),
+    does: has({ removedFiles: { except: ['config/topics.json', 'config/subscriptionGroup.json'] } }),
     on: 'replicas',
   },
-  'installs the new release': { does: is('upgrade', 'to') },
+  'installs the new release': { does: has({ release: 'to' }) },
   'enables controller mode': {
-    does: sets('enableControllerMode', true),
-    includes: [is('unset'), (action) => action.verb === 'set' && !allowsWrites(action)],
+    does: ({ setKeys }) => setKeys?.enableControllerMode === true,
+    includes: [has({ files: 'removes' }), (effects) => effects.files === 'sets' && !allowsWrites(effects)],
   },
-  'starts the old master': { does: is('start'), on: 'master' },
-  'starts the slaves': { does: is('start'), on: 'slaves' },
-  'starts all replicas': { does: is('start'), on: 'replicas' },
+  'starts the old master': { does: has({ process: 'starts' }), on: 'master' },
+  'starts the slaves': { does: has({ process: 'starts' }), on: 'slaves' },
+  'starts all replicas': { does: has({ process: 'starts' }), on: 'replicas' },
 } as const satisfies Record<string, ActionPhrase>;
 
 /** The postconditions of a plan's step that a scenario can state. */
@@ -103,10 +101,10 @@ export function conditionOf(phrase: UpgradeOutcome, step: ScriptStep, masters: M
 
 function stepsOf({ does, includes = [], on }: ActionPhrase, left: readonly ScriptStep[], masters: Masters) {
   const belongs = (step: ScriptStep) =>
-    [does, ...includes].some((test) => test(step.action)) && (on === undefined || replicasOf(step, masters) === on);
+    [does, ...includes].some((test) => test(step.effects)) && (on === undefined || replicasOf(step, masters) === on);
   const end = left.findIndex((step) => !belongs(step));
   const own = end === -1 ? left : left.slice(0, end);
-  return own.some(({ action }) => does(action)) ? own : [];
+  return own.some(({ effects }) => does(effects)) ? own : [];
 }
 
 function replicasOf({ members }: ScriptStep, masters: Masters): Replicas | null {

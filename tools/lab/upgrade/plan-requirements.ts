@@ -1,14 +1,14 @@
-import { gte, lt, satisfies } from 'semver';
 import type { Target } from '../targets/target.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { Role } from '../settings/role.ts';
 import type { UpgradePlan } from './plan.ts';
 import { rolesOn } from './selectors.ts';
-import { hostsController, roleModeOf, type Site, type SiteMember } from './site.ts';
+import { roleModeOf } from './site.ts';
+import { isInVersionRange, isFrom } from './release-ranges.ts';
+import { effectsOf } from './verbs/verbs.ts';
 
-/** The first release that ignores `aclEnable`, and the first with a different default folder for controller data. */
+/** The first release that ignores `aclEnable`. */
 const withoutAccounts = '5.3.3';
-const withOtherFolder = '5.2.0';
 
 const roleLabels = { fixed: 'fixed roles', elected: 'roles from controllers', dledger: 'roles from DLedger' };
 const controllerLabels = {
@@ -48,30 +48,11 @@ export function brokerFacts(name: string, config: Settings): BrokerFacts {
   };
 }
 
-/**
- * Whether a target's release is in a range such as `>=5.1.1 <5.2.0`. A target without a declared release is in every
- * range.
- */
-export function isInVersionRange({ rocketmq }: Target, range: string): boolean {
-  return rocketmq === null || satisfies(rocketmq, range);
-}
-
-/** Whether a controller keeps its data in the default folder, and the new release has a different default. */
-export function isFolderRenamed(member: SiteMember, { from, to }: Site): boolean {
-  const { controllerStorePath } = member.settings ?? member.prepared.config;
-  if (!hostsController(member) || controllerStorePath !== undefined) return false;
-  return from.rocketmq !== null && lt(from.rocketmq, withOtherFolder) && isFrom(withOtherFolder, to);
-}
-
-function isFrom(release: string, { rocketmq }: Target): boolean {
-  return rocketmq !== null && gte(rocketmq, release);
-}
-
 export function upgradedRoles({ stages }: Pick<UpgradePlan, 'stages'>): Set<Role> {
   return new Set(
     stages.flatMap(({ for: place, steps }) =>
       steps
-        .filter(({ do: { verb, of } }) => verb === 'upgrade' && of === 'to')
+        .filter((step) => effectsOf(step.do).release === 'to')
         .flatMap(({ on }) => rolesOn(on === 'it' ? place : on)),
     ),
   );
@@ -112,7 +93,7 @@ function groupMisfit({ start }: UpgradePlan, group: string, replicas: readonly B
 /** An upgrade must not silently disable the brokers' access control. */
 function accessMisfit(plan: UpgradePlan, { to, groups, joining }: ClusterFacts): string | null {
   const setsUsers = plan.stages.some(({ steps }) =>
-    steps.some(({ do: { verb, of } }) => verb === 'set' && Object.hasOwn(of, 'authenticationEnabled')),
+    steps.some((step) => effectsOf(step.do).setKeys?.authenticationEnabled !== undefined),
   );
   const running = [...groups.values()].flat();
   if (setsUsers || !isFrom(withoutAccounts, to) || !running.some(({ accounts }) => accounts)) return null;

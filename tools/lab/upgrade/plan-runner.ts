@@ -15,7 +15,6 @@ import type { PlanEvent, PlanResult, PlanStepResult } from './plan-result.ts';
 import type { PlanHarm, UpgradePlan } from './plan.ts';
 import type { PlanWarning } from './rules/warning.ts';
 import { provoke } from './rules/provocation.ts';
-import { runAction } from './run-action.ts';
 import { downtimes, type Load } from './load/load.ts';
 import { checkCondition } from './conditions/conditions.ts';
 import type { ConditionContext } from './conditions/condition-context.ts';
@@ -30,6 +29,7 @@ import { convertStores } from './stores/store-conversion.ts';
 import { untilHolds } from './conditions/until-holds.ts';
 import { isTaskNeeded } from './group-record.ts';
 import { inTaskOrder, type RollbackTask, type ScriptRollback } from './rollback-task.ts';
+import { actionText, effectsOf, verbs } from './verbs/verbs.ts';
 
 export interface PlanRunnerOptions {
   readonly site: Site;
@@ -194,7 +194,7 @@ export class PlanRunner {
     }
     this.#done.push(step);
     try {
-      if (action.verb === 'convert') verified = await this.#convert(step, seen);
+      if (step.effects.store === 'converts') verified = await this.#convert(step, seen);
       await this.#perform(step, action, step.after, seen);
       for (awaited of step.after) await this.#await(step, awaited, seen);
       const left = number === this.script.length ? await this.#certainHarm(step, number + 1) : null;
@@ -259,11 +259,13 @@ export class PlanRunner {
   async #perform(step: ScriptStep, action: PlanAction, after: readonly Condition[], seen: string[]): Promise<void> {
     const { site, load, deadlines } = this.#options;
     const report = (text: string) => this.#report(step, seen, text);
-    if (action.verb === 'load') await load[action.of]();
-    if (action.verb === 'pause') await delay(action.of * 1000);
+    const effects = effectsOf(action);
+    if (effects.hasProducers !== undefined) await (effects.hasProducers ? load.on() : load.off());
+    if (effects.pauseSeconds !== undefined) await delay(effects.pauseSeconds * 1000);
     const files =
-      action.verb === 'mqadmin' ? site.brokers.map((broker) => [broker, broker.prepared.config] as const) : [];
+      effects.command === 'mqadmin' ? site.brokers.map((broker) => [broker, broker.prepared.config] as const) : [];
     const context = {
+      of: action.of,
       site,
       load,
       deadlines,
@@ -272,13 +274,13 @@ export class PlanRunner {
       mayEnd: after.includes('does not serve'),
     };
     for (const member of step.members) {
-      if (action.verb === 'start' && !isRunning(member)) this.#initial.recordStart(member);
-      const text = await runAction(action, member, context);
-      if (text !== '') report(text);
+      if (effects.process === 'starts' && !isRunning(member)) this.#initial.recordStart(member);
+      const text = await verbs[action.verb].run?.(member, context);
+      if (text) report(text);
     }
     for (const [broker, before] of files) this.#initial.recordLiveChange(broker, before);
-    if (action.verb === 'check') report(await this.#waitFor(step, action.of, this.#atOnce));
-    if (action.verb === 'wait') await this.#await(step, action.of, seen);
+    if (effects.waits === 'checks condition') report(await this.#waitFor(step, effects.condition!, this.#atOnce));
+    if (effects.waits === 'until condition') await this.#await(step, effects.condition!, seen);
   }
 
   async #await(step: ScriptStep, condition: Condition, seen: string[]): Promise<void> {
@@ -378,14 +380,3 @@ export class PlanRunner {
 }
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
-
-/** For example, `stop`, `wait: aligned` or `set: enableControllerMode, controllerAddr`. */
-export function actionText({ verb, of }: PlanAction): string {
-  if (of === null) return verb;
-  // The arguments of a command may be secret.
-  if (verb === 'run') return verb;
-  if (verb === 'mqadmin') return `${verb}: ${of[0]}`;
-  if (typeof of === 'number') return `${verb}: ${of}s`;
-  if (typeof of === 'string') return `${verb}: ${of}`;
-  return `${verb}: ${(Array.isArray(of) ? of : Object.keys(of)).join(', ')}`;
-}

@@ -6,32 +6,8 @@ import type { UpgradePlan } from './plan.ts';
 import type { Masters, Sends } from './script-step.ts';
 import { type Site, type SiteMember, hostsController, roleModeOf, isConfiguredMaster } from './site.ts';
 import { replicasNeeded, roleOf } from './synchronous-replication.ts';
-
-interface Setup {
-  readonly settings: Settings;
-  readonly target: Target;
-}
-
-/** `settings` and `target` are those of the next start. */
-export interface MemberState extends Setup {
-  /** What the process runs with; null while it is stopped. */
-  readonly process: Setup | null;
-  /** A step has switched the member to the new release. */
-  readonly isSwitched: boolean;
-  readonly store: 'plain' | 'dledger' | 'empty';
-  readonly hasTopics: boolean;
-  readonly hasBackup: boolean;
-  /** The epochs of a broker, or the data of a controller, as releases up to 5.1.0 write them. */
-  readonly hasOldRecords: boolean;
-  /** A step has shown that the log has everything that the master's has. */
-  readonly isAligned: boolean;
-  /** The replica has caught up since its last start. */
-  readonly isInSync: boolean;
-  /** If the log may end before the first epoch of its group, the last step before which it could fall behind. */
-  readonly behindSince: number | null;
-  /** `forbid writes` has backed up the configuration. */
-  readonly hasConfBackup: boolean;
-}
+import type { MemberState, Setup } from './state/member-state.ts';
+import { StateHistory } from './state/state-history.ts';
 
 export interface GroupState {
   /** The replica that is the master, or was the last one. */
@@ -48,12 +24,13 @@ export interface GroupState {
   readonly lastServed: number;
 }
 
-/** What is certain about every server and group at one point of a plan. The verbs change it; nothing runs. */
+/** What is certain about every server and group at one point of a plan. `transitions.ts` changes it; nothing runs. */
 export class PlannedState {
   readonly site: Site;
   hasProducers = true;
-  readonly #initial: ReadonlyMap<SiteMember, MemberState>;
-  readonly #servers: Map<SiteMember, MemberState>;
+  /** The number of the step that the next changes belong to. */
+  step = 0;
+  readonly history = new StateHistory();
   readonly #groups = new Map<string, GroupState>();
 
   constructor({ start }: UpgradePlan, site: Site, masters: Masters) {
@@ -76,8 +53,7 @@ export class PlannedState {
       };
     };
     this.site = site;
-    this.#initial = new Map(site.members.map((member) => [member, initial(member)]));
-    this.#servers = new Map(this.#initial);
+    for (const member of site.members) this.history.record(0, member, initial(member));
     for (const name of [...site.groups(false), ...site.groups(true)]) {
       const master = masters.get(name) ?? site.replicas(name)[0]!;
       const isRecorded = !master.joins && this.modeOf(master) === 'elected';
@@ -94,11 +70,11 @@ export class PlannedState {
   }
 
   of(member: SiteMember): MemberState {
-    return this.#servers.get(member)!;
+    return this.history.after(this.step, member);
   }
 
   initialOf(member: SiteMember): MemberState {
-    return this.#initial.get(member)!;
+    return this.history.after(0, member);
   }
 
   group(name: string): GroupState {
@@ -106,7 +82,7 @@ export class PlannedState {
   }
 
   change(member: SiteMember, changes: Partial<MemberState>): void {
-    this.#servers.set(member, { ...this.of(member), ...changes });
+    this.history.record(this.step, member, { ...this.of(member), ...changes });
   }
 
   changeGroup(name: string, changes: Partial<GroupState>): void {

@@ -37,8 +37,8 @@ export function refusedOnPurpose(
 
 /** Whether a group accepts no writes until a later step. A pause that ends by itself, such as an election, does not count. */
 export function stopsWrites(step: ScriptStep, masters: Masters): boolean {
-  const { action, closes = [], sends } = step;
-  if (action.verb === 'forbid writes' || closes.length > 0) return true;
+  const { effects, closes = [], sends } = step;
+  if (effects.writes === 'forbids' || closes.length > 0) return true;
   // The first master may have handed over its role by now.
   return groupsLosingMaster(step, masters).some((group) => sends?.get(group) !== 'acknowledged');
 }
@@ -47,8 +47,8 @@ export function startsElection(step: ScriptStep, masters: Masters): boolean {
   return groupsLosingMaster(step, masters).some((group) => step.pauses?.includes(group));
 }
 
-function groupsLosingMaster({ action, members }: ScriptStep, masters: Masters): string[] {
-  if (action.verb !== 'stop') return [];
+function groupsLosingMaster({ effects, members }: ScriptStep, masters: Masters): string[] {
+  if (effects.process !== 'stops') return [];
   return members.filter((member) => masters.get(member.group ?? '') === member).map(({ group }) => group!);
 }
 

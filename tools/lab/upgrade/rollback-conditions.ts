@@ -1,8 +1,8 @@
-import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
+import type { Effects } from './effects.ts';
 
 interface Step {
-  readonly action: PlanAction;
+  readonly effects: Effects;
   readonly before: readonly Condition[];
   readonly after: readonly Condition[];
 }
@@ -12,11 +12,11 @@ interface Step {
  * forward.
  * @param stop the last earlier step that stopped the same server, if any
  */
-export function rollbackPreconditions({ action, before, after }: Step, stop: Step | undefined): Condition[] {
+export function rollbackPreconditions({ effects, before, after }: Step, stop: Step | undefined): Condition[] {
   const among = (conditions: readonly Condition[], ...wanted: Condition[]) =>
     conditions.filter((condition) => wanted.includes(condition));
-  if (action.verb === 'start')
+  if (effects.process === 'starts')
     return [...among(stop?.before ?? [], 'another serves'), ...among(after, 'online', 'caught up')];
   // Writes stay forbidden until every replica is back.
-  return among(before, action.verb === 'forbid writes' ? 'online' : 'stopped');
+  return among(before, effects.writes === 'forbids' ? 'online' : 'stopped');
 }

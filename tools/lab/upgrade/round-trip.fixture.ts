@@ -10,13 +10,14 @@ import { awaitCondition } from './conditions/await-condition.ts';
 import { createLoadTopic, topic } from './load/load-topic.ts';
 import { UpgradeLoad } from './load/upgrade-load.ts';
 import type { UpgradePlan } from './plan-file.ts';
-import { actionText, PlanRunner } from './plan-runner.ts';
+import { PlanRunner } from './plan-runner.ts';
 import type { PlanEvent } from './plan-result.ts';
 import { isRunning, processOf, roleModeOf, type Site, type SiteMember, nextMaster } from './site.ts';
 import { randomBytes } from 'node:crypto';
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import { epochFiles } from './stores/stores.ts';
 import { senderIntervals } from '../traffic/sender.ts';
+import { actionText } from './verbs/verbs.ts';
 
 const profile: Profile = readProfile('compressed');
 const deadline: Deadline = { deadlineMs: profile.deadlines.online };

@@ -2,8 +2,8 @@ import { suite, test } from 'node:test';
 import { prepareTargets } from '../cluster/prepare-targets.ts';
 import { parseTargets } from '../targets/targets.ts';
 import { planNames, readPlan, type UpgradePlan } from './plan-file.ts';
-import { isInVersionRange } from './plan-requirements.ts';
 import { makeRoundTrip } from './round-trip.fixture.ts';
+import { isInVersionRange } from './release-ranges.ts';
 
 const targets = parseTargets('reference', null);
 await prepareTargets(targets.all);

@@ -2,7 +2,7 @@ import { SetupError } from '../../base/errors.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import { t, translated } from '../../base/text/language.ts';
 import type { Role } from '../settings/role.ts';
-import type { PlanAction, PlanVerb } from './action.ts';
+import type { PlanAction } from './action.ts';
 import { localCallOf } from './commands/admin-call.ts';
 import { localSettings } from './commands/local-values.ts';
 import { assertNamedMqadminRuns } from './commands/named-mqadmin.ts';
@@ -30,12 +30,11 @@ import type { Masters, ScriptStep } from './script-step.ts';
 import type { Place } from './selection.ts';
 import { type Site, type SiteMember, operationsOf } from './site.ts';
 import { roleOf } from './synchronous-replication.ts';
-import { accessVerbs } from './verbs/access-verbs.ts';
-import { missingForSynchronous, missingOf } from './verbs/missing-settings.ts';
 import type { Template } from './verbs/verb.ts';
 import type { StepContext } from './step-context.ts';
-import { templateOf, verbs } from './verbs/verbs.ts';
-import { writeVerbs } from './verbs/write-verbs.ts';
+import { templateOf, verbs, effectsOf } from './verbs/verbs.ts';
+import type { Effects } from './effects.ts';
+import { applyEffects } from './state/transitions.ts';
 
 interface Entry {
   readonly step: ScriptStep & { readonly warnings: PlanWarning[] };
@@ -61,21 +60,25 @@ export class ScriptBuilder {
 
   /** @param upgraded the members whose release the plan switches */
   constructor(state: PlannedState, masters: Masters, upgraded: ReadonlySet<SiteMember>) {
-    [this.#state, this.#masters, this.#upgraded] = [state, masters, upgraded];
+    this.#state = state;
+    this.#masters = masters;
+    this.#upgraded = upgraded;
   }
 
   /** Throws `SetupError` with the step's line. */
   add(stage: PlanStage, place: Place, step: PlanStep, selected: readonly SiteMember[], isOmitted: boolean): void {
-    const [state, masters] = [this.#state, this.#masters];
+    const state = this.#state;
+    const masters = this.#masters;
     const eligible = selected.filter((member) => appliesTo(member, step, state));
     try {
-      if (step.do.verb === 'restore' && step.hand === undefined)
+      if (effectsOf(step.do).files === 'restores' && step.hand === undefined)
         throw new SetupError('"restore" is only for a rollback. Use "set" or "unset".');
       for (const { action, members } of resolved(step.do, eligible, state)) {
         const [own, number] = [groupsOf(members), this.#entries.length + 1];
         const groups = own.length > 0 ? own : place.groups;
         const context = {
           of: action.of,
+          effects: effectsOf(action),
           number,
           members,
           groups,
@@ -84,6 +87,7 @@ export class ScriptBuilder {
           isRolling: place.member !== null,
           isUndo: false,
         };
+        state.step = number;
         for (const group of own) state.passTime(group, number);
         const before = [
           ...new Set([...this.#inherited, ...(step.before ?? verbs[action.verb].before?.(context) ?? [])]),
@@ -102,7 +106,7 @@ export class ScriptBuilder {
     const entries = this.#entries;
     for (const member of this.#byMember.keys())
       for (const rule of endRules) {
-        const last = this.#lastOn(member, rule.verbs(this.#state.of(member)));
+        const last = this.#lastOn(member, (effects) => rule.isCause(effects, this.#state.of(member)));
         if (last === undefined || last.step.warnings.length > 0) continue;
         last.step.warnings.push(
           ...firstWarning([rule], { ...last.context, members: [member], number: entries.length + 1 }, last.place),
@@ -129,12 +133,12 @@ export class ScriptBuilder {
     if (noReturn !== null) for (const group of groupsOf(members)) this.#committed.add(group);
   }
 
-  #lastOn(member: SiteMember, wanted: readonly PlanVerb[]): Entry | undefined {
-    return this.#byMember.get(member)?.findLast(({ step }) => wanted.includes(step.action.verb));
+  #lastOn(member: SiteMember, isWanted: (effects: Effects) => boolean): Entry | undefined {
+    return this.#byMember.get(member)?.findLast(({ step }) => isWanted(step.effects));
   }
 
   #entryOf(stage: PlanStage, place: Place, written: PlanStep, action: PlanAction, context: StepContext): Entry {
-    const { number, members, groups, state } = context;
+    const { effects, number, members, groups, state } = context;
     const [verb, own, { before = [], harm }] = [verbs[action.verb], groupsOf(members), written];
     const group = place.groups.length === 1 ? place.groups[0]! : null;
     const checkpoint = (after: readonly Condition[] = []) => ({
@@ -143,18 +147,16 @@ export class ScriptBuilder {
       lacksReplicas: group !== null && state.lacksReplicas(group),
     });
 
-    const required = action.verb === 'wait' || action.verb === 'check' ? [...before, action.of] : before;
+    const required = effects.condition === undefined ? before : [...before, effects.condition];
     const warnings = firstWarning([...(verb.rules ?? []), endlessWait(required)], context, written.place);
     for (const condition of required) state.learn(condition, members, own);
     const noReturn = written.noReturn ?? (written.rollback === undefined ? verb.noReturn?.(context) : undefined);
     const undo = noReturn === undefined ? this.#undoOf(written, action, context) : null;
     const back = checkpoint(undo?.after);
     const open = own.filter((name) => state.sendsTo(name) === 'acknowledged');
-    const pausing = open.filter((name) => pausesWrites(action, name, context));
+    const pausing = open.filter((name) => pausesWrites(name, context));
 
-    const instructionContexts = new Map(
-      members.map((member) => [member, this.#apply(written, action, member, context)]),
-    );
+    const instructionContexts = new Map(members.map((member) => [member, this.#apply(written, member, context)]));
 
     const after = written.after ?? verb.after?.(context) ?? [];
     if (warnings.length === 0) warnings.push(...firstWarning([endlessWait(after)], context, written.place));
@@ -170,6 +172,8 @@ export class ScriptBuilder {
       pass: this.#passes.get(place),
       stage: translated(stage.title),
       action,
+      effects,
+      states: state.history.around(number),
       members,
       groups,
       before,
@@ -177,7 +181,10 @@ export class ScriptBuilder {
       hand: instructions((role) => templateOf(written, role)),
       rollback: undo && {
         action: undo.action,
-        before: rollbackPreconditions({ action, before, after }, this.#lastOn(members[0]!, ['stop'])?.step),
+        before: rollbackPreconditions(
+          { effects, before, after },
+          this.#lastOn(members[0]!, ({ process }) => process === 'stops')?.step,
+        ),
         after: undo.after,
         hand: instructions(undo.template),
         tasks: [],
@@ -189,7 +196,7 @@ export class ScriptBuilder {
       pauses: pausing.filter(isOpen),
       sends,
       warnings,
-      isInserted: written.do.verb === 'configure',
+      isInserted: effectsOf(written.do).files === 'advises',
       unrehearsed: { place: written.place, programs: unrehearsedPrograms(written, members[0]!.role) },
       unknownPlaceholders: { place: written.place, found: unknownPlaceholdersOf(written, memberValues) },
     };
@@ -207,26 +214,27 @@ export class ScriptBuilder {
     const own = rollback?.do === undefined ? verbs[forward.verb].undo?.(context) : { ...rollback.do, hand: undefined };
     if (!own) return null;
     const { hand, ...action } = own;
-    assertLocal(action, site, () => placeholderValuesOf(site, first!, masters));
-    assertNamedMqadminRuns(action, first!, context.state, this.#upgraded.has(first!));
+    const effects = effectsOf(action);
+    assertLocal(effects, site, () => placeholderValuesOf(site, first!, masters));
+    assertNamedMqadminRuns(effects, first!, context.state, this.#upgraded.has(first!));
     return {
       action,
-      after: rollback?.after ?? verbs[action.verb].after?.({ ...context, of: action.of, isUndo: true }) ?? [],
+      after: rollback?.after ?? verbs[action.verb].after?.({ ...context, of: action.of, effects, isUndo: true }) ?? [],
       template: (role: Role) =>
         (rollback?.hand === undefined && hand) || templateOf({ do: action, hand: rollback?.hand }, role),
     };
   }
 
-  #apply({ isPrecaution }: PlanStep, action: PlanAction, member: SiteMember, context: StepContext): InstructionContext {
-    const { state, masters, groups, isRolling } = context;
-    assertLocal(action, state.site, () => placeholderValuesOf(state.site, member, masters));
-    assertNamedMqadminRuns(action, member, state, this.#upgraded.has(member));
-    const changes = keyChanges(action, state.of(member).settings);
+  #apply({ isPrecaution }: PlanStep, member: SiteMember, context: StepContext): InstructionContext {
+    const { effects, state, masters, groups, isRolling } = context;
+    assertLocal(effects, state.site, () => placeholderValuesOf(state.site, member, masters));
+    assertNamedMqadminRuns(effects, member, state, this.#upgraded.has(member));
+    const changes = keyChanges(effects, state.of(member).settings);
     if (changes.length > 0 && !isPrecaution)
       state.change(member, { settings: changedSettings(state.of(member).settings, changes) });
-    verbs[action.verb].effect?.(member, context);
+    applyEffects(member, context);
     return {
-      verb: action.verb,
+      effects,
       changes,
       state: { isSwitched: state.of(member).isSwitched, isWholeGroup: !isRolling },
       operations: operationsOf(member),
@@ -242,16 +250,17 @@ export class ScriptBuilder {
 export const groupsOf = (members: readonly SiteMember[]) => [...new Set(members.flatMap(({ group }) => group ?? []))];
 
 /** Refuses an address outside the copy before any server starts. */
-function assertLocal({ verb, of }: PlanAction, site: Site, values: () => PlaceholderValues): void {
-  if (verb === 'set') localSettings(of, site, values());
-  if (verb === 'mqadmin') localCallOf(of, site, values());
+function assertLocal({ setKeys, adminArguments }: Effects, site: Site, values: () => PlaceholderValues): void {
+  if (setKeys !== undefined) localSettings(setKeys, site, values());
+  if (adminArguments !== undefined) localCallOf(adminArguments, site, values());
 }
 
 /** Whether a step takes away an elected master, or a slave that such a master waits for. */
-function pausesWrites({ verb, of }: PlanAction, group: string, { members, state }: StepContext): boolean {
-  if (verb === 'mqadmin') return of[0] === 'electMaster';
+function pausesWrites(group: string, { effects, members, state }: StepContext): boolean {
+  if (effects.record === 'elects' || effects.fault === 'injects' || effects.adminArguments?.[0] === 'electMaster')
+    return true;
   const { master } = state.group(group);
-  if (state.modeOf(master) === 'fixed' || verb !== 'stop') return verb === 'elect' || verb === 'hit';
+  if (effects.process !== 'stops' || state.modeOf(master) === 'fixed') return false;
   return members.includes(master) || isOn(state.of(master).process?.settings.allAckInSyncStateSet);
 }
 
@@ -260,16 +269,6 @@ function appliesTo(member: SiteMember, { onlyOn, onlyWith }: PlanStep, state: Pl
   const isSet = (key: string) => !/^\s*(false)?\s*$/i.test(String(settings[key] ?? ''));
   return (onlyOn === undefined || state.seriesOf(member) === onlyOn) && (onlyWith?.some(isSet) ?? true);
 }
-
-const forBrokers: ReadonlySet<string> = new Set([
-  ...Object.keys({ ...writeVerbs, ...accessVerbs }),
-  'elect',
-  'forget group',
-  'configure',
-  'seed',
-  'convert',
-  'unconvert',
-]);
 
 /**
  * Expands an action into steps: none if it has no members, and for `keep synchronous` and `configure` one per distinct set
@@ -281,15 +280,15 @@ function resolved(
   state: PlannedState,
 ): { readonly action: PlanAction; readonly members: readonly SiteMember[] }[] {
   if (members.length === 0) return [];
-  if (forBrokers.has(action.verb) && members.some(({ group }) => group === null))
+  const verb = verbs[action.verb];
+  if (verb.isForBrokers && members.some(({ group }) => group === null))
     throw new SetupError(`"${action.verb}" applies only to brokers.`);
-  if (action.verb === 'pause') return [{ action, members: members.slice(0, 1) }];
-  if (action.verb !== 'keep synchronous' && action.verb !== 'configure') return [{ action, members }];
+  if (verb.effects.waits === 'for time') return [{ action, members: members.slice(0, 1) }];
+  if (verb.missingSettings === undefined) return [{ action, members }];
   const missing = members
     .map((member) => ({
       member,
-      settings:
-        action.verb === 'configure' ? missingOf(action.of, state, member) : missingForSynchronous(state, member),
+      settings: verb.missingSettings!(member, action.of, state),
     }))
     .filter(({ settings }) => Object.keys(settings).length > 0);
   return [...Map.groupBy(missing, ({ settings }) => JSON.stringify(settings)).values()].map((same) => ({

@@ -6,6 +6,8 @@ import type { PlanHarm } from './plan.ts';
 import type { ScriptRollback } from './rollback-task.ts';
 import type { PlanWarning } from './rules/warning.ts';
 import type { SiteMember } from './site.ts';
+import type { Effects } from './effects.ts';
+import type { StepStates } from './state/member-state.ts';
 
 /**
  * One step of a plan, expanded for the members of one site. It is run, shown in a dry run, or written into a runbook.
@@ -18,6 +20,8 @@ export interface ScriptStep {
   readonly pass?: number;
 
   readonly action: PlanAction;
+  readonly effects: Effects;
+  readonly states: StepStates;
   readonly members: readonly SiteMember[];
   /** The groups of the step's members, or all groups. */
   readonly groups: readonly string[];

@@ -1,10 +1,10 @@
 // Resolves the selectors of a plan to the members of a site.
 
 import type { PlanStage } from './plan.ts';
-import { isFolderRenamed } from './plan-requirements.ts';
 import type { Masters } from './script-step.ts';
 import type { StageSelector, StepSelector } from './selectors.ts';
 import { type Site, type SiteMember, hostsController } from './site.ts';
+import { isFolderRenamed } from './release-ranges.ts';
 
 export interface Place {
   /** The member that the stage runs for, or null if it runs for a group or once. */

@@ -1,7 +1,7 @@
 import { ScenarioError } from '../../base/errors.ts';
 import { conditionOf, lastStepOf, type UpgradeAction, type UpgradeOutcome, upgradeOutcomes } from './plan-phrases.ts';
-import { actionText } from './plan-runner.ts';
 import type { UpgradeTrial } from './upgrade-trial.ts';
+import { actionText } from './verbs/verbs.ts';
 
 /**
  * Runs the steps of the plan that a phrase stands for.

@@ -6,10 +6,10 @@ import type { AdminCommand } from '../../../../reference-impl/admin/command.ts';
 import { commonOptions, parseOptions } from '../../../../reference-impl/admin/options.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
-import type { PlanAction } from '../action.ts';
 import type { PlannedState } from '../planned-state.ts';
 import { operationsOf, type SiteMember } from '../site.ts';
 import { adminCallOf } from './admin-call.ts';
+import type { Effects } from '../effects.ts';
 
 /** The releases that have a command, from `MQAdminStartup`. The first row that matches its name applies. */
 const releasesByName: readonly (readonly [name: RegExp, range: string])[] = [
@@ -28,18 +28,18 @@ const needsOnePlace = { commands: ['getBrokerConfig', 'getBrokerEpoch'], range: 
  * @param isUpgraded whether the plan upgrades the server
  */
 export function assertNamedMqadminRuns(
-  action: PlanAction,
+  { adminArguments }: Effects,
   member: SiteMember,
   state: PlannedState,
   isUpgraded: boolean,
 ): void {
-  if (action.verb !== 'mqadmin') return;
+  if (adminArguments === undefined) return;
   const { to, from } = state.site;
   const { rocketmq } = isUpgraded || hasOnlyNewMqadmin(member) ? to : from;
   if (rocketmq === null) return;
-  const refusal = mqadminRefusal(action.of, rocketmq) ?? oldBrokerRefusal(action.of, rocketmq, state);
+  const refusal = mqadminRefusal(adminArguments, rocketmq) ?? oldBrokerRefusal(adminArguments, rocketmq, state);
   if (refusal !== null)
-    throw new SetupError(`mqadmin ${action.of[0]}: the runbook uses the mqadmin of ${rocketmq}, which ${refusal}`);
+    throw new SetupError(`mqadmin ${adminArguments[0]}: the runbook uses the mqadmin of ${rocketmq}, which ${refusal}`);
 }
 
 /** Why the mqadmin of a release refuses a rehearsed command, as a clause and a remedy. Null if it accepts it. */

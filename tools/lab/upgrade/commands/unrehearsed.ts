@@ -2,7 +2,7 @@ import type { Role } from '../../settings/role.ts';
 import { wordsOf } from '../action.ts';
 import type { PlanStep } from '../plan.ts';
 import type { Template } from '../verbs/verb.ts';
-import { templateOf } from '../verbs/verbs.ts';
+import { templateOf, effectsOf } from '../verbs/verbs.ts';
 
 /**
  * The programs of the commands that a step or its rollback prints beyond those of its verb. A rehearsal carries out
@@ -13,7 +13,9 @@ export function unrehearsedPrograms(step: PlanStep, role: Role): string[] {
   if (isShipped) return [];
   const halves = rollback?.do === undefined ? [step] : [step, { do: rollback.do, hand: rollback.hand }];
   return halves.flatMap((half) => {
-    const ofVerb = new Set(half.do.verb === 'run' ? [] : commandsIn(templateOf({ do: half.do }, role)).map(String));
+    const ofVerb = new Set(
+      effectsOf(half.do).command === 'shell' ? [] : commandsIn(templateOf({ do: half.do }, role)).map(String),
+    );
     return commandsIn(templateOf(half, role))
       .filter((words) => !ofVerb.has(String(words)))
       .map((words) =>

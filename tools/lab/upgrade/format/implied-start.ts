@@ -2,6 +2,8 @@
 
 import type { PlanStage } from '../plan.ts';
 import type { PlanStart } from './plan-header.ts';
+import { changedKeys, changesProcess } from '../effects.ts';
+import { effectsOf } from '../verbs/verbs.ts';
 
 /** What the user's files say about the cluster. */
 export interface GivenCluster {
@@ -16,12 +18,12 @@ export function withImpliedStart(
   cluster?: GivenCluster,
 ): { start: PlanStart; stages: readonly PlanStage[] } {
   const steps = stages.flatMap((stage) =>
-    stage.steps.map(({ on, do: action }) => ({ action, on: on === 'it' ? stage.for : on })),
+    stage.steps.map(({ on, do: action }) => ({ effects: effectsOf(action), on: on === 'it' ? stage.for : on })),
   );
-  const changes = (key: string) =>
-    steps.some(({ action: { verb, of } }) => (verb === 'set' && key in of) || (verb === 'unset' && of.includes(key)));
-  const first = steps.find(({ on, action }) => on.includes('controller') && /^(start|stop)$/.test(action.verb));
-  const [startsControllers, entersMode] = [first?.action.verb === 'start', changes('enableControllerMode')];
+  const changes = (key: string) => steps.some(({ effects }) => changedKeys(effects).includes(key));
+  const first = steps.find(({ on, effects }) => on.includes('controller') && changesProcess(effects));
+  const startsControllers = first?.effects.process === 'starts';
+  const entersMode = changes('enableControllerMode');
   const ownRoles = first === undefined || startsControllers || entersMode ? 'fixed' : 'elected';
   const roles = cluster?.roles ?? (changes('enableDLegerCommitLog') ? 'dledger' : ownRoles);
   const joins = roles !== 'elected' && (startsControllers || cluster?.controllers === 'new');

@@ -20,12 +20,13 @@ export const takesServers = (verb: PlanVerb) => verbArguments[verb] instanceof z
 const planVerbs = Object.keys(verbArguments) as PlanVerb[];
 
 function valueOf(verb: PlanVerb): z.ZodType {
-  if (verb === 'wait')
+  const { waits, files } = verbs[verb].effects;
+  if (waits === 'until condition')
     return z.enum(conditionSchema.options, {
       error: ({ input }) =>
         /^\d/.test(String(input)) ? 'must be a condition. To let time pass, write "pause: 30s"' : undefined,
     });
-  if (verb === 'upgrade') return z.enum([...selectorNames, 'to', 'from']);
+  if (files === 'switches release') return z.enum([...selectorNames, 'to', 'from']);
   return takesServers(verb) ? selector : verbArguments[verb];
 }
 

@@ -8,7 +8,7 @@ import { type PlanAction, isVerb, wordsOf } from '../action.ts';
 import { adminCallOf, needsShell } from '../commands/admin-call.ts';
 import type { PlanStage, PlanStep } from '../plan.ts';
 import { type StageSelector, type StepSelector, isForOneServer, rolesOn } from '../selectors.ts';
-import { verbs } from '../verbs/verbs.ts';
+import { verbs, effectsOf } from '../verbs/verbs.ts';
 import { type WrittenPlan, type WrittenStep, type WrittenUndo, selectorOf, takesServers } from './plan-schema.ts';
 
 /** Returns the file and line of a value. It parses the file again, so it is called only for a message. */
@@ -90,7 +90,7 @@ function stepsOf(
   const common = { do: action, place, hand, note, noReturn, harm, onlyTo, onlyOn, onlyWith };
   if (step.do !== undefined && hand !== undefined) {
     // The long form says everything itself. Only a start without any wait cannot be meant.
-    const waits = after ?? (action.verb === 'start' ? ['serves' as const] : []);
+    const waits = after ?? (effectsOf(action).process === 'starts' ? ['serves' as const] : []);
     const undo = rollback ? { ...rollback, after: rollback.after ?? [] } : null;
     return [{ ...common, on: selectorOf(step.on ?? 'it'), before: before ?? [], after: waits, rollback: undo }];
   }
@@ -100,13 +100,14 @@ function stepsOf(
   return [{ ...common, on, before, after, rollback }];
 }
 
-function impliedServers({ verb, of }: PlanAction, previous: PlanStep | undefined): StepSelector {
-  if (verb === 'mqadmin') return 'master';
-  if (verb === 'pause' || verb === 'run' || verb === 'load') return previous?.on ?? 'master';
-  if (verb !== 'wait' && verb !== 'check') return 'it';
-  if (of === 'led') return 'controllers';
-  if (of === 'not written') return 'master';
-  return ['serves', 'stopped', 'elected', 'in the SyncStateSet'].includes(of)
+function impliedServers(action: PlanAction, previous: PlanStep | undefined): StepSelector {
+  const { command, waits, switchesProducers, condition } = effectsOf(action);
+  if (command === 'mqadmin') return 'master';
+  if (command === 'shell' || waits === 'for time' || switchesProducers) return previous?.on ?? 'master';
+  if (condition === undefined) return 'it';
+  if (condition === 'led') return 'controllers';
+  if (condition === 'not written') return 'master';
+  return ['serves', 'stopped', 'elected', 'in the SyncStateSet'].includes(condition)
     ? (previous?.on ?? 'replicas')
     : 'replicas';
 }
@@ -120,23 +121,25 @@ function actionIn(
     throw mistake(`A step has one verb, but this one has ${named.join(' and ')}. Begin each with "- ".`);
   const [verb] = named;
   if (verb === undefined) return undefined;
-  if (verb === 'do') return { action: asCommand(step.do!, mistake) };
+  if (!isVerb(verb)) return { action: asCommand(step.do!, mistake) };
   const of = step[verb];
   if (takesServers(verb)) return { action: { verb, of: null } as PlanAction, servers: of as string };
-  if (verb === 'upgrade' && of !== 'to' && of !== 'from') return { action: { verb, of: 'to' }, servers: of as string };
+  if (verbs[verb].effects.files === 'switches release' && of !== 'to' && of !== 'from')
+    return { action: { verb, of: 'to' } as PlanAction, servers: of as string };
   return { action: asCommand({ verb, of } as PlanAction, mistake) };
 }
 
 /** Whichever verb a command has, it is rehearsed exactly if Switchlab's mqadmin can run it. */
 function asCommand(action: PlanAction, mistake: (text: string) => SetupError): PlanAction {
-  if (action.verb !== 'mqadmin' && action.verb !== 'run') return action;
-  const isScript = typeof action.of === 'string' && action.of.includes('\n');
-  if (isScript) return action;
-  const words = wordsOf(action.of);
+  const { adminArguments, shellCommand } = effectsOf(action);
+  const command = adminArguments ?? shellCommand;
+  const isScript = typeof command === 'string' && command.includes('\n');
+  if (command === undefined || isScript) return action;
+  const words = wordsOf(command);
   const args = words.slice(
     words.slice(0, words[0] === 'sh' ? 2 : 1).findIndex((word) => /(^|\/)mqadmin$/.test(word)) + 1,
   );
-  if (action.verb === 'run' && (args.length === words.length || needsShell(args))) return action;
+  if (shellCommand !== undefined && (args.length === words.length || needsShell(args))) return action;
   try {
     return adminCallOf(args) === null ? { verb: 'run', of: ['mqadmin', ...args] } : { verb: 'mqadmin', of: args };
   } catch (thrown) {

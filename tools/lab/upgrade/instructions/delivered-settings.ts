@@ -6,6 +6,7 @@ import { t } from '../../../base/text/language.ts';
 import { distinct, type Instruction, type InstructionPart, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-context.ts';
 import type { SiteMember } from '../site.ts';
+import { editsFiles } from '../effects.ts';
 
 export type StepContexts = ReadonlyMap<SiteMember, InstructionContext>;
 
@@ -31,8 +32,8 @@ export function withDeliveredSettings<S extends Step>(script: readonly S[], cont
   for (const own of Map.groupBy(uses, ({ member }) => member).values())
     for (const [i, { index, context }] of own.entries()) {
       const [earlier, later] = [own.slice(0, i), own.slice(i + 1)];
-      const start = later.findIndex(isVerb('start'));
-      if (context.verb === 'stop' && start !== -1 && context.operations.restartsAtOnce?.(context.state)) {
+      const start = later.findIndex((use) => use.context.effects.process === 'starts');
+      if (context.effects.process === 'stops' && start !== -1 && context.operations.restartsAtOnce?.(context.state)) {
         const between = later.slice(0, start).filter((use) => !moved.has(use.index));
         for (const use of between) moved.add(use.index);
         if (!moved.has(index)) editBeforeStop(steps, index, between, later[start]!.index);
@@ -43,20 +44,22 @@ export function withDeliveredSettings<S extends Step>(script: readonly S[], cont
       const applied = (hand: readonly Instruction[]) =>
         distinct([...hand.filter(({ parts }) => parts !== applyConf), { host, parts: applyConf }]);
       if (start === -1) steps[index] = { ...steps[index]!, hand: applied(steps[index]!.hand) };
-      if (!earlier.some(isVerb('stop'))) steps[index] = withRollback(steps[index]!, applied);
+      if (!earlier.some((use) => use.context.effects.process === 'stops'))
+        steps[index] = withRollback(steps[index]!, applied);
     }
   return steps;
 }
 
-const isVerb = (verb: InstructionContext['verb']) => (use: Use) => use.context.verb === verb;
-const isEdit = ({ verb, changes }: InstructionContext) => (verb === 'set' || verb === 'unset') && changes.length > 0;
+const isEdit = ({ effects, changes }: InstructionContext) => editsFiles(effects) && changes.length > 0;
 
 /**
  * Moves the configuration edits before the stop. The rollback of the start also stops the server, so the reverse edits
  * are moved before that rollback.
  */
 function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], start: number): void {
-  const edits = between.flatMap(({ index, context }) => (isEdit(context) || context.verb === 'upgrade' ? [index] : []));
+  const edits = between.flatMap(({ index, context }) =>
+    isEdit(context) || context.effects.release !== undefined ? [index] : [],
+  );
   const why = textPart(t`The server is restarted as soon as it stops, so make its changes first.`);
   const first = (hands: readonly Instruction[]) =>
     hands.length === 0 ? [] : [why, ...hands.flatMap(({ parts }) => parts)];

@@ -1,11 +1,11 @@
-import type { PlanVerb } from '../action.ts';
 import type { KeyChange } from './key-changes.ts';
 import type { PlatformOperations, ServerState } from './operations.ts';
 import type { PlaceholderValues } from './placeholders.ts';
+import type { Effects } from '../effects.ts';
 
 /** What an instruction needs to know about one server at one step. */
 export interface InstructionContext {
-  readonly verb: PlanVerb;
+  readonly effects: Effects;
   readonly operations: PlatformOperations;
   readonly values: PlaceholderValues;
   readonly state: ServerState;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PlanAction } from '../action.ts';
-import { templateOf } from '../verbs/verbs.ts';
+import { templateOf, effectsOf } from '../verbs/verbs.ts';
 import { changedSettings, type KeyChange, keyChanges, shownChanges } from './key-changes.ts';
 import { planNames, readPlan } from '../plan-file.ts';
 import { reversedChanges } from './reversed-changes.ts';
@@ -28,7 +28,7 @@ test('a rollback restores each key that a step changed to its previous value', (
     [{ verb: 'set', of: { brokerId: 0 } }, '', ''],
   ];
   for (const [action, forward, back] of steps) {
-    const changes = keyChanges(action, before);
+    const changes = keyChanges(effectsOf(action), before);
     assert.equal(keysText(changes), forward);
     assert.equal(keysText(reversedChanges(changes)), back);
     const after = changedSettings(before, changes);
@@ -37,23 +37,22 @@ test('a rollback restores each key that a step changed to its previous value', (
 });
 
 test('brokerPermission is written even if mqadmin has set it, because the broker may not have saved it', () => {
-  const forbidden = changedSettings(before, keyChanges({ verb: 'forbid writes', of: null }, before));
-  const changes = keyChanges({ verb: 'set', of: { brokerPermission: 4 } }, forbidden);
+  const forbidden = changedSettings(before, keyChanges(effectsOf({ verb: 'forbid writes', of: null }), before));
+  const changes = keyChanges(effectsOf({ verb: 'set', of: { brokerPermission: 4 } }), forbidden);
   assert.equal(keysText(changes), 'brokerPermission=4');
   assert.equal(keysText(reversedChanges(changes)), 'brokerPermission=4');
 });
 
 test('a boolean with a trailing space, which reads as false, is rewritten', () => {
-  const changes = keyChanges({ verb: 'set', of: { slaveReadEnable: true } }, { slaveReadEnable: 'true ' });
+  const changes = keyChanges(effectsOf({ verb: 'set', of: { slaveReadEnable: true } }), { slaveReadEnable: 'true ' });
   assert.equal(keysText(changes), 'slaveReadEnable=true');
 });
 
 test('secrets are masked in instructions', () => {
   const key = 'innerClientAuthenticationCredentials';
-  const changes = keyChanges(
-    { verb: 'set', of: { [key]: '{credentials}' } },
-    { [key]: '{"accessKey":"a","secretKey":"geheim"}' },
-  );
+  const changes = keyChanges(effectsOf({ verb: 'set', of: { [key]: '{credentials}' } }), {
+    [key]: '{"accessKey":"a","secretKey":"geheim"}',
+  });
   assert.equal(keysText(changes), `${key}={"accessKey":"…","secretKey":"…"}`);
   assert.equal(keysText(reversedChanges(changes)), `${key}={"accessKey":"***","secretKey":"***"}`);
 });

@@ -1,8 +1,8 @@
 import { maskedSettingValue } from '../../../base/secrets.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
-import type { PlanAction } from '../action.ts';
 import type { ValueChange } from './reversed-changes.ts';
 import { fillPlaceholders, type PlaceholderValues } from './placeholders.ts';
+import type { Effects } from '../effects.ts';
 
 /** A change to one key of a configuration file. Null means that the key is absent. */
 export interface KeyChange extends ValueChange {
@@ -13,17 +13,19 @@ export interface KeyChange extends ValueChange {
  * The configuration changes of an action. This includes `brokerPermission`, which brokers save themselves if their file
  * is writable.
  */
-export function keyChanges(action: PlanAction, before: Settings): KeyChange[] {
-  return Object.entries(keysAfter(action))
-    .filter(([key, to]) => textOf(before[key]) !== to || (action.verb === 'set' && key === 'brokerPermission'))
+export function keyChanges(effects: Effects, before: Settings): KeyChange[] {
+  return Object.entries(keysAfter(effects))
+    .filter(([key, to]) => textOf(before[key]) !== to || (effects.files === 'sets' && key === 'brokerPermission'))
     .map(([key, to]) => ({ key, from: textOf(before[key])?.trim() ?? null, to }));
 }
 
-function keysAfter({ verb, of }: PlanAction): Readonly<Record<string, string | null>> {
-  if (verb === 'set') return Object.fromEntries(Object.entries(of).map(([key, value]) => [key, String(value)]));
-  if (verb === 'unset') return Object.fromEntries(of.map((key) => [key, null]));
-  if (verb === 'forbid writes') return { brokerPermission: '4' };
-  return verb === 'allow writes' ? { brokerPermission: '6' } : {};
+function keysAfter({ setKeys = {}, removedKeys = [], writes }: Effects): Readonly<Record<string, string | null>> {
+  if (writes === 'forbids') return { brokerPermission: '4' };
+  if (writes === 'allows') return { brokerPermission: '6' };
+  return Object.fromEntries([
+    ...Object.entries(setKeys).map(([key, value]) => [key, String(value)] as const),
+    ...removedKeys.map((key) => [key, null] as const),
+  ]);
 }
 
 export function changedSettings(before: Settings, changes: readonly KeyChange[]): Settings {

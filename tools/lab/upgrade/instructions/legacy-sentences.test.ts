@@ -2,11 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fillCommandLine, parseLegacyTemplate, parseLegacyInstruction } from './legacy-sentences.ts';
 import { textPart } from './instruction.ts';
+import { verbs } from '../verbs/verbs.ts';
 
 test('a legacy instruction is split into text, operations and commands', () => {
   const sentence =
     "On {host}, start {name}: {start}. Go on when mqadmin clusterList -n '{namesrvs}' lists it. Then mv {store} {store}.old.";
-  assert.deepEqual(parseLegacyTemplate(sentence, 'start'), [
+  assert.deepEqual(parseLegacyTemplate(sentence, verbs.start.effects), [
     'Start {name}:',
     { use: 'start' },
     'Go on when',
@@ -17,11 +18,11 @@ test('a legacy instruction is split into text, operations and commands', () => {
 });
 
 test('the release is switched in the upgrade step, not in the stop step', () => {
-  assert.deepEqual(parseLegacyTemplate('{install}. Then stop it: sh bin/mqshutdown broker', 'stop'), [
+  assert.deepEqual(parseLegacyTemplate('{install}. Then stop it: sh bin/mqshutdown broker', verbs.stop.effects), [
     'Then stop it:',
     { use: 'stop' },
   ]);
-  assert.deepEqual(parseLegacyTemplate('On {host}, {install}.', 'upgrade'), [{ use: 'new release' }]);
+  assert.deepEqual(parseLegacyTemplate('On {host}, {install}.', verbs.upgrade.effects), [{ use: 'new release' }]);
 });
 
 test('each value in a legacy command line is quoted as one argument', () => {

@@ -3,9 +3,9 @@
 
 import { type InstructionPart, textPart } from './instruction.ts';
 import type { PlaceholderValues } from './placeholders.ts';
-import type { PlanVerb } from '../action.ts';
 import { switchlabCommand, shellQuotedPath } from '../../../base/text/own-command.ts';
 import type { TemplatePart } from './instruction-schema.ts';
+import type { VerbEffects } from '../effects.ts';
 
 /** A quoted part of a word, as `shellQuoted` writes it. */
 const inQuotes = String.raw`"\$\(printf '[^']*'\)"|'[^']*'`;
@@ -42,7 +42,7 @@ const operations = {
   undo: 'undo',
 } as const;
 
-export function parseLegacyTemplate(sentence: string, verb: PlanVerb): TemplatePart[] {
+export function parseLegacyTemplate(sentence: string, effects: VerbEffects): TemplatePart[] {
   const pieces = sentence
     .replace(/^On \{host\}, /, '')
     .replaceAll(/\s+/g, ' ')
@@ -51,7 +51,7 @@ export function parseLegacyTemplate(sentence: string, verb: PlanVerb): TemplateP
   return pieces.flatMap((text, i): TemplatePart[] => {
     if (i % 2 === 0) return withCommands(text);
     // The preparation installs the release, and only the rollback of `upgrade` switches back.
-    if (text === 'stay' || (text === 'install' && verb === 'stop')) return [];
+    if (text === 'stay' || (text === 'install' && effects.process === 'stops')) return [];
     return [{ use: operations[text as keyof typeof operations] }];
   });
 }

@@ -1,15 +1,18 @@
 // Editing a file while its server is stopped prolongs the downtime, and invites mistakes. Where a command can make the
 // changes, the preparation makes them in a copy on the host, and the step only installs that copy.
 
-import type { PlanVerb, PlanAction } from '../action.ts';
+import type { PlanAction } from '../action.ts';
 
 import { type SiteMember, operationsOf, roleModeOf } from '../site.ts';
 import { type FileChange, type Instruction, type SettingsEdit, distinct, isFileChange } from './instruction.ts';
 import { type KeyChange, mergedChanges } from './key-changes.ts';
+import { type Effects, changedKeys } from '../effects.ts';
+import { verbs } from '../verbs/verbs.ts';
 
 interface Step {
   readonly number: number;
   readonly action: PlanAction;
+  readonly effects: Effects;
   readonly members: readonly SiteMember[];
   readonly hand: readonly Instruction[];
   readonly rollback: { readonly hand: readonly Instruction[] } | null;
@@ -21,23 +24,6 @@ interface Use {
   readonly host: string | null;
   readonly part: FileChange;
 }
-
-/** The verbs that change a server's files only through the `settings` and `edit` parts of their instructions. */
-const predictable: ReadonlySet<PlanVerb> = new Set([
-  'stop',
-  'wait',
-  'forbid writes',
-  'freeze',
-  'keep',
-  'clear',
-  'copy',
-  'delete',
-  'upgrade',
-  'set',
-  'unset',
-]);
-
-export const isEditVerb = (verb: PlanVerb) => verb === 'upgrade' || verb === 'set' || verb === 'unset';
 
 /** Whether a command can make the changes: the path is known, and no value is masked, needs escaping, or may span lines. */
 export function isPlainChange({ pathOnHost, within, changes, prepared }: SettingsEdit): boolean {
@@ -108,13 +94,16 @@ function preparedSettings(uses: readonly Use[], stepsOf: (member: SiteMember) =>
   );
   if (member === undefined || operationsOf(member).sharesConf) return [];
   const steps = stepsOf(member);
-  const [stop, start] = ['stop', 'start'].map((verb) => steps.find(({ action }) => action.verb === verb)?.number);
+  const stop = steps.find(({ effects }) => effects.process === 'stops')?.number;
+  const start = steps.find(({ effects }) => effects.process === 'starts')?.number;
   if (stop === undefined || start === undefined) return [];
   const { pathOnHost } = operationsOf(member).conf(false);
   const earlier = uses.filter(({ step }) => step.number < start);
-  const isKnown = ({ number, action: { verb } }: Step) =>
+  const isKnown = ({ number, action, effects }: Step) =>
     number >= start ||
-    (verb === 'set' || verb === 'unset' ? earlier.some(({ step }) => step.number === number) : predictable.has(verb));
+    (changedKeys(effects).length > 0
+      ? earlier.some(({ step }) => step.number === number)
+      : verbs[action.verb].hasKnownEdits);
   const isPlain = ({ part }: Use) => part.kind === 'settings' && part.pathOnHost === pathOnHost && isPlainChange(part);
   // If an elected master differs from that of the rehearsal, its copy would lack the changes that only a master gets.
   const dependsOnRole =

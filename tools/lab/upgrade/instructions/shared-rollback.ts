@@ -37,7 +37,8 @@ export function withSharedSettingsKept<S extends Step>(script: readonly S[], con
 }
 
 /** Returns a key that identifies a change of shared settings whose rollback is deferred; null for any other change. */
-function sharedChangeOf({ verb, changes, operations, state }: InstructionContext): string | null {
-  const isKept = verb === 'set' && operations.sharesConf && changes.every(({ key }) => safeOnOldRelease.has(key));
+function sharedChangeOf({ effects, changes, operations, state }: InstructionContext): string | null {
+  const isKept =
+    effects.files === 'sets' && operations.sharesConf && changes.every(({ key }) => safeOnOldRelease.has(key));
   return isKept && changes.length > 0 ? JSON.stringify([operations.conf(state.isSwitched), changes]) : null;
 }

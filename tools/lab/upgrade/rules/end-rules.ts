@@ -1,20 +1,21 @@
 import { t } from '../../../base/text/language.ts';
-import type { PlanVerb } from '../action.ts';
-import { type PlannedState, permitsWrites, type MemberState } from '../planned-state.ts';
+import { type PlannedState, permitsWrites } from '../planned-state.ts';
 import type { SiteMember } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import { undrained } from './store-rules.ts';
+import type { Effects } from '../effects.ts';
+import type { MemberState } from '../state/member-state.ts';
 
-/** A rule about the state after the last step. Its warning names the member's last step with one of these verbs. */
+/** A rule about the state after the last step. Its warning names the member's last step with the effects that caused it. */
 interface EndRule extends OrderRule {
-  verbs(member: MemberState): readonly PlanVerb[];
+  isCause(effects: Effects, member: MemberState): boolean;
 }
 
 export const endRules: readonly EndRule[] = [
   {
     id: 'left-stopped',
     about: 'A server is never started again, and no other replaces it.',
-    verbs: () => ['stop'],
+    isCause: ({ process }) => process === 'stops',
     check(member, { state, number }) {
       if (state.runs(member) || member.joins) return null;
       const [{ group, name, controllerAddress }, { site }] = [member, state];
@@ -32,7 +33,7 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'left-without-master',
     about: 'All brokers of a group with fixed roles end as slaves.',
-    verbs: () => ['start'],
+    isCause: ({ process }) => process === 'starts',
     check(member, { state, number }) {
       const { group } = member;
       if (group === null || state.group(group).master !== member || state.modeOf(member) !== 'fixed') return null;
@@ -47,8 +48,9 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'left-closed',
     about: 'A broker still refuses writes after the last step.',
-    verbs: ({ process }) =>
-      permitsWrites(process?.settings ?? {}) ? ['freeze', 'mqadmin'] : ['forbid writes', 'suspend writes', 'mqadmin'],
+    isCause: ({ writes, appends, command }, { process }) =>
+      command === 'mqadmin' ||
+      (permitsWrites(process?.settings ?? {}) ? appends === 'freezes' : writes === 'forbids' || writes === 'suspends'),
     check(member, { state, number }) {
       const { group, name } = member;
       if (group === null || !state.runs(member) || isReplaced(group, state)) return null;
@@ -66,7 +68,7 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'left-unknown',
     about: 'The controllers lose their record of a group, whose brokers do not restart.',
-    verbs: () => ['clear', 'delete', 'forget group'],
+    isCause: ({ removedFiles, record }) => removedFiles !== undefined || record === 'deletes',
     check(member, { state }) {
       const isUnknown = (name: string) =>
         !state.group(name).isRecorded && state.running(name).some((one) => state.modeOf(one) === 'elected');
@@ -81,7 +83,7 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'not-restarted',
     about: 'A server gets another release or setting, and is not restarted afterwards.',
-    verbs: ({ process, target }) => [process?.target === target ? 'set' : 'upgrade'],
+    isCause: ({ files }, { process, target }) => files === (process?.target === target ? 'sets' : 'switches release'),
     check(member, { state }) {
       const { process, settings, target } = state.of(member);
       if (process === null) return null;
@@ -98,7 +100,7 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'not-upgraded',
     about: 'A server restarts on the old release, although its replicas are upgraded, or no server is.',
-    verbs: () => ['start'],
+    isCause: ({ process }) => process === 'starts',
     check(member, { state }) {
       const { site } = state;
       if (site.from.name === site.to.name || state.of(member).target !== site.from) return null;

@@ -3,7 +3,6 @@ import { t } from '../../../base/text/language.ts';
 import { localCallOf } from '../commands/admin-call.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import type { SiteMember } from '../site.ts';
-import type { StepContext } from '../step-context.ts';
 import type { OrderRule } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
 
@@ -69,9 +68,11 @@ export const notRunning: OrderRule = {
 
 export const adminTargetStopped: OrderRule = {
   ...notRunning,
-  check(member, { of, state, masters }: StepContext<'mqadmin'>) {
+  check(member, { effects, state, masters }) {
     const { site } = state;
-    const values = new Set(localCallOf(of, site, placeholderValuesOf(site, member, masters)).options.values());
+    const values = new Set(
+      localCallOf(effects.adminArguments!, site, placeholderValuesOf(site, member, masters)).options.values(),
+    );
     const stopped = site.members.find((one) => values.has(one.address) && !state.runs(one));
     return stopped === undefined ? null : stoppedServer(stopped);
   },

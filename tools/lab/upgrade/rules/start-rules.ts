@@ -3,25 +3,16 @@ import { isOn, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { fillPlaceholders, storePaths } from '../instructions/placeholders.ts';
-import { isInVersionRange } from '../plan-requirements.ts';
-import { type MemberState, type PlannedState, writesOldRecords } from '../planned-state.ts';
+import { type PlannedState, writesOldRecords } from '../planned-state.ts';
 import { type SiteMember, isConfiguredMaster, roleModeOf } from '../site.ts';
 import { roleOf, waitsForSlave } from '../synchronous-replication.ts';
 import { missingForSynchronous } from '../verbs/missing-settings.ts';
 import type { StepContext } from '../step-context.ts';
 import type { OrderRule } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
-
-/** Whether a stopped broker becomes master by starting, whatever its log holds. */
-export function takesOver(member: SiteMember, state: PlannedState): boolean {
-  const group = member.group!;
-  const isUnclean = state.site.withControllerAddress.some((one) =>
-    isOn(state.of(one).settings.enableElectUncleanMaster),
-  );
-  if (state.modeOf(member) === 'elected')
-    return !state.group(group).isRecorded || (isUnclean && !state.hasMaster(group));
-  return isConfiguredMaster(state.of(member).settings) && !state.hasMaster(group);
-}
+import { isInVersionRange } from '../release-ranges.ts';
+import type { MemberState } from '../state/member-state.ts';
+import { takesOver } from '../state/transitions.ts';
 
 type BrokerCheck = (
   broker: SiteMember & MemberState & { readonly group: string },

@@ -1,25 +1,10 @@
-import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
 import type { PlannedState } from '../planned-state.ts';
 import type { SiteMember } from '../site.ts';
 import type { StepContext } from '../step-context.ts';
 import type { OrderRule } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
-
-/** Whether one of the paths or patterns selects a file of a store, or a folder above it. */
-export const covers = (patterns: readonly string[], file: string) =>
-  patterns.some((pattern) =>
-    [file, path.dirname(file)].some((own) => path.matchesGlob(own, pattern.replace(/\/$/, ''))),
-  );
-
-/** Whether a `clear` or `delete` step removes a file. */
-export function removes(step: StepContext, file: string): boolean {
-  const { of } = step as StepContext<'clear' | 'delete'>;
-  return Array.isArray(of) ? covers(of, file) : !covers(of.except, file);
-}
-
-export const removesLog = (step: StepContext, member: SiteMember) =>
-  removes(step, step.state.of(member).store === 'dledger' ? 'dledger-n0/data' : 'commitlog/0');
+import { removesLog, removes } from '../state/store-transitions.ts';
 
 /** A group whose last complete log the step removes. */
 export function discardedGroup(step: StepContext): string | undefined {
@@ -46,7 +31,8 @@ const inUse = ({ name }: SiteMember): OrderMistake => ({
 export const copySource: OrderRule = {
   id: 'copy-source',
   about: 'A log is copied from a running master, or from a backup that no step has made.',
-  check(member, { of: { from, only }, state, masters }: StepContext<'copy'>) {
+  check(member, { effects, state, masters }) {
+    const { from, only } = effects.copy!;
     if (from === 'kept')
       return state.of(member).hasBackup
         ? null

@@ -1,15 +1,16 @@
 import { t } from '../../../base/text/language.ts';
 import type { PlanAction } from '../action.ts';
-import { adminCallOf, brokersUpdatedBy, isQuery, localCallOf } from '../commands/admin-call.ts';
+import { adminCallOf, brokersUpdatedBy, isQuery, localCallOf, runAdminCall } from '../commands/admin-call.ts';
 import { type Condition, conditionMeanings } from '../conditions/condition.ts';
 import { liveDefaults } from '../initial-state.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import { adminTargetStopped } from '../rules/process-rules.ts';
 import type { SiteMember } from '../site.ts';
-import { serverVerbs } from './server-verbs.ts';
 import { type Template, type Verbs, applying, areOpen, areServed, query } from './verb.ts';
 import type { StepContext } from '../step-context.ts';
+import { routeOpposites, plannedCall } from '../commands/planned-call.ts';
+import type { ActionContext } from './action-context.ts';
 
 const status = query('brokerStatus', '-b', '{address}');
 const record = query('getSyncStateSet', '-a', '{controller}', '-b', '{group}');
@@ -60,6 +61,11 @@ export const commandVerbs: Verbs<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'>
   wait: {
     about: 'Waits until a condition holds.',
     example: 'wait: aligned',
+    title: () => t`Wait for`,
+    effects: { waits: 'until condition' },
+    argumentEffects: (condition) => ({ condition }),
+    hasKnownEdits: true,
+    manualSeconds: [5, 30],
     instruction: (of) => waits[of] ?? [t`Wait until ${conditionMeanings()[of]}.`, ...queriesFor(of)],
     // As a postcondition, it gets the commands that its instruction lacks.
     after: ({ of }) => applying({ 'nothing pending': of === 'nothing pending' }),
@@ -68,26 +74,37 @@ export const commandVerbs: Verbs<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'>
   check: {
     about: 'Fails unless a condition holds already.',
     example: 'check: online',
+    title: () => t`Check`,
+    effects: { waits: 'checks condition' },
+    argumentEffects: (condition) => ({ condition }),
+    manualSeconds: [5, 15],
     instruction: (of) => [t`Check that ${conditionMeanings()[of]}.`, ...queriesFor(of)],
   },
   pause: {
     about: 'Lets time pass. A pause proves nothing about the servers, so no rule accepts it in place of a `wait`.',
     example: 'pause: 30s',
+    title: () => t`Pause for`,
+    effects: { waits: 'for time' },
+    argumentEffects: (pauseSeconds) => ({ pauseSeconds }),
     instruction: (seconds) => [t`Wait ${seconds} seconds.`],
   },
   mqadmin: {
     about:
       'Runs an mqadmin command against the local copy, without a shell, and fails on an error. wipeWritePerm, addWritePerm and updateBrokerConfig of brokerPermission or a key in the file are undone; give other changes a `rollback`.',
     example: 'mqadmin: wipeWritePerm -b {group}',
+    title: () => t`Run mqadmin for`,
+    effects: { command: 'mqadmin' },
+    argumentEffects: (adminArguments) => ({ adminArguments }),
+    manualSeconds: [5, 15],
+    run: runMqadmin,
     instruction: (args) => {
       const words = ['mqadmin', ...args, ...(adminCallOf(args)!.options.has('n') ? [] : ['-n', '{namesrvs}'])];
       return [isQuery(args[0]!) ? { read: words } : { run: words }];
     },
     rules: [adminTargetStopped],
-    effect: administer,
     after: (step) => {
       const { command, options } = adminCallOf(step.of)!;
-      if (!(command.name in opposites) && options.get('k') !== 'brokerPermission') return [];
+      if (!(command.name in routeOpposites) && options.get('k') !== 'brokerPermission') return [];
       return applying({
         acknowledged: areOpen(step),
         'writes forbidden': areServed(step) && !areOpen(step) && command.name === 'wipeWritePerm',
@@ -98,64 +115,18 @@ export const commandVerbs: Verbs<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'>
   run: {
     about: 'Puts any other command into the runbook, marked as not rehearsed. It is never run.',
     example: '{ run: /opt/ops/silence-alerts.sh, on: master }',
+    title: () => t`Run a command for`,
+    effects: { command: 'shell' },
+    argumentEffects: (shellCommand) => ({ shellCommand }),
+    manualSeconds: [5, 15],
     instruction: (of) => ['Not rehearsed:', typeof of === 'string' ? { shell: of } : { run: of }],
   },
 };
 
-export const testVerbs: Verbs<'hit' | 'mend' | 'load'> = {
-  hit: {
-    about: 'Injects a fault into the copy.',
-    example: '{ hit: killed, on: master }',
-    instruction: () => ['Nothing to do: this step is only for the rehearsal.'],
-    effect: (member, step) => {
-      if (step.of === 'killed') serverVerbs.stop.effect!(member, { ...step, of: null });
-    },
-  },
-  mend: {
-    about: 'Ends all faults of the servers.',
-    example: 'mend: master',
-    instruction: () => ['Nothing to do: this step is only for the rehearsal.'],
-    effect: (member, step) => serverVerbs.start.effect!(member, { ...step }),
-  },
-  load: {
-    about: "Stops or starts the producers: the rehearsal's own, and yours in the runbook. Undone by the opposite.",
-    example: 'load: off',
-    instruction: (of) => [of === 'off' ? 'Stop your producers.' : 'Start your producers.'],
-    effect: (_, { of, state }) => {
-      state.hasProducers = of === 'on';
-    },
-    undo: ({ of }) => ({ verb: 'load', of: of === 'on' ? 'off' : 'on' }),
-  },
-};
-
-const opposites: Readonly<Record<string, string>> = { wipeWritePerm: 'addWritePerm', addWritePerm: 'wipeWritePerm' };
-
-function callOn(member: SiteMember, { of, state, masters }: StepContext<'mqadmin'>) {
-  const call = localCallOf(of, state.site, placeholderValuesOf(state.site, member, masters));
-  return { ...call, updated: brokersUpdatedBy(call, state.site, (one) => state.group(one.group!).master === one) };
-}
-
-function administer(member: SiteMember, step: StepContext<'mqadmin'>): void {
-  const [{ command, options, updated }, { state }] = [callOn(member, step), step];
-  // Producers still find a group through any NameServer that the command leaves out.
-  const isEverywhere = state.site.namesrvs.every(
-    ({ address }) => options.get('n')?.split(';').includes(address) ?? true,
-  );
-  if (command.name in opposites && isEverywhere)
-    state.changeGroup(options.get('b')!, { isUnrouted: command.name === 'wipeWritePerm' });
-  for (const broker of updated) {
-    const setting = { [options.get('k')!]: options.get('v')! };
-    state.changeLive(broker, setting);
-    state.change(broker, { settings: { ...state.of(broker).settings, ...setting } });
-  }
-}
-
 function undoOfCall(step: StepContext<'mqadmin'>): PlanAction | null {
-  const {
-    command,
-    updated: [broker],
-  } = callOn(step.members[0]!, step);
-  if (command.name in opposites) return { verb: 'mqadmin', of: step.of.with(0, opposites[command.name]!) };
+  const { command, updated } = plannedCall(step.of, step.members[0]!, step);
+  const [broker] = updated;
+  if (command.name in routeOpposites) return { verb: 'mqadmin', of: step.of.with(0, routeOpposites[command.name]!) };
   if (broker === undefined) return null;
   const { options } = adminCallOf(step.of)!;
   const key = options.get('k')!;
@@ -163,4 +134,13 @@ function undoOfCall(step: StepContext<'mqadmin'>): PlanAction | null {
   if (former === undefined) return null;
   const args = [...new Map(options).set('v', String(former))].flatMap(([short, value]) => [`-${short}`, value]);
   return { verb: 'mqadmin', of: [command.name, ...args] };
+}
+
+async function runMqadmin(member: SiteMember, { of: args, site, masters }: ActionContext<'mqadmin'>): Promise<string> {
+  const call = localCallOf(args, site, placeholderValuesOf(site, member, masters));
+  await runAdminCall(call, site);
+  // A broker saves the change in its file, which the lab writes again at the next edit.
+  for (const { prepared } of brokersUpdatedBy(call, site, (broker) => masters.get(broker.group!) === broker))
+    prepared.reconfigure({ config: { ...prepared.config, [call.options.get('k')!]: call.options.get('v')! } });
+  return `mqadmin ${call.command.name} succeeded`;
 }

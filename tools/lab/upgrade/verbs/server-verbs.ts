@@ -1,9 +1,11 @@
 import type { Condition } from '../conditions/condition.ts';
 import { lastNameServer, noSuccessor, notRunning } from '../rules/process-rules.ts';
-import { startRules, takesOver } from '../rules/start-rules.ts';
-import type { SiteMember } from '../site.ts';
+import { startRules } from '../rules/start-rules.ts';
+import { type SiteMember, isRunning, processOf } from '../site.ts';
 import { type Template, type Verbs, applying, areOpen, areServed, areWhole, query } from './verb.ts';
 import type { StepContext } from '../step-context.ts';
+import { t } from '../../../base/text/language.ts';
+import { electBroker, forgetGroup } from '../group-record.ts';
 
 const stopTexts = { namesrv: 'Stop the NameServer:', controller: 'Stop the controller:', broker: 'Stop {name}:' };
 const startTexts = { namesrv: 'Start the NameServer:', controller: 'Start the controller:', broker: 'Start {name}:' };
@@ -13,10 +15,18 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
   stop: {
     about: 'Shuts the servers down cleanly, and waits until they have exited. Undone by `start`.',
     example: 'stop: slaves',
+    title: () => t`Stop`,
+    effects: { process: 'stops' },
+    hasKnownEdits: true,
+    manualSeconds: [5, 30],
+    async run(member, { deadlines }) {
+      if (!isRunning(member)) return `${member.name} was not running`;
+      await processOf(member).stop(deadlines.stop);
+      return `${member.name} stopped`;
+    },
     instruction: (_, role) => [stopTexts[role], { use: 'stop' }],
     before: beforeStop,
     rules: [lastNameServer, noSuccessor],
-    effect: stop,
     after: (step) =>
       applying({
         stopped: true,
@@ -38,6 +48,14 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
     about:
       'Starts the servers, and waits until they respond and have their role: a master accepts writes, and a slave is in sync. Undone by `stop`.',
     example: 'start: master',
+    title: () => t`Start`,
+    effects: { process: 'starts' },
+    manualSeconds: [10, 30],
+    async run(member, { mayEnd }) {
+      if (isRunning(member)) return `${member.name} is already running`;
+      await processOf(member).start(mayEnd);
+      return `${member.name} started as ${member.prepared.target.name}`;
+    },
     instruction: (_, role) => [startTexts[role], { use: 'start' }],
     before: ({ members: [first], state, isRolling }) => {
       if (first!.group === null || state.modeOf(first!) !== 'elected') return [];
@@ -48,13 +66,21 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
       });
     },
     rules: startRules,
-    effect: start,
     after: (step) => ['serves', ...(step.members[0]!.group === null ? afterServerStart(step) : afterBrokerStart(step))],
     undo: () => ({ verb: 'stop', of: null }),
   },
   upgrade: {
     about: 'Makes the next start use the release of `--to`. Undone by switching back.',
     example: 'upgrade: replicas',
+    title: () => t`Switch the release of`,
+    effects: { files: 'switches release' },
+    argumentEffects: (release) => ({ release }),
+    hasKnownEdits: true,
+    manualSeconds: [15, 60],
+    run(member, { of, site }) {
+      site.accountFiles.switchRelease(member, site[of]);
+      return `${member.name} will run ${site[of].name} from its next start`;
+    },
     instruction: (of, role) =>
       of === 'from'
         ? ['Switch {name} to the old release:', { use: 'old release' }]
@@ -68,12 +94,17 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
       const isCompared = (one: SiteMember) => state.modeOf(one) === 'fixed' && state.isAligned(one);
       return applying({ stopped, aligned: stopped && members.length > 1 && members.every(isCompared) });
     },
-    effect: (member, { of, state }) => state.change(member, { target: state.site[of], isSwitched: of === 'to' }),
     undo: ({ of }) => ({ verb: 'upgrade', of: of === 'to' ? 'from' : 'to' }),
   },
   elect: {
     about: 'Has the controllers make a broker of the SyncStateSet the master.',
     example: 'elect: slaves',
+    effects: { record: 'elects' },
+    isForBrokers: true,
+    async run(member, { site }) {
+      await electBroker(site, member);
+      return `${member.name} was elected`;
+    },
     instruction: () => [
       'Find the brokerId of {address}, and use it after -b:',
       query('getSyncStateSet', '-a', '{controller}', '-b', '{group}'),
@@ -81,14 +112,18 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
     ],
     before: () => ['in the SyncStateSet'],
     rules: [notRunning],
-    effect: (master, { state }) => state.changeGroup(master.group!, { master }),
     after: (step) => applying({ elected: true, acknowledged: areOpen(step) }),
   },
   'forget group': {
     about: "Deletes the controllers' record of a group that has left controller mode.",
     example: 'forget group: master',
+    effects: { record: 'deletes' },
+    isForBrokers: true,
+    async run(member, { site, deadlines }) {
+      await forgetGroup(site, member, { deadlineMs: deadlines.online });
+      return `the controllers have forgotten ${member.group}`;
+    },
     instruction: () => [{ run: ['mqadmin', 'cleanBrokerMetadata', ...ofGroup] }],
-    effect: ({ group }, { state }) => state.changeGroup(group!, { isRecorded: false }),
     after: () => ['group unknown'],
   },
 };
@@ -104,43 +139,6 @@ function beforeStop(step: StepContext): Condition[] {
   if (areServed(step) && groups.every((group) => state.isDrained(group))) return ['nothing pending', 'drained'];
   const isFixedMaster = state.modeOf(first!) === 'fixed' && state.group(first!.group).master === first;
   return applying({ online: areWhole(step), 'caught up': areWhole(step) && isRolling && isFixedMaster });
-}
-
-function stop(member: SiteMember, { state, members }: StepContext): void {
-  const mode = state.modeOf(member);
-  state.change(member, { process: null });
-  if (member.group === null) return;
-  const { master, isRecorded } = state.group(member.group);
-  const canLead = (one: SiteMember) =>
-    mode === 'fixed'
-      ? state.runsAsFixedMaster(one)
-      : state.modeOf(one) === mode && (mode === 'dledger' || state.isElectable(one));
-  const successor = state.running(member.group).find((one) => !members.includes(one) && canLead(one));
-  const failsOver = mode !== 'elected' || (isRecorded && state.canElect);
-  if (master === member && failsOver && successor !== undefined)
-    state.changeGroup(member.group, { master: successor, isUnrouted: false });
-}
-
-function start(member: SiteMember, { state }: StepContext): void {
-  if (state.runs(member)) return;
-  const [{ group }, { settings, target, store }, mode] = [member, state.of(member), state.modeOf(member)];
-  if (group !== null && takesOver(member, state)) {
-    if (mode === 'elected' && store !== 'empty' && !state.group(group).isRecorded)
-      for (const other of state.site.replicas(group).filter((one) => one !== member))
-        if (!state.isAligned(other) && state.of(other).store === 'plain')
-          state.change(other, { behindSince: state.group(group).lastAppend });
-    state.changeGroup(group, { master: member, isRecorded: mode === 'elected' });
-  }
-  const isMaster = group !== null && state.group(group).master === member;
-  // A master that registers again brings its own permissions.
-  if (isMaster) state.changeGroup(group, { isUnrouted: false });
-  state.change(member, {
-    process: { settings, target },
-    isInSync: isMaster,
-    behindSince: null,
-    hasTopics: true,
-    store: mode === 'dledger' ? 'dledger' : 'plain',
-  });
 }
 
 function afterServerStart(step: StepContext): Condition[] {

@@ -1,5 +1,14 @@
 import type { Template, Verb, Verbs } from './verb.ts';
 import type { StepContext } from '../step-context.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
+import { maskedSettingValue } from '../../../base/secrets.ts';
+import { t } from '../../../base/text/language.ts';
+import { keepAllMessagesSettings } from '../../settings/keep-all-messages.ts';
+import { localSettings } from '../commands/local-values.ts';
+import { placeholderValuesOf } from '../instructions/placeholders.ts';
+import type { SiteMember } from '../site.ts';
+import type { ActionContext } from './action-context.ts';
+import { missingForSynchronous, missingOf } from './missing-settings.ts';
 
 const change = (): Template => [{ use: 'change' }];
 
@@ -7,6 +16,12 @@ export const settingVerbs: Verbs<'set' | 'unset' | 'keep synchronous' | 'configu
   set: {
     about: 'Sets keys in the configuration file, for the next start. Undone by restoring their values.',
     example: "{ set: { enableControllerMode: true, controllerAddr: '{controllers}' }, on: replicas }",
+    title: () => t`Configure`,
+    effects: { files: 'sets' },
+    argumentEffects: (settings) => ({ setKeys: settings }),
+    hasKnownEdits: true,
+    manualSeconds: [15, 60],
+    run: setKeys,
     instruction: change,
 
     undo: (step) => undoOf(Object.keys(step.of), step),
@@ -14,6 +29,15 @@ export const settingVerbs: Verbs<'set' | 'unset' | 'keep synchronous' | 'configu
   unset: {
     about: 'Removes keys from the configuration file. Undone by restoring them.',
     example: '{ unset: [brokerRole, brokerId], on: replicas }',
+    title: () => t`Configure`,
+    effects: { files: 'removes' },
+    argumentEffects: (removedKeys) => ({ removedKeys }),
+    hasKnownEdits: true,
+    manualSeconds: [15, 60],
+    run({ name, prepared }, { of }) {
+      prepared.reconfigure({ config: without(prepared.config, of) });
+      return `${name}: removed ${of.join(', ')}`;
+    },
     instruction: change,
     undo: (step) => undoOf(step.of, step),
   },
@@ -21,17 +45,25 @@ export const settingVerbs: Verbs<'set' | 'unset' | 'keep synchronous' | 'configu
     about:
       'Sets the keys with which a synchronous group stays synchronous in its new release and mode. Put it after the steps that change the mode.',
     example: 'keep synchronous: replicas',
+    effects: { files: 'completes' },
+    missingSettings: (member, _, state) => missingForSynchronous(state, member),
     instruction: () => [{ use: 'change' }, 'This keeps replication synchronous.'],
   },
   configure: {
     about:
       'Sets the `chosen` keys, and the `recommended` replication keys that a broker lacks and its group can afford. `rehearse` inserts this step.',
     example: '{ configure: { recommended: {}, chosen: { slaveReadEnable: true } }, on: replicas }',
+    effects: { files: 'advises' },
+    isForBrokers: true,
+    missingSettings: (member, of, state) => missingOf(of, state, member),
     instruction: change,
   },
   restore: {
     about: 'As a `rollback`, gives keys the values that they had before the first step.',
     example: '{ restore: [brokerRole], on: replicas }',
+    title: () => t`Revert the configuration of`,
+    effects: { files: 'restores' },
+    run: restoreKeys,
     instruction: () => [{ use: 'undo' }],
   },
 };
@@ -46,4 +78,25 @@ function undoOf(
   if (earlier.length === keys.length)
     return { verb: 'set', of: Object.fromEntries(keys.map((key) => [key, settings[key]!])), hand: [{ use: 'undo' }] };
   return { verb: 'restore', of: keys.filter((key) => !earlier.includes(key)) };
+}
+
+function setKeys(member: SiteMember, { of, site, masters }: ActionContext<'set'>): string {
+  const { name, prepared } = member;
+  const keys = localSettings(of, site, placeholderValuesOf(site, member, masters));
+  // The audit needs every message, so the lab's own settings for deleting them stay.
+  const applied = without(keys, Object.keys(keepAllMessagesSettings));
+  prepared.reconfigure({ config: { ...prepared.config, ...applied } });
+  const shown = Object.entries(keys).map(([key, value]) => `${key}=${maskedSettingValue(key, String(value))}`);
+  return `${name}: ${shown.join(' ')}`;
+}
+
+function restoreKeys(member: SiteMember, { of: keys, originally }: ActionContext<'restore'>): string {
+  const { name, prepared } = member;
+  const restored = Object.entries(originally.get(member)!).filter(([key]) => keys.includes(key));
+  prepared.reconfigure({ config: { ...without(prepared.config, keys), ...Object.fromEntries(restored) } });
+  return `${name}: restored ${keys.join(', ')}`;
+}
+
+function without(config: Settings, keys: readonly string[]): Settings {
+  return Object.fromEntries(Object.entries(config).filter(([key]) => !keys.includes(key)));
 }

@@ -1,20 +1,29 @@
+import { existsSync } from 'node:fs';
+import { rename } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
+import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
 import type { Role } from '../../settings/role.ts';
 import type { VerbArguments, PlanAction } from '../action.ts';
 import type { Condition } from '../conditions/condition.ts';
-import {
-  copySource,
-  covers,
-  discardedGroup,
-  removes,
-  removesLog,
-  storeInUse,
-  unreadMessages,
-  epochsInUse,
-} from '../rules/store-rules.ts';
+import { copySource, discardedGroup, storeInUse, unreadMessages, epochsInUse } from '../rules/store-rules.ts';
 import type { SiteMember } from '../site.ts';
 import { type Template, type Verbs, applying, query } from './verb.ts';
 import type { StepContext } from '../step-context.ts';
+import { assert } from '../../../../reference-impl/base/assert.ts';
+import { setAsideSuffix, setLeftoversAside } from '../stores/leftovers.ts';
+import { unconvertStore } from '../stores/store-conversion.ts';
+import {
+  copyFiles,
+  storeOfStopped,
+  clearStore,
+  deleteFiles,
+  seedStore,
+  storeOf,
+  type StoreLocation,
+  storeAt,
+} from '../stores/store-files.ts';
+import type { ActionContext } from './action-context.ts';
 
 const run = (...words: string[]) => ({ run: words });
 const onBroker = (role: Role, text: string) => (role === 'broker' ? [text] : []);
@@ -40,6 +49,12 @@ export const storeVerbs: Verbs<StoreVerb> = {
   keep: {
     about: 'Backs up the store of a stopped server. Undone by `set backup aside`.',
     example: 'keep: slaves',
+    title: () => t`Back up`,
+    effects: { store: 'backs up' },
+    hasKnownEdits: true,
+    manualSeconds: [30, 300],
+    run: async (member) =>
+      `${member.name}: ${await copyFiles(storeOfStopped(member), keptStore(member))} files backed up`,
     instruction: (_, role) => [
       'Back up the store to a new folder:',
       run('mkdir', '{store}.kept'),
@@ -48,12 +63,20 @@ export const storeVerbs: Verbs<StoreVerb> = {
     ],
     before: ({ members }) => applying({ stopped: members[0]!.group !== null }),
     rules: [storeInUse],
-    effect: (member, { state }) => state.change(member, { hasBackup: true }),
     undo: () => ({ verb: 'set backup aside', of: null }),
   },
   clear: {
     about: 'Empties the store of a stopped server. Undone by restoring the backup of `keep`.',
     example: '{ clear: { except: [config/topics.json, config/subscriptionGroup.json] }, on: replicas }',
+    title: () => t`Empty the store of`,
+    effects: { store: 'empties' },
+    argumentEffects: (removedFiles) => ({ removedFiles }),
+    hasKnownEdits: true,
+    manualSeconds: [15, 60],
+    async run(member, { of, masters, load }) {
+      if (masters.get(member.group ?? '') === member) load.giveUp(member.group!);
+      return `${member.name}: ${await clearStore(member, of.except)} files removed`;
+    },
     instruction: ({ except }, role) => [
       role === 'broker'
         ? 'Empty {store}, and any storePathCommitLog folders outside it.'
@@ -62,17 +85,21 @@ export const storeVerbs: Verbs<StoreVerb> = {
     ],
     before: whenStopped,
     rules: [storeInUse, unreadMessages, epochsInUse],
-    effect: removeFiles,
     undo: restored,
     noReturn: deletedMessages,
   },
   delete: {
     about: 'Deletes files in the store of a stopped server. Undone by restoring the backup of `keep`.',
     example: '{ delete: [epochFileCheckpoint, epochFileCheckpoint.bak], on: replicas }',
+    title: () => t`Delete files of`,
+    effects: { store: 'deletes files' },
+    argumentEffects: (only) => ({ removedFiles: { only } }),
+    hasKnownEdits: true,
+    manualSeconds: [15, 60],
+    run: async (member, { of }) => `${member.name}: ${await deleteFiles(member, of)} files removed`,
     instruction: (files) => [t`Delete ${files.join(', ')} in {store}.`],
     before: whenStopped,
     rules: [storeInUse, unreadMessages, epochsInUse],
-    effect: removeFiles,
     undo: restored,
     noReturn: deletedMessages,
   },
@@ -80,9 +107,14 @@ export const storeVerbs: Verbs<StoreVerb> = {
     about:
       'Copies the store of the stopped `master`, of the `old master` that a new group replaces, or the `kept` backup. `only` limits it to some files. A whole copy is undone by `clear`.',
     example: '{ copy: { from: master }, on: slaves }',
+    title: () => t`Copy data to`,
+    effects: { store: 'copies' },
+    argumentEffects: (copy) => ({ copy }),
+    hasKnownEdits: true,
+    manualSeconds: [30, 300],
+    run: async (member, context) => `${member.name}: ${await copyToStore(member, context)} files copied`,
     instruction: copyInstruction,
     rules: [storeInUse, copySource],
-    effect: copyStore,
     after: ({ of, groups, state }) =>
       applying({
         aligned:
@@ -96,6 +128,13 @@ export const storeVerbs: Verbs<StoreVerb> = {
     about:
       'Fills the empty store of a new replica with the epochs and the commit log of its running master. Undone by emptying it.',
     example: 'seed: joining brokers',
+    title: () => t`Copy data to`,
+    effects: { store: 'seeds' },
+    isForBrokers: true,
+    async run(member, { site }) {
+      const master = await site.servingMaster(member.group!);
+      return `${member.name}: ${await seedStore(member, master)} files copied`;
+    },
     instruction: () => [
       'MasterAddr must be {master.address}. If it is not, copy from the current master instead:',
       query('getSyncStateSet', '-a', '{controller}', '-b', '{group}'),
@@ -106,7 +145,6 @@ export const storeVerbs: Verbs<StoreVerb> = {
     ],
     before: () => ['master elected'],
     rules: [storeInUse],
-    effect: (member, { state }) => state.change(member, { store: 'plain', behindSince: null }),
     undo: () => ({
       verb: 'clear',
       of: { except: ['brokerIdentity'] },
@@ -121,6 +159,10 @@ export const storeVerbs: Verbs<StoreVerb> = {
     about:
       'Converts the stores of a stopped DLedger group for controller mode, with all messages. Undone by `unconvert`.',
     example: 'convert: replicas',
+    title: () => t`Convert the store of`,
+    effects: { store: 'converts' },
+    isForBrokers: true,
+    manualSeconds: [30, 300],
     instruction: () => [
       'Convert the store. group.txt must have the output of convert --line for every replica:',
       run(
@@ -143,13 +185,19 @@ export const storeVerbs: Verbs<StoreVerb> = {
     ],
     before: whenStopped,
     rules: [storeInUse],
-    effect: (member, { state }) => state.change(member, { store: 'plain', isAligned: true }),
     after: () => ['no DLedger data', 'topics known'],
     undo: () => ({ verb: 'unconvert', of: null }),
   },
   unconvert: {
     about: 'Puts the stores from before `convert` back.',
     example: 'unconvert: replicas',
+    title: () => t`Restore the old store of`,
+    effects: { store: 'reverts conversion' },
+    isForBrokers: true,
+    async run(member) {
+      await unconvertStore(member);
+      return `${member.name}: restored the old store`;
+    },
     instruction: () => [
       'Put the old store back:',
       run('mv', '-T', '{store}', '{store}-converted'),
@@ -157,40 +205,31 @@ export const storeVerbs: Verbs<StoreVerb> = {
       'If you backed up a commit log from another location, restore it too.',
     ],
     rules: [storeInUse],
-    effect: (member, { state }) => state.change(member, { store: 'dledger' }),
     after: () => ['data in DLedger form'],
   },
   'set backup aside': {
     about: 'Renames the backup of `keep`.',
     example: 'set backup aside: slaves',
+    title: () => t`Set aside the backup of`,
+    effects: { store: 'renames backup' },
+    async run(member) {
+      const { root } = keptStore(member);
+      if (existsSync(root)) await rename(root, await mkdtemp(root + setAsideSuffix));
+      return `${member.name}: backup set aside`;
+    },
     instruction: () => [
       'Rename the backup, so that another attempt can make its own:',
       run('mv', '-T', '--backup=numbered', '{store}.kept', '{store}.rolled-back'),
     ],
-    effect: (member, { state }) => state.change(member, { hasBackup: false }),
   },
   'set leftovers aside': {
     about: 'Renames the epoch file and the broker id of a broker that has left controller mode.',
     example: 'set leftovers aside: replicas',
+    effects: { store: 'renames epochs' },
+    run: async (member) => `${member.name}: ${await setLeftoversAside(member)} files set aside`,
     instruction: () => ['Rename {epochFile}, its .bak file, and brokerIdentity in {store}.'],
-    effect: (member, { state }) => state.change(member, { hasOldRecords: false }),
   },
 };
-
-function removeFiles(member: SiteMember, step: StepContext): void {
-  const { state, members } = step;
-  if (removes(step, 'config/topics.json')) state.change(member, { hasTopics: false });
-  if (removes(step, 'epochFileCheckpoint')) state.change(member, { hasOldRecords: false });
-  if (!removesLog(step, member)) return;
-  state.change(member, { store: 'empty', isAligned: false, behindSince: null });
-  const { site } = state;
-  if (member.group === null && site.controllers.every((one) => state.of(one).store === 'empty'))
-    for (const group of site.groups(false)) state.changeGroup(group, { isRecorded: false });
-  if (member.group === null || state.group(member.group).master !== member) return;
-  // The complete log is now that of an equal replica, if there is one.
-  const equal = site.replicas(member.group).find((one) => !members.includes(one) && state.of(one).isAligned);
-  if (equal !== undefined) state.changeGroup(member.group, { master: equal });
-}
 
 function copyInstruction({ from, only }: VerbArguments['copy'], role: Role): Template {
   if (only !== undefined)
@@ -210,11 +249,24 @@ function copyInstruction({ from, only }: VerbArguments['copy'], role: Role): Tem
   ];
 }
 
-function copyStore(member: SiteMember, { of: { from, only }, state, masters }: StepContext<'copy'>): void {
-  const master = masters.get(member.replaces ?? member.group ?? '');
-  const { store, hasTopics, hasOldRecords } =
-    from === 'kept' || master === undefined ? state.initialOf(member) : state.of(master);
-  if (only === undefined || covers(only, 'config/topics.json')) state.change(member, { hasTopics });
-  if (only === undefined || covers(only, 'commitlog/0'))
-    state.change(member, { store, hasOldRecords, isAligned: from === 'master', behindSince: null });
+async function copyToStore(
+  member: SiteMember,
+  { of: { from, only }, masters }: ActionContext<'copy'>,
+): Promise<number> {
+  const to = storeOfStopped(member);
+  if (from === 'kept') {
+    // Remove the files that were written after the backup.
+    if (only === undefined) await clearStore(member, []);
+    return await copyFiles(keptStore(member), to, only);
+  }
+  const group = from === 'master' ? member.group : member.replaces;
+  const source = masters.get(group ?? '');
+  assert(source !== undefined && source !== member, `${member.name} has no ${from} to copy from`);
+  // Configuration files may be copied from a running broker, but a log may not.
+  const place = only?.every((pattern) => pattern.startsWith('config/')) ? storeOf(source) : storeOfStopped(source);
+  return await copyFiles(place, to, only);
+}
+
+function keptStore(member: SiteMember): StoreLocation {
+  return storeAt(path.join(member.prepared.folder, 'kept-store'));
 }

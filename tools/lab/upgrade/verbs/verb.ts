@@ -5,21 +5,37 @@ import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import type { OrderRule } from '../rules/order-rule.ts';
 import type { SiteMember } from '../site.ts';
 import type { StepContext } from '../step-context.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
+import type { VerbEffects, ArgumentEffects } from '../effects.ts';
+import type { PlannedState } from '../planned-state.ts';
+import type { ActionContext } from './action-context.ts';
 
 export type Template = readonly TemplatePart[];
 
-/** Everything that a plan does not have to say about a step. `run-action.ts` carries the step out. */
+/** Everything that a plan does not have to say about a step. */
 export interface Verb<V extends PlanVerb = PlanVerb> {
   /** For the manual and the JSON schema. */
   readonly about: string;
   readonly example: string;
+  /** The heading of a step in the runbook, which the names of its servers follow. Default: the verb. */
+  title?(): string;
+  readonly effects: VerbEffects;
+  argumentEffects?(of: VerbArguments[V]): ArgumentEffects;
+  readonly isForBrokers?: true;
+  /** The instruction changes a server's files only through its `settings` and `edit` parts, so later changes can be prepared. */
+  readonly hasKnownEdits?: true;
+  /** The time that an operator needs on one host, including typing and reading the output. */
+  readonly manualSeconds?: readonly [least: number, most: number];
+  /** Carries the step out on one server of the lab, and describes what it did. The runner does a step that waits or converts. */
+  run?(member: SiteMember, context: ActionContext<V>): Promise<string> | string;
+  /** The settings that a broker lacks. The step becomes a `set` of these. */
+  missingSettings?(member: SiteMember, of: VerbArguments[V], state: PlannedState): Settings;
   instruction(of: VerbArguments[V], role: Role): Template;
   /** Preconditions, given the state before the step. */
   before?(step: StepContext<V>): Condition[];
   /** The rules about order, which see that state too. */
   readonly rules?: readonly OrderRule[];
-  /** Changes the state for one member. Edits of its file have been applied already. */
-  effect?(member: SiteMember, step: StepContext<V>): void;
+
   /** What to wait for, given the state after the step. */
   after?(step: StepContext<V>): Condition[];
   /** Given the state before the step. `hand` replaces the instruction of the undoing verb. */
@@ -45,6 +61,8 @@ export const areServed = ({ groups, state }: StepContext) =>
 export const areWhole = (step: StepContext) =>
   areOpen(step) &&
   areServed(step) &&
-  step.groups.every((group) => step.state.site.replicas(group).every((one) => one.joins || step.state.runs(one)));
+  step.groups.every((group) =>
+    step.state.site.replicas(group).every((replica) => replica.joins || step.state.runs(replica)),
+  );
 
 export const query = (...args: string[]) => ({ read: ['mqadmin', ...args] });

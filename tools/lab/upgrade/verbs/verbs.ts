@@ -1,15 +1,17 @@
 import type { Role } from '../../settings/role.ts';
-import type { PlanVerb } from '../action.ts';
+import type { PlanVerb, PlanAction } from '../action.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import { parseLegacyTemplate } from '../instructions/legacy-sentences.ts';
 import type { PlanStep } from '../plan.ts';
 import { accessVerbs } from './access-verbs.ts';
-import { commandVerbs, testVerbs } from './command-verbs.ts';
+import { commandVerbs } from './command-verbs.ts';
 import { serverVerbs } from './server-verbs.ts';
 import { settingVerbs } from './setting-verbs.ts';
 import { storeVerbs } from './store-verbs.ts';
 import type { Verb, Verbs } from './verb.ts';
 import { writeVerbs } from './write-verbs.ts';
+import type { Effects, VerbEffects } from '../effects.ts';
+import { testVerbs } from './test-verbs.ts';
 
 /** The verbs under the headings of the manual. */
 export const verbFamilies = {
@@ -40,6 +42,28 @@ export function templateOf(
   { do: { verb, of }, hand, note = [] }: Pick<PlanStep, 'do' | 'hand' | 'note'>,
   role: Role,
 ): TemplatePart[] {
-  const own = typeof hand === 'string' ? parseLegacyTemplate(hand, verb) : hand;
-  return [...(own ?? verbs[verb].instruction(of, role)), ...(typeof note === 'string' ? [note] : note)];
+  const written = typeof hand === 'string' ? parseLegacyTemplate(hand, verbs[verb].effects) : hand;
+  return [...(written ?? verbs[verb].instruction(of, role)), ...(typeof note === 'string' ? [note] : note)];
+}
+
+export function effectsOf({ verb, of }: PlanAction): Effects {
+  const row = verbs[verb];
+  return { ...row.effects, ...row.argumentEffects?.(of) };
+}
+
+/** The effects of a verb that a stored runbook names. Undefined if this version has no such verb. */
+export function effectsOfStoredVerb(name: string): VerbEffects | undefined {
+  return Object.hasOwn(verbs, name) ? verbs[name as PlanVerb].effects : undefined;
+}
+
+/** For example, `stop`, `wait: aligned` or `set: enableControllerMode, controllerAddr`. */
+export function actionText(action: PlanAction): string {
+  const { verb, of } = action;
+  const { shellCommand, adminArguments } = effectsOf(action);
+  // The arguments of a command may be secret.
+  if (of === null || shellCommand !== undefined) return verb;
+  if (adminArguments !== undefined) return `${verb}: ${adminArguments[0]}`;
+  if (typeof of === 'number') return `${verb}: ${of}s`;
+  if (typeof of === 'string') return `${verb}: ${of}`;
+  return `${verb}: ${(Array.isArray(of) ? of : Object.keys(of)).join(', ')}`;
 }

@@ -1,15 +1,12 @@
-import type { Settings } from '../../../base/input/settings-file.ts';
 import { frozenTimers, notRunning } from '../rules/process-rules.ts';
-import type { SiteMember } from '../site.ts';
+import { type SiteMember, type Site, isRunning } from '../site.ts';
 import { roleOf } from '../synchronous-replication.ts';
 import { type Verbs, applying, areOpen, areServed } from './verb.ts';
 import type { StepContext } from '../step-context.ts';
+import { t } from '../../../base/text/language.ts';
 
 const forbid = { run: ['mqadmin', 'updateBrokerConfig', '-b', '{address}', '-k', 'brokerPermission', '-v', '4'] };
-const live =
-  (settings: Settings) =>
-  (member: SiteMember, { state }: StepContext) =>
-    state.changeLive(member, settings);
+
 const untilForbidden = (step: StepContext) => applying({ 'writes forbidden': areServed(step) && !areOpen(step) });
 
 export const writeVerbs: Verbs<'forbid writes' | 'allow writes' | 'suspend writes' | 'freeze' | 'unfreeze'> = {
@@ -17,6 +14,12 @@ export const writeVerbs: Verbs<'forbid writes' | 'allow writes' | 'suspend write
     about:
       'Sets brokerPermission=4 in the running broker and its file, and waits until the routes show it. Undone by `allow writes`.',
     example: 'forbid writes: master',
+    title: () => t`Forbid writes to`,
+    effects: { writes: 'forbids' },
+    isForBrokers: true,
+    hasKnownEdits: true,
+    manualSeconds: [5, 15],
+    run: (member, { site }) => permit(member, 4, site),
     instruction: () => [
       { use: 'back up conf' },
       'Forbid writes to {name}:',
@@ -27,10 +30,7 @@ export const writeVerbs: Verbs<'forbid writes' | 'allow writes' | 'suspend write
     ],
     before: (step) => applying({ online: areServed(step) }),
     rules: [notRunning],
-    effect(member, { state }) {
-      state.changeLive(member, { brokerPermission: 4 });
-      state.change(member, { hasConfBackup: true });
-    },
+
     after: untilForbidden,
     undo: () => ({ verb: 'allow writes', of: null }),
   },
@@ -38,9 +38,13 @@ export const writeVerbs: Verbs<'forbid writes' | 'allow writes' | 'suspend write
     about:
       'Sets brokerPermission=6 likewise, and waits until the group acknowledges messages. Undone by `forbid writes`.',
     example: 'allow writes: master',
+    title: () => t`Allow writes to`,
+    effects: { writes: 'allows' },
+    isForBrokers: true,
+    manualSeconds: [5, 15],
+    run: (member, { site }) => permit(member, 6, site),
     instruction: () => [{ use: 'allow writes' }],
     rules: [notRunning],
-    effect: live({ brokerPermission: 6 }),
     after: (step) => applying({ acknowledged: areOpen(step) && step.state.modeOf(step.members[0]!) !== 'dledger' }),
     // The verb's own instruction would overwrite the backup from before the upgrade.
     undo: () => ({ verb: 'forbid writes', of: null, hand: [{ use: 'forbid writes' }] }),
@@ -48,9 +52,11 @@ export const writeVerbs: Verbs<'forbid writes' | 'allow writes' | 'suspend write
   'suspend writes': {
     about: 'Forbids writes until the broker restarts. Undone by `allow writes`.',
     example: 'suspend writes: master',
+    effects: { writes: 'suspends' },
+    isForBrokers: true,
+    run: (member, { site }) => changeLive(member, 'brokerPermission', '4', site),
     instruction: () => [{ use: 'back up conf' }, 'Forbid writes to {name}:', forbid, { use: 'restore conf' }],
     rules: [notRunning],
-    effect: live({ brokerPermission: 4 }),
     after: untilForbidden,
     undo: () => ({ verb: 'allow writes', of: null }),
   },
@@ -58,20 +64,48 @@ export const writeVerbs: Verbs<'forbid writes' | 'allow writes' | 'suspend write
     about:
       'Stops a 4.x master from appending even its own delayed messages and retries, until it restarts. It still replicates. Undone by `unfreeze`.',
     example: 'freeze: master',
+    title: () => t`Freeze the log of`,
+    effects: { appends: 'freezes' },
+    isForBrokers: true,
+    hasKnownEdits: true,
+    // The operator first waits 30 s for the producers to refresh their routes.
+    manualSeconds: [35, 60],
+    // A broker with id 0 and the role SLAVE in its file does not start.
+    run: (member, { site }) => changeLive(member, 'brokerRole', 'SLAVE', site),
     instruction: () => [
       'Check that the disk of the logs of {name} has room, and wait until writes have been forbidden for 30 s. The role SLAVE then makes it keep due delayed messages and retries for later, while it still replicates its log.',
       { use: 'freeze' },
       'The output must contain "update broker config success". Go on without delay: while a transaction is open, the frozen master can take most of a core and log megabytes of errors per second. The transaction is kept.',
     ],
     rules: [notRunning, frozenTimers],
-    effect: live({ brokerRole: 'SLAVE' }),
     undo: () => ({ verb: 'unfreeze', of: null }),
   },
   unfreeze: {
     about: 'Lets a frozen master append again.',
     example: 'unfreeze: master',
+    title: () => t`Unfreeze the log of`,
+    effects: { appends: 'resumes' },
+    isForBrokers: true,
+    run: (member, { site }) => changeLive(member, 'brokerRole', roleOf(member.prepared.config), site),
     instruction: () => [{ use: 'unfreeze' }],
     rules: [notRunning],
-    effect: (member, { state }) => state.changeLive(member, { brokerRole: roleOf(state.of(member).settings) }),
   },
 };
+
+/** Sets the permission on the running broker and in the file for its next start, where a broker would also save it. */
+async function permit(member: SiteMember, brokerPermission: number, site: Site): Promise<string> {
+  const { prepared, address, name } = member;
+  if (isRunning(member))
+    await site.operator.updateConfig('broker', address, 'brokerPermission', String(brokerPermission));
+  prepared.reconfigure({ config: { ...prepared.config, brokerPermission } });
+  return `${name}: brokerPermission=${brokerPermission}`;
+}
+
+/** Changes a setting of the running process only. */
+async function changeLive(member: SiteMember, key: string, value: string, site: Site): Promise<string> {
+  const { prepared, address, name } = member;
+  if (!isRunning(member)) return `${name} is not running`;
+  await site.operator.updateConfig('broker', address, key, value);
+  prepared.reconfigure({ config: prepared.config });
+  return `${name}: ${key}=${value}`;
+}

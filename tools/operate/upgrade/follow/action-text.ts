@@ -6,7 +6,7 @@ import { serverNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { type Action, type Cause, laterEditsOf, needsAnswer, type Wait } from './action.ts';
 import { downtimeNotices } from './downtime.ts';
-import { changesServerState, isEdit, starts, type StoredStep } from './expected-state.ts';
+import { changesServerState, isEdit, starts, type StoredStep, stops, switchesRelease } from './expected-state.ts';
 import {
   instructionBlock,
   instructionsFor,
@@ -87,8 +87,8 @@ function ownMessages(
   }
 }
 
-const subjectOf = ({ verb, number }: StoredStep) =>
-  verb === 'stop' ? t`the restart that begins with step ${number}` : t`step ${number}`;
+const subjectOf = (step: StoredStep) =>
+  stops(step) ? t`the restart that begins with step ${step.number}` : t`step ${step.number}`;
 
 export function promptFor(action: Action): string {
   if (!('step' in action)) return t`Press Enter when the preparation is done, and the open decisions are made.`;
@@ -121,7 +121,7 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
     position.outline.track(name).restarts.some(({ stop, start }) => start === step && stop !== null),
   );
   const isSwapped =
-    step.verb === 'stop' && open?.verb === 'stop' && !section.includes(open) && !position.hasBegun(section);
+    stops(step) && open !== undefined && stops(open) && !section.includes(open) && !position.hasBegun(section);
   return [
     ...(unmet.length === 0
       ? []
@@ -214,7 +214,7 @@ function howToStart(name: string, position: Position): string {
   const track = position.outline.track(name);
   const steps = [position.restartOf(track)?.start ?? [], track.steps].flat();
   const instructions = steps
-    .filter((step) => starts(step) || step.verb === 'stop')
+    .filter((step) => starts(step) || stops(step))
     .map((step) => instructionsFor([name], step, starts(step) ? step.hand : (step.back?.hand ?? [])))
     .find((one) => one.flatMap(startCommands).length > 0);
   return instructions === undefined ? t` start it again.` : startInstructionBlock(name, instructions);
@@ -234,8 +234,8 @@ function repairText({ kind, step, servers, cause }: Of<'undo' | 'start' | 'stop'
   }
   const { outline } = context.position;
   const hands = servers.map((name) => {
-    const stop = outline.track(name).steps.findLast(({ verb, number }) => verb === 'stop' && number <= step.number);
-    const own = stop ?? outline.track(name).steps.find(({ verb }) => verb === 'stop');
+    const stop = outline.track(name).steps.findLast((earlier) => stops(earlier) && earlier.number <= step.number);
+    const own = stop ?? outline.track(name).steps.find(stops);
     return own === undefined
       ? instructionsFor([name], step, step.back?.hand ?? [])
       : instructionsFor([name], own, own.hand);
@@ -248,7 +248,7 @@ function causeText(cause: Cause, name: string, { now }: Context): string {
   if (cause.kind === 'roles')
     return t`The runbook needs ${cause.master} as master, but ${name} is. A restart of ${name} makes another replica take over.`;
   if (cause.kind !== 'missed') return t`${name} should be running.`;
-  const install = cause.steps.find(({ verb }) => verb === 'upgrade');
+  const install = cause.steps.find(switchesRelease);
   const release = serverNamed(now, name)?.release ?? null;
   const numbers = cause.steps.map(({ number }) => number).join(', ');
   const skipped = cause.steps.length === 1 ? t`step ${numbers} was skipped` : t`steps ${numbers} were skipped`;

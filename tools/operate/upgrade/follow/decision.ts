@@ -1,7 +1,7 @@
 // The input and the result of deciding what to do next.
 import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { Action, Cause, Wait } from './action.ts';
-import { changesServerState, starts, type StoredStep } from './expected-state.ts';
+import { changesServerState, starts, type StoredStep, stops } from './expected-state.ts';
 import type { OperatorMessage } from './operator-message.ts';
 import type { Section } from './outline.ts';
 import type { Position } from './position.ts';
@@ -56,6 +56,6 @@ export function undoLast(position: Position, section: Section, cause: Cause): De
   const isStopped = (name: string) => !position.runs(position.outline.track(name));
   const mayHaveRun = !changesServerState(step) && (position.isShown(step) || position.isUncertain(step));
   const ran = step.servers.filter((name) => position.hasRun(step, name) || (mayHaveRun && isStopped(name)));
-  const kind = step.verb === 'stop' ? 'start' : starts(step) ? 'stop' : 'undo';
+  const kind = stops(step) ? 'start' : starts(step) ? 'stop' : 'undo';
   return { kind, step, servers: ran.length > 0 ? ran : step.servers, cause };
 }

@@ -10,7 +10,7 @@ import {
 import { replicasNeeded } from '../../../lab/upgrade/synchronous-replication.ts';
 import { durationRangeText } from '../runbook/manual-duration.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import type { StoredStep } from './expected-state.ts';
+import { type StoredStep, stops, forbidsWrites } from './expected-state.ts';
 
 /**
  * Describes the downtime that a step is about to cause. It is derived from the running brokers, because roles and
@@ -23,7 +23,7 @@ export function downtimeNotices(
   servers: readonly string[],
   now: Snapshot,
 ): string[] {
-  if (step.verb !== 'stop' && step.verb !== 'forbid writes' && step.outages === undefined) return [];
+  if (!stops(step) && !forbidsWrites(step) && step.outages === undefined) return [];
   const groups = new Set(runbook.servers.flatMap(({ name, group }) => (servers.includes(name) ? (group ?? []) : [])));
   return [...groups].flatMap((name) => {
     const group = groupOf(now, name);
@@ -38,7 +38,7 @@ export function downtimeNotices(
       writes === 'stop' && t`Downtime begins: writes to ${name} stop with step ${step.number}.${until}`,
       writes === 'pause' &&
         t`Downtime begins: writes to ${name} pause with step ${step.number}, until another replica has taken over.`,
-      step.verb === 'stop' && left === 0 && t`Reads from ${name} stop with step ${step.number}.`,
+      stops(step) && left === 0 && t`Reads from ${name} stop with step ${step.number}.`,
     ];
     return notices.filter((notice) => notice !== false);
   });
@@ -46,13 +46,13 @@ export function downtimeNotices(
 
 /** @param left the number of replicas that keep running */
 function writesAfter(
-  { verb }: StoredStep,
+  step: StoredStep,
   { master, replicas }: BrokerGroup,
   servers: readonly string[],
   left: number,
 ): 'stop' | 'pause' | 'unchanged' {
   if (master === undefined || !responds(master) || takesWrites(master) === false) return 'unchanged';
-  if (verb !== 'stop') return 'stop';
+  if (!stops(step)) return 'stop';
   const release = master.release?.startsWith('4.') ? 'old' : 'new';
   if (left < replicasNeeded(Object.fromEntries(master.settings ?? []), { release }, replicas.length)) return 'stop';
   if (!servers.includes(master.name)) return 'unchanged';

@@ -1,6 +1,6 @@
 // Infers from a running server's release and settings which steps were run before it started.
 import type { ServerSnapshot } from '../../../model/cluster/snapshot.ts';
-import { isFrozen, type StoredStep } from './expected-state.ts';
+import { isFrozen, type StoredStep, switchesRelease, storedEffects } from './expected-state.ts';
 import type { Restart, Track } from './outline.ts';
 import type { Position } from './position.ts';
 
@@ -30,7 +30,7 @@ export function verdictOn(track: Track, restart: Restart, server: ServerSnapshot
 /** Whether a running server shows that a step is in effect; null if it cannot show that. */
 export function evidenceOf(step: StoredStep, track: Track, { release, settings }: ServerSnapshot): boolean | null {
   if (!canShow(step, track)) return null;
-  if (step.verb === 'upgrade') {
+  if (switchesRelease(step)) {
     const since = track.restarts.filter(({ start }) => start.number > step.number);
     return release === null ? null : since.some((restart) => restart.release === release);
   }
@@ -44,13 +44,17 @@ export function evidenceOf(step: StoredStep, track: Track, { release, settings }
 export function earlyEdit(track: Track, start: StoredStep, server: ServerSnapshot): StoredStep | undefined {
   return track.restarts
     .flatMap((restart) => (restart.start.number > start.number ? restart.work : []))
-    .find((step) => (step.verb === 'set' && evidenceOf(step, track, server) === true) || hasLostSetting(step, server));
+    .find(
+      (step) =>
+        (storedEffects(step).files === 'sets' && evidenceOf(step, track, server) === true) ||
+        hasLostSetting(step, server),
+    );
 }
 
 /** Whether a restart may be undetectable. Apache's controllers report no release, and only brokers are asked for their settings. */
 export function leavesNoTrace(track: Track, { work }: Restart): boolean {
   const shows = (step: StoredStep) =>
-    canShow(step, track) && (track.role === 'broker' || (track.role === 'namesrv' && step.verb === 'upgrade'));
+    canShow(step, track) && (track.role === 'broker' || (track.role === 'namesrv' && switchesRelease(step)));
   return !work.some(shows);
 }
 
@@ -58,10 +62,11 @@ export function leavesNoTrace(track: Track, { work }: Restart): boolean {
  * Whether a step's effect is visible in what a server reports. Removing a key is invisible, because a broker then
  * reports the default, or the role that the controllers have assigned.
  */
-function canShow({ verb, number, release, settings = [] }: StoredStep, track: Track): boolean {
-  if (verb === 'set') return settings.some(({ server }) => server === track.name);
+function canShow(step: StoredStep, track: Track): boolean {
+  const { number, release, settings = [] } = step;
+  if (storedEffects(step).files === 'sets') return settings.some(({ server }) => server === track.name);
   const earlier = track.restarts.filter(({ start }) => start.number < number).length;
-  return verb === 'upgrade' && release !== null && release !== releasesOf(track)[earlier];
+  return switchesRelease(step) && release !== null && release !== releasesOf(track)[earlier];
 }
 
 const releasesOf = ({ release, restarts }: Track) => [release, ...restarts.map((restart) => restart.release)];
@@ -72,9 +77,10 @@ const isSame = (reported: string | undefined, value: string) => reported?.trim()
  * Whether a server on its old release already lacks a setting that the step removes. A slave without its `brokerRole`
  * becomes a second master.
  */
-function hasLostSetting({ verb, settings: removed = [] }: StoredStep, { name, settings }: ServerSnapshot): boolean {
+function hasLostSetting(step: StoredStep, { name, settings }: ServerSnapshot): boolean {
+  const removed = step.settings ?? [];
   return (
-    verb === 'unset' &&
+    storedEffects(step).files === 'removes' &&
     !isFrozen({ settings }) &&
     removed.some(({ server, key, value }) => server === name && settings?.has(key) && !isSame(settings.get(key), value))
   );

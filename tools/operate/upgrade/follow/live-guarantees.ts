@@ -18,7 +18,7 @@ import {
   guaranteeDescriptions,
 } from '../guarantees/guarantees.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import type { StoredStep } from './expected-state.ts';
+import { type StoredStep, launches } from './expected-state.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import type { Baseline } from './progress.ts';
 
@@ -97,9 +97,7 @@ export function changedGuarantees(
   const live = liveGuarantees(runbook, brokerNamed(now, name));
   if (own === undefined || live === null) return [];
   const group = baseline.filter((one) => one.group === own.group).map(({ guarantees }) => guarantees);
-  const isLastStart = !runbook.steps
-    .slice(step.number)
-    .some((one) => one.verb === 'start' && one.servers.includes(name));
+  const isLastStart = !runbook.steps.slice(step.number).some((one) => launches(one) && one.servers.includes(name));
   const isCompared = ({ guarantee }: GuaranteeDifference) =>
     invariants.has(guarantee) || (isLastStart && runbook.changes !== undefined);
   // A runbook writes the home folder as `~`, so such a path cannot be compared.
@@ -119,12 +117,12 @@ export function changedGuarantees(
 
 export function uncomparedBrokerMessages(
   runbook: StepsFile,
-  { verb, servers }: StoredStep,
+  step: StoredStep,
   baseline: Baseline,
   now: Snapshot,
 ): OperatorMessage[] {
   const restarted = runbook.servers.filter(
-    ({ name, group, runs }) => verb === 'start' && runs && group !== null && servers.includes(name),
+    ({ name, group, runs }) => launches(step) && runs && group !== null && step.servers.includes(name),
   );
   return restarted
     .filter(

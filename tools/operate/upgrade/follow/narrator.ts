@@ -6,20 +6,27 @@ import { actionMessages, preparationText } from './action-text.ts';
 import type { Action } from './action.ts';
 import { groupLedBy } from './current-section.ts';
 import type { Completion } from './decision.ts';
-import { changesServerState, starts, type StoredStep } from './expected-state.ts';
+import {
+  changesServerState,
+  starts,
+  type StoredStep,
+  storedEffects,
+  stops,
+  switchesRelease,
+  allowsWrites,
+} from './expected-state.ts';
 import { deviationMessage, MessageFilter, type OperatorMessage } from './operator-message.ts';
 import type { Position } from './position.ts';
 import type { Change } from './reconcile.ts';
 import { blocks, isManual, isManualStep, meaningOf, reasonsText } from './step-conditions.ts';
 import { afterStopNotice } from './exit-notices.ts';
 
-/** What a broker does once a step with this verb is no longer in effect. */
-const undoneSwitches = (): Readonly<Record<string, string>> => ({
-  'forbid writes': t`accepts writes`,
-  'allow writes': t`refuses writes`,
-  freeze: t`can append`,
-  unfreeze: t`is frozen`,
-});
+/** What a broker does once a step that switched it is no longer in effect. */
+function undoneSwitch(step: StoredStep): string {
+  const { writes, appends } = storedEffects(step);
+  if (writes !== undefined) return writes === 'allows' ? t`refuses writes` : t`accepts writes`;
+  return appends === 'freezes' ? t`can append` : t`is frozen`;
+}
 
 const notice = (text: string): OperatorMessage => ({ kind: 'waits', text });
 
@@ -92,7 +99,7 @@ export class Narrator {
       return isHidden ? t`${name} runs ${release} (it does not report its release)` : [];
     });
     const checks = [...results.filter(isManual).map(meaningOf), ...releases].map((what) => t` Verify that ${what}.`);
-    if (step.verb === 'stop') checks.push(` ${afterStopNotice(step.servers)}`);
+    if (stops(step)) checks.push(` ${afterStopNotice(step.servers)}`);
     const unmet = results.filter(blocks);
     const took = tookMs === null ? '' : t`, ${durationText(tookMs)} after it was shown`;
     const done: OperatorMessage = { kind: 'done', text: t`Step ${step.number} is done${took}.${checks.join('')}` };
@@ -105,12 +112,12 @@ export class Narrator {
   }
 
   #undoneText({ step, server }: Change, now: Snapshot): string {
-    const { number, verb } = step;
+    const { number } = step;
     if (starts(step)) return t`${server} has stopped again, so step ${number} counts as undone.`;
-    if (verb !== 'stop') return t`${server} ${undoneSwitches()[verb]} again, so step ${number} counts as undone.`;
+    if (!stops(step)) return t`${server} ${undoneSwitch(step)} again, so step ${number} counts as undone.`;
     const release = serverNamed(now, server)?.release ?? null;
     const restart = this.#position.outline.track(server).restarts.find(({ stop }) => stop === step);
-    const install = restart?.work.find((one) => one.verb === 'upgrade');
+    const install = restart?.work.find((one) => switchesRelease(one));
     const state =
       install === undefined || release === null
         ? t`runs as before`
@@ -121,7 +128,7 @@ export class Narrator {
   #runText(step: StoredStep | undefined, before: Action | undefined): string[] {
     // A writable broker does not prove that the operator ran `allow writes`, because a broker that cannot save its
     // configuration is writable after any restart.
-    if (step === undefined || step.verb === 'allow writes') return [];
+    if (step === undefined || allowsWrites(step)) return [];
     const position = this.#position;
     const isWaiting = before?.kind === 'wait' && before.phase !== 'unclear' && before.step.number <= step.number;
     const unmet = isWaiting ? before.unmet.filter(({ answer }) => answer.value === 'no') : [];
@@ -129,7 +136,7 @@ export class Narrator {
       .sectionOf(step)
       .filter((one) => one.number < step.number && changesServerState(one));
     // Kubernetes recreates a deleted pod at once, so such a start is not the operator's mistake.
-    const isRecreated = isWaiting && starts(step) && before.step.verb === 'stop' && before.phase === 'after';
+    const isRecreated = isWaiting && starts(step) && stops(before.step) && before.phase === 'after';
     if (unmet.length > 0 && !isRecreated)
       return [t`Step ${step.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`];
     const isNext =

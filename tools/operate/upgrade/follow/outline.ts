@@ -1,6 +1,19 @@
 // The structure of a runbook, derived from its steps alone: what happens to each server, and which steps belong together.
+import { isDeepStrictEqual } from 'node:util';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { changesServerState, isEdit, starts, type StoredStep, usesStore } from './expected-state.ts';
+import {
+  changesServerState,
+  isEdit,
+  starts,
+  type StoredStep,
+  usesStore,
+  stops,
+  switchesRelease,
+  storedEffects,
+  launches,
+  forbidsWrites,
+  allowsWrites,
+} from './expected-state.ts';
 
 /** One planned start of a server, with the steps that lead up to it. */
 export interface Restart {
@@ -56,8 +69,7 @@ export class Outline {
   /** Whether a section stops all replicas of a replicated group, in which case no failover is intended. */
   stopsWholeGroup(section: Section, group: string | null): boolean {
     const replicas = this.tracks.filter((track) => group !== null && track.group === group);
-    const isStopped = ({ name }: Track) =>
-      section.some(({ verb, servers }) => verb === 'stop' && servers.includes(name));
+    const isStopped = ({ name }: Track) => section.some((step) => stops(step) && step.servers.includes(name));
     return replicas.length > 1 && replicas.every(isStopped);
   }
 
@@ -66,10 +78,10 @@ export class Outline {
       const earlier = steps.filter(({ number }) => number < start.number);
       const since = earlier.filter(({ number }) => number > (all[i - 1]?.number ?? 0));
       return {
-        stop: since.find(({ verb }) => verb === 'stop') ?? null,
+        stop: since.find(stops) ?? null,
         work: since.filter((step) => (isEdit(step) || usesStore(step)) && this.sectionOf(start).includes(step)),
         start,
-        release: earlier.findLast(({ verb }) => verb === 'upgrade')?.release ?? release,
+        release: earlier.findLast(switchesRelease)?.release ?? release,
       };
     });
   }
@@ -79,7 +91,7 @@ function stepsOn({ name, runs }: StepsFile['servers'][number], all: readonly Sto
   let isRunning = runs;
   return all.filter((step) => {
     if (!step.servers.includes(name) || step.condition !== null || (starts(step) && isRunning)) return false;
-    if (step.verb === 'stop' || starts(step)) isRunning = starts(step);
+    if (stops(step) || starts(step)) isRunning = starts(step);
     return true;
   });
 }
@@ -92,7 +104,8 @@ function sectionsOf(steps: readonly StoredStep[], servers: readonly Server[]): S
     const first = sections.at(-1)?.[0];
     const isNew =
       first === undefined ||
-      ((step.title !== first.title || (step.verb === first.verb && roleOf(step) === roleOf(first))) &&
+      ((step.title !== first.title ||
+        (isDeepStrictEqual(storedEffects(step), storedEffects(first)) && roleOf(step) === roleOf(first))) &&
         !servers.some((server) => isInterruptedAt(server, step)));
     if (isNew) sections.push([step]);
     else sections.at(-1)!.push(step);
@@ -103,8 +116,9 @@ function sectionsOf(steps: readonly StoredStep[], servers: readonly Server[]): S
 /** Whether a server is stopped or read-only just before `step`, and a later step restores its service. */
 function isInterruptedAt({ steps }: Server, step: StoredStep): boolean {
   const changes = steps.filter(changesServerState);
-  const isBetween = (begins: string, ends: string) =>
-    changes.findLast(({ verb, number }) => number < step.number && (verb === begins || verb === ends))?.verb ===
-      begins && changes.some(({ verb, number }) => number >= step.number && verb === ends);
-  return isBetween('stop', 'start') || isBetween('forbid writes', 'allow writes');
+  const isBetween = (begins: typeof stops, ends: typeof stops) => {
+    const last = changes.findLast((change) => change.number < step.number && (begins(change) || ends(change)));
+    return last !== undefined && begins(last) && changes.some((change) => change.number >= step.number && ends(change));
+  };
+  return isBetween(stops, launches) || isBetween(forbidsWrites, allowsWrites);
 }

@@ -1,4 +1,4 @@
-import { changesServerState, replacesLog, starts, type StoredStep } from './expected-state.ts';
+import { changesServerState, replacesLog, starts, type StoredStep, stops, launches } from './expected-state.ts';
 import type { Outline, Restart, Section, Track } from './outline.ts';
 import type { StoredPosition, UpgradeProgress } from './progress.ts';
 
@@ -101,9 +101,7 @@ export class Position {
   isIrreversible(step: StoredStep): boolean {
     if (step.noReturn === null) return false;
     const isEarlier = (section: Section) => section.at(-1)!.number < step.number;
-    return (
-      step.verb !== 'stop' || this.outline.sections.some((section) => isEarlier(section) && this.hasBegun(section))
-    );
+    return !stops(step) || this.outline.sections.some((section) => isEarlier(section) && this.hasBegun(section));
   }
 
   /** The latest of a server's planned restarts that has been carried out. */
@@ -113,13 +111,13 @@ export class Position {
 
   /** Whether the steps that are in effect leave the server running. */
   runs({ name, steps, runs }: Track): boolean {
-    const last = steps.findLast((step) => (step.verb === 'stop' || starts(step)) && this.hasRun(step, name));
-    return last === undefined ? runs : last.verb === 'start';
+    const last = steps.findLast((step) => (stops(step) || starts(step)) && this.hasRun(step, name));
+    return last === undefined ? runs : launches(last);
   }
 
   /** Where a broker's commit log ended when it last stopped. Undefined if that was not seen, or a step has replaced the log. */
   logEndOf({ name, steps }: Track): number | undefined {
-    const stop = steps.findLast((step) => step.verb === 'stop' && this.hasRun(step, name))?.number ?? 0;
+    const stop = steps.findLast((step) => stops(step) && this.hasRun(step, name))?.number ?? 0;
     const isReplaced = steps.some((step) => step.number > stop && replacesLog(step) && this.hasRun(step, name));
     return isReplaced ? undefined : this.logEnds.get(name);
   }

@@ -15,6 +15,9 @@ import {
   replacesLog,
   starts,
   type StoredStep,
+  stops,
+  switchesRelease,
+  storedEffects,
 } from './expected-state.ts';
 import type { Restart, Track } from './outline.ts';
 import type { Position } from './position.ts';
@@ -100,7 +103,7 @@ function whenStopped(position: Position, track: Track, now: Snapshot, isWatched:
   }
   if (restart !== undefined && restart !== passed && !position.isComplete(restart.start))
     return undoFrom(position, track, restart.start);
-  const stop = track.steps.find((step) => step.verb === 'stop' && step.number > (restart?.start.number ?? 0));
+  const stop = track.steps.find((step) => stops(step) && step.number > (restart?.start.number ?? 0));
   if (stop === undefined) return [];
   position.markRun(stop, name);
   return [{ kind: 'run', step: stop, server: name }];
@@ -154,7 +157,7 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   const current = restarts.findLastIndex(({ start }) => position.hasRun(start, name));
   const reached = restarts.findLastIndex((restart, i) => {
     if (i <= current || verdicts[i] === 'before') return false;
-    const isUpgraded = restart.work.some((step) => step.verb === 'upgrade' && evidenceOf(step, track, server));
+    const isUpgraded = restart.work.some((step) => switchesRelease(step) && evidenceOf(step, track, server));
     if (verdicts[i] === 'after' || isUpgraded) return true;
     if (i > current + 1 || !(hasRestarted || restart.stop === null)) return false;
     return verdicts[i] === 'mixed' || isInTurn(position, restart, name);
@@ -173,7 +176,7 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   if (restart !== undefined && verdicts[current] === 'unknown' && hasRestarted && position.isComplete(restart.start))
     for (const step of restart.work) position.forget(step, name);
   if (!wasStopped) return [];
-  const stop = track.steps.findLast((step) => step.verb === 'stop' && position.hasRun(step, name))!;
+  const stop = track.steps.findLast((step) => stops(step) && position.hasRun(step, name))!;
   const work = restarts.find((one) => one.stop === stop)?.work ?? [];
   const attempted = work.filter(
     (step) => position.hasRun(step) || position.isShown(step) || position.isUncertain(step),
@@ -202,7 +205,7 @@ function undoStaleStores(position: Position, within: StoredStep): void {
   if (section.some((step) => starts(step) && position.hasRun(step))) return;
   const isStale = (name: string) =>
     outline.track(name).role === 'controller' ||
-    section.some(({ verb, servers }) => verb === 'copy' && servers.includes(name));
+    section.some((step) => storedEffects(step).store === 'copies' && step.servers.includes(name));
   for (const step of section.filter(replacesLog))
     for (const name of step.servers.filter(isStale)) position.undo(step, name);
 }
@@ -270,18 +273,18 @@ function switchChanges(
 ): Change[] {
   const { name, steps } = track;
   const since = steps.filter(({ number }) => number > (position.restartOf(track)?.start.number ?? 0));
-  const stop = since.findIndex(({ verb }) => verb === 'stop');
-  const own = since.slice(0, stop === -1 ? undefined : stop).filter(({ verb }) => verb in after);
+  const stop = since.findIndex(stops);
+  const own = since.slice(0, stop === -1 ? undefined : stop).filter((step) => after(step) !== undefined);
   const state = isOn(server);
   if (own.length === 0 || state === null) return [];
   const last = own.findLast((step) => position.hasRun(step, name));
   const next = own.find((step) => !position.hasRun(step, name));
   const isDue = (step: StoredStep) => last === undefined || position.done >= step.number - 1;
-  if (next !== undefined && after[next.verb] === state && isDue(next)) {
+  if (next !== undefined && after(next) === state && isDue(next)) {
     position.markRun(next, name);
     return [{ kind: 'run', step: next, server: name }];
   }
-  if (last === undefined || after[last.verb] === state) return [];
+  if (last === undefined || after(last) === state) return [];
   position.undo(last, name);
   return [{ kind: 'undone', step: last, server: name }];
 }

@@ -1,6 +1,14 @@
 // The conditions that apply to a step at the present position. The runbook gives them for steps that are run in order.
 import type { Condition } from '../../../lab/upgrade/conditions/condition.ts';
-import { changesServerState, replacesLog, starts, type StoredStep } from './expected-state.ts';
+import {
+  changesServerState,
+  replacesLog,
+  starts,
+  type StoredStep,
+  allowsWrites,
+  storedEffects,
+  stops,
+} from './expected-state.ts';
 import type { Section } from './outline.ts';
 import type { Position } from './position.ts';
 import type { StepRequirement } from './step-conditions.ts';
@@ -27,7 +35,7 @@ export function isOvertaken(position: Position, step: StoredStep): boolean {
 /** Whether the operator has gone on to a later step that changes a server. */
 export function isPassed(position: Position, step: StoredStep): boolean {
   const { outline } = position;
-  const all = outline.runbook.steps.filter((one) => changesServerState(one) && one.verb !== 'allow writes');
+  const all = outline.runbook.steps.filter((one) => changesServerState(one) && !allowsWrites(one));
   const [section, next] = [outline.sectionOf(step), all.find(({ number }) => number > step.number)];
   // If master and slave have swapped, the step that was shown next is in another section, which can be an earlier one.
   const isNext = (one: StoredStep) =>
@@ -40,10 +48,11 @@ export function isPassed(position: Position, step: StoredStep): boolean {
 
 export function preconditions(position: Position, step: StoredStep): StepRequirement[] {
   if (isOvertaken(position, step)) return [];
-  const checked = step.verb === 'check' && !isPassed(position, step) ? [step.condition!] : [];
-  const isBegun = step.verb === 'stop' && position.hasRun(step);
+  const checked =
+    storedEffects(step).waits === 'checks condition' && !isPassed(position, step) ? [step.condition!] : [];
+  const isBegun = stops(step) && position.hasRun(step);
   const own = on(step, [...step.before.filter((one) => !isBegun || !needingAll.has(one)), ...checked]);
-  if (step.verb !== 'stop') return own;
+  if (!stops(step)) return own;
   return [...own, ...successorFor(position, step, position.pending(step)), ...standingWaits(position, step)];
 }
 
@@ -61,8 +70,8 @@ export function successorFor({ outline }: Position, step: StoredStep, names: rea
 function standingWaits(position: Position, stop: StoredStep): StepRequirement[] {
   const section = position.outline.sectionOf(stop);
   const earlier = section.filter(({ number }) => number < stop.number);
-  const recent = earlier.slice(earlier.findLastIndex((step) => changesServerState(step) && step.verb !== 'stop') + 1);
-  const isFirst = !position.hasRun(stop) && !recent.some(({ verb }) => verb === 'stop');
+  const recent = earlier.slice(earlier.findLastIndex((step) => changesServerState(step) && !stops(step)) + 1);
+  const isFirst = !position.hasRun(stop) && !recent.some(stops);
   const isReplaced = section.some((step) => step.number > stop.number && replacesLog(step));
   return recent.flatMap((step) => {
     const isQuiet = step.condition === 'not written' && isFirst && step.number > position.accepted;
@@ -77,7 +86,7 @@ export function postconditions(position: Position, step: StoredStep): StepRequir
   if (overtaking !== undefined) return on(step, ['serves', ...overtaking.after]);
   if (isPassed(position, step) || position.isUncertain(step) || (!starts(step) && isOvertaken(position, step)))
     return [];
-  const implied: Condition[] = step.verb === 'stop' ? ['stopped'] : starts(step) ? ['serves'] : [];
+  const implied: Condition[] = stops(step) ? ['stopped'] : starts(step) ? ['serves'] : [];
   return on(step, [...implied, ...step.after]);
 }
 

@@ -4,7 +4,7 @@ import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditio
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { leavesNoTrace } from './evidence.ts';
 import { beforeStartNotice } from './exit-notices.ts';
-import { changesServerState, starts, type StoredStep } from './expected-state.ts';
+import { changesServerState, starts, type StoredStep, launches } from './expected-state.ts';
 import { instructionBlock } from './instruction.ts';
 import { Outline, type Track } from './outline.ts';
 import { Position } from './position.ts';
@@ -139,7 +139,7 @@ function moveText(move: Move): string {
     conditions.length === 0 ? '' : `\n  ${words} ${conditions.map((one) => conditionMeanings()[one]).join('; ')}.`;
   const skip = task?.onlyIf == null ? '' : `\n  ${skipText(task.onlyIf, task.master)}`;
   const first = task === null ? t`Unless the step itself has failed, first check that` : t`First check that`;
-  const exit = move.verb === 'start' ? `\n  ${beforeStartNotice(servers)}` : '';
+  const exit = launches(move) ? `\n  ${beforeStartNotice(servers)}` : '';
   const hand = instructionBlock(moveInstructions(move, servers));
   return `${moveTitle(move)}:${skip}${line(first, before)}${exit}${hand}${line(t`Continue when`, after)}`;
 }

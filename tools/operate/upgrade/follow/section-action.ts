@@ -4,7 +4,17 @@ import type { Wait } from './action.ts';
 import { groupLedBy } from './current-section.ts';
 import { type Decision, type Situation, undoLast, wait, waitFor } from './decision.ts';
 import { leavesNoTrace } from './evidence.ts';
-import { changesServerState, isEdit, starts, type StoredStep, usesStore } from './expected-state.ts';
+import {
+  changesServerState,
+  isEdit,
+  starts,
+  type StoredStep,
+  usesStore,
+  stops,
+  allowsWrites,
+  forbidsWrites,
+  awaitsCondition,
+} from './expected-state.ts';
 import type { Section, Track } from './outline.ts';
 import type { Position } from './position.ts';
 import { awaited, commitOf, isOvertaken, isPassed, postconditions, preconditions } from './requirements.ts';
@@ -42,11 +52,9 @@ function change(situation: Situation, step: StoredStep, pending: readonly string
   const servers = pending.filter((name) => position.runs(outline.track(name)));
   if (servers.length === 0) return { kind: 'complete', step, results: [] };
   const silent = (names: readonly string[]) => names.filter((name) => !responds(serverNamed(now, name)));
-  if (step.verb === 'stop' && silent(servers).length > 0)
-    return waitFor(situation, step, 'unclear', 'stopped', silent(servers));
+  if (stops(step) && silent(servers).length > 0) return waitFor(situation, step, 'unclear', 'stopped', silent(servers));
   // Take no server out of service while another one may have failed. `allow writes` needs only its own servers to respond.
-  const others =
-    step.verb === 'allow writes' ? servers : outline.tracks.flatMap((one) => (position.runs(one) ? one.name : []));
+  const others = allowsWrites(step) ? servers : outline.tracks.flatMap((one) => (position.runs(one) ? one.name : []));
   if (silent(others).length > 0) return waitFor(situation, step, 'before', 'serves', silent(others));
   return restoreRoles(situation, section) ?? offer(situation, step, servers);
 }
@@ -55,7 +63,7 @@ function change(situation: Situation, step: StoredStep, pending: readonly string
 function undoEarly(position: Position, step: StoredStep): Decision | undefined {
   const section = position.outline.sectionOf(step);
   const isEarly = (later: StoredStep) =>
-    later.number > step.number && position.hasRun(later) && (later.verb === 'stop' || later.verb === 'forbid writes');
+    later.number > step.number && position.hasRun(later) && (stops(later) || forbidsWrites(later));
   return !isOvertaken(position, step) && section.some(isEarly)
     ? undoLast(position, section, { kind: 'early' })
     : undefined;
@@ -68,7 +76,7 @@ function undoEarly(position: Position, step: StoredStep): Decision | undefined {
  */
 function cannotBeSeen(position: Position, step: StoredStep, pending: readonly string[]): boolean {
   const isHidden = (track: Track) =>
-    step.verb === 'stop'
+    stops(step)
       ? track.restarts.some((restart) => restart.stop === step && leavesNoTrace(track, restart))
       : !starts(step) && !position.runs(track);
   return (
@@ -87,7 +95,7 @@ function restoreRoles(situation: Situation, current: Section): Decision | undefi
   const { outline } = position;
   if (outline.sections.some((section) => position.hasBegun(section))) return undefined;
   for (const section of outline.sections.slice(outline.sections.indexOf(current))) {
-    const [first, ...others] = section.filter(({ verb }) => verb === 'stop');
+    const [first, ...others] = section.filter(stops);
     const planned = others.at(-1)?.servers;
     const group = first && outline.track(first.servers[0]!).group;
     if (planned?.length !== 1 || group == null || !outline.stopsWholeGroup(section, group)) continue;
@@ -113,7 +121,7 @@ function doManually(situation: Situation, step: StoredStep, pending: readonly st
   const isInTheWay = (later: StoredStep) =>
     later.number > step.number &&
     position.hasRun(later) &&
-    (usesStore(step) ? starts(later) : step.verb === 'wait' && later.verb === 'stop' && !isOvertaken(position, step));
+    (usesStore(step) ? starts(later) : awaitsCondition(step) && stops(later) && !isOvertaken(position, step));
   const section = position.outline.sectionOf(step);
   const last = isEdit(step) ? undefined : section.findLast(isInTheWay);
   if (last === undefined) return offer(situation, step, pending);
@@ -184,7 +192,7 @@ function blockedBy(
   const unmet = results.filter((result) => blocks(result) && !isWaived(result));
   if (unmet.length === 0) return undefined;
   if (!unmet.some(isHopeless)) return wait(step, phase, unmet);
-  if (!isCommitted && section.some((one) => one.verb === 'stop' && position.hasRun(one)))
+  if (!isCommitted && section.some((one) => stops(one) && position.hasRun(one)))
     return undoLast(position, section, { kind: 'unmet', unmet: unmet.filter(isHopeless) });
   // After a rollback, the controllers keep their earlier record, and may be able to elect only a replica that starts later. Start it now.
   const candidates = step.groups.flatMap((group) => stoppedCandidates(now, group)).map(({ name }) => name);
@@ -199,9 +207,7 @@ function blockedBy(
 /** Whether a condition depends on a group with a broker that has stopped early and cannot start again before its turn. */
 function isStranded(position: Position, current: Section, { condition, step }: RequirementResult): boolean {
   const isAbout = (stop: StoredStep) =>
-    stop.verb === 'stop' &&
-    stop.groups.some((group) => step.groups.includes(group)) &&
-    stop.number > current.at(-1)!.number;
+    stops(stop) && stop.groups.some((group) => step.groups.includes(group)) && stop.number > current.at(-1)!.number;
   return (
     ['online', 'acknowledged', 'master elected'].includes(condition) &&
     position.outline.sections.some((section) => {

@@ -9,8 +9,9 @@ import {
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { runningAfter } from './expected-state.ts';
+import { runningAfter, storedEffects, launches, stops } from './expected-state.ts';
 import { hostsOf } from './instruction.ts';
+import { changesProcess } from '../../../lab/upgrade/effects.ts';
 
 type Planned = StepsFile['servers'][number];
 
@@ -95,15 +96,15 @@ export class ServerNames {
     const { steps } = this.#runbook;
     const peers = unmatched.filter(({ role, group }) => role === planned.role && group === planned.group);
     const running = runningAfter(this.#runbook, done);
-    const nextStart = steps.slice(done).find(({ verb }) => verb === 'start' || verb === 'stop');
+    const nextStart = steps.slice(done).find((step) => changesProcess(storedEffects(step)));
     const shouldRun = ({ name }: Planned) =>
-      running.has(name) || (nextStart?.verb === 'start' && nextStart.servers.includes(name));
+      running.has(name) || (nextStart !== undefined && launches(nextStart) && nextStart.servers.includes(name));
     const wanted = peers.length === among.length ? peers : peers.filter(shouldRun);
     const lastStop = steps.findLast(
-      ({ verb, groups, servers }) =>
-        verb === 'stop' &&
-        groups.includes(planned.group!) &&
-        servers.some((name) => peers.some((one) => one.name === name)),
+      (step) =>
+        stops(step) &&
+        step.groups.includes(planned.group!) &&
+        step.servers.some((name) => peers.some((one) => one.name === name)),
     );
     const isMaster = ({ name }: Planned) => lastStop?.servers.includes(name) ?? false;
     const fixedMaster = among.find((one) => idOf(one, snapshot) === 'configured 0');

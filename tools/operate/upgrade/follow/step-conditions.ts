@@ -5,7 +5,7 @@ import { type ClusterCondition, evaluate, isClusterCondition } from '../../../mo
 import { groupOf } from '../../../model/cluster/groups.ts';
 import { type BrokerSnapshot, runsInControllerMode, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../model/cluster/unreachable.ts';
-import { changesServerState, type StoredStep } from './expected-state.ts';
+import { changesServerState, type StoredStep, awaitsCondition, storedEffects } from './expected-state.ts';
 
 /** A condition, with the step whose servers and groups it applies to. */
 export interface StepRequirement {
@@ -41,7 +41,7 @@ function rowFor(condition: StepRequirement['condition']): ClusterCondition | nul
  * and its condition also holds before that work.
  */
 export function isManualStep(step: StoredStep): boolean {
-  return !changesServerState(step) && !(step.verb === 'wait' && rowFor(step.condition!) !== null);
+  return !changesServerState(step) && !(awaitsCondition(step) && rowFor(step.condition!) !== null);
 }
 
 export function checkRequirement(requirement: StepRequirement, observation: StepObservation): RequirementResult {
@@ -57,7 +57,7 @@ function answerTo({ condition, step }: StepRequirement, observation: StepObserva
     return now.atMs - executed.atMs >= quietMs / 2 ? yes : no(t`producers may still have their old routes`);
   const row = rowFor(condition);
   // wipeWritePerm changes only the routes, which `follow` does not read.
-  const isInRoutes = step.verb === 'mqadmin' && row === 'writes forbidden';
+  const isInRoutes = storedEffects(step).command === 'mqadmin' && row === 'writes forbidden';
   if (row === null || isInRoutes) return { value: 'unknown', reasons: [], isFinal: true };
   const answer = evaluate(row, now, { servers, groups, earlier: row === 'written' ? executed : previous, quietMs });
   if (row === 'written' && answer.value === 'unknown' && isSettled) return final(answer);

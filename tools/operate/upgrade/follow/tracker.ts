@@ -6,7 +6,7 @@ import { type Action, laterEditsOf, needsAnswer, type Wait } from './action.ts';
 import { promptFor } from './action-text.ts';
 import { currentSection } from './current-section.ts';
 import type { Completion, Decision, Situation } from './decision.ts';
-import { changesServerState, starts } from './expected-state.ts';
+import { changesServerState, starts, stops } from './expected-state.ts';
 import { uncomparedBrokerMessages, withBaseline } from './live-guarantees.ts';
 import { RestartedLogs } from './lost-store.ts';
 import { Narrator } from './narrator.ts';
@@ -132,7 +132,7 @@ export class UpgradeTracker {
     const changes = reconcile(position, now, this.#watched);
     for (const server of allServers(now)) if (responds(server)) this.#watched.add(server.name);
     const stopped = position.outline.tracks.flatMap(({ name, steps }) =>
-      steps.some((step) => step.verb === 'stop' && position.hasRun(step, name)) ? name : [],
+      steps.some((step) => stops(step) && position.hasRun(step, name)) ? name : [],
     );
     const isUntouched = !position.outline.sections.some((section) => position.hasBegun(section));
     const isRenewed = this.#previous === null && isUntouched;
@@ -188,7 +188,7 @@ export class UpgradeTracker {
       // Without a terminal, a restart is repeated, and any other step counts as done once a later one shows.
       const isManual = isManualStep(decision.step);
       if (isManual && !isPassed(position, decision.step)) return decision;
-      applyAnswer(position, decision, decision.step.verb !== 'stop');
+      applyAnswer(position, decision, !stops(decision.step));
       if (isManual) onPassed?.(decision);
     }
   }
@@ -280,7 +280,7 @@ export class UpgradeTracker {
     );
     return new Set([
       ...tracks.flatMap((track) => (position.runs(track) ? [] : track.name)),
-      ...(next?.verb === 'stop' ? next.servers : []),
+      ...(next !== undefined && stops(next) ? next.servers : []),
       ...this.#actions.flatMap((action) => (action.kind === 'stop' ? action.servers : [])),
     ]);
   }

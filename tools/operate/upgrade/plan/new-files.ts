@@ -4,6 +4,7 @@ import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { stepsOn } from './steps-on.ts';
 import { fillSettings } from '../../../lab/upgrade/instructions/placeholders.ts';
+import { changedKeys } from '../../../lab/upgrade/effects.ts';
 
 export interface PlannedFiles {
   readonly members: readonly SiteMember[];
@@ -21,7 +22,7 @@ export function confLinesAfterPlan(script: readonly ScriptStep[], member: SiteMe
 /** Returns the lines of a member's file at its last start. A later step may remove some of them. */
 export function confLinesAtLastStart(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): ConfLines {
   const steps = stepsOn(script, member);
-  const last = steps.findLastIndex(({ action }) => action.verb === 'start');
+  const last = steps.findLastIndex(({ effects }) => effects.process === 'starts');
   return linesBy(last === -1 ? steps : steps.slice(0, last), member, file);
 }
 
@@ -29,11 +30,10 @@ function linesBy(steps: readonly ScriptStep[], member: SiteMember, file: ConfFil
   return steps.reduce((lines, step) => changedBy(step, member, file, lines), file.facts.pairs);
 }
 
-function changedBy({ action }: ScriptStep, { labels }: SiteMember, file: ConfFile, lines: ConfLines): ConfLines {
-  const without = (keys: readonly string[]) => lines.filter(({ key }) => !keys.includes(key));
-  if (action.verb === 'unset') return without(action.of);
-  if (action.verb !== 'set') return lines;
-  const set = fillSettings(action.of, labels);
+function changedBy({ effects }: ScriptStep, { labels }: SiteMember, file: ConfFile, lines: ConfLines): ConfLines {
+  const changed = changedKeys(effects);
+  if (changed.length === 0) return lines;
+  const set = fillSettings(effects.setKeys ?? {}, labels);
   const added = Object.entries(set).map(([key, value]) => ({ key, value: String(value), line: file.line(key) }));
-  return [...without(Object.keys(set)), ...added];
+  return [...lines.filter(({ key }) => !changed.includes(key)), ...added];
 }

@@ -1,9 +1,9 @@
-import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { StageSelector, StepSelector } from '../../../lab/upgrade/selectors.ts';
-import { templateOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { templateOf, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import type { PlatformContext } from '../platforms/platform.ts';
 import type { DeployedServer } from '../site/server.ts';
+import { editsFiles } from '../../../lab/upgrade/effects.ts';
 
 type Role = DeployedServer['role'];
 
@@ -41,7 +41,9 @@ export function restartPatternOf(
   const together = stages
     .flatMap((stage) => (rolesOfStage[stage.for].length === 0 ? stage.steps : []))
     .filter(({ on }) => (rolesOfStep[on] ?? ['broker']).includes(role));
-  const has = (steps: readonly PlanStep[], ...verbs: PlanVerb[]) => steps.some((step) => verbs.includes(step.do.verb));
+  const upgrades = (step: PlanStep) => effectsOf(step.do).files === 'switches release';
+  const configures = (step: PlanStep) => editsFiles(effectsOf(step.do)) && !upgrades(step);
+  const stops = (step: PlanStep) => effectsOf(step.do).process === 'stops';
   const steps = [...oneByOne, ...together];
   const commands = steps
     .flatMap((step) => [templateOf(step, role), step.rollback?.hand ?? []].flat())
@@ -49,10 +51,10 @@ export function restartPatternOf(
       typeof part === 'string' || 'use' in part || 'shell' in part ? [] : 'run' in part ? part.run : part.read,
     );
   return {
-    isUpgraded: has(steps, 'upgrade'),
+    isUpgraded: steps.some(upgrades),
     commandValues: new Set(commands.join(' ').match(/(?<=\{(?:master\.)?)\w+(?=\})/g)),
-    isOneByOne: has(oneByOne, 'upgrade'),
-    isConfiguredOneByOne: has(steps, 'set', 'unset', 'keep synchronous', 'configure') && has(oneByOne, 'stop'),
-    isStoppedTogether: has(together, 'stop'),
+    isOneByOne: oneByOne.some(upgrades),
+    isConfiguredOneByOne: steps.some(configures) && oneByOne.some(stops),
+    isStoppedTogether: together.some(stops),
   };
 }

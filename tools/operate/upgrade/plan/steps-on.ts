@@ -14,5 +14,11 @@ export function stepsOn(script: readonly ScriptStep[], member: SiteMember): read
 }
 
 export function isUpgraded(script: readonly ScriptStep[], member: SiteMember): boolean {
-  return stepsOn(script, member).some(({ action }) => action.verb === 'upgrade' && action.of === 'to');
+  return stepsOn(script, member).some(({ states }) => states.after(member).isSwitched);
+}
+
+/** Whether a member runs after the last step. */
+export function runsAtEnd(script: readonly ScriptStep[], member: SiteMember): boolean {
+  const last = script.at(-1);
+  return last === undefined ? !member.joins : last.states.after(member).process !== null;
 }

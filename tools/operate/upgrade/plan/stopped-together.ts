@@ -6,7 +6,7 @@ import type { DeployedServer } from '../site/server.ts';
 export function assertStoppedAlone({ members, script, serverOf }: PlannedFiles): void {
   const servers = members.flatMap((member) => serverOf(member) ?? []);
   const units = Map.groupBy(servers, unitOf);
-  for (const step of script.filter(({ action }) => action.verb === 'stop')) {
+  for (const step of script.filter(({ effects }) => effects.process === 'stops')) {
     const stopped = step.members.flatMap((member) => serverOf(member) ?? []);
     for (const server of stopped.filter((one) => unitOf(one) !== null)) {
       const others = units.get(unitOf(server))!.filter((other) => !stopped.includes(other));

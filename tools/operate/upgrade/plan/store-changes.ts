@@ -38,8 +38,8 @@ export function storeChangeDangers({
 }: PlannedFiles & { readonly to: Target }): string[] {
   const brokers = members.filter((member) => member.role === 'broker' && serverOf(member) !== null);
   const found = brokers.flatMap((member) => {
-    const verbs = stepsOn(script, member).map(({ action }) => action.verb);
-    if (verbs.includes('clear') && !verbs.includes('copy') && !verbs.includes('seed')) return [];
+    const changes = stepsOn(script, member).map(({ effects }) => effects.store);
+    if (changes.includes('empties') && !changes.includes('copies') && !changes.includes('seeds')) return [];
     const lines = confLinesAtLastStart(script, member, serverOf(member)!.file);
     const writers = member.joins ? brokers.filter(({ group, joins }) => group === member.group && !joins) : [member];
     return writers

@@ -17,6 +17,7 @@ import {
   isReplicationKey,
 } from '../../doctor/releases/upgraded-files.ts';
 import { hazardTexts, unsafeChangesOf } from './store-changes.ts';
+import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /**
  * Adds steps to a plan that give each broker the recommended settings, and those that the user chose, before it starts.
@@ -35,7 +36,7 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
     const places = placesIn(stage);
     const steps = stage.steps.flatMap((step): PlanStep[] => {
       // How a procedure for a whole group replicates is its author's decision, which the rules about order check.
-      const recommended = step.do.verb === 'keep synchronous' || step.on === 'it' ? replication : {};
+      const recommended = effectsOf(step.do).files === 'completes' || step.on === 'it' ? replication : {};
       const of = { recommended, chosen: { ...others, ...chosen } };
       if (!places.includes(step) || Object.keys({ ...recommended, ...of.chosen }).length === 0) return [step];
       return [{ do: { verb: 'configure', of }, on: step.on, place: step.place }, step];
@@ -62,11 +63,11 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
 
 /** The steps before which a stage can configure its brokers. `keep synchronous` is preferred, because it keeps existing values. */
 function placesIn({ for: selector, steps }: PlanStage): PlanStep[] {
-  const synchronous = steps.filter((step) => step.do.verb === 'keep synchronous');
+  const synchronous = steps.filter((step) => effectsOf(step.do).files === 'completes');
   if (synchronous.length > 0) return synchronous;
   const isOnBrokers = ({ on }: PlanStep) =>
     /^(each slave|each master|master|slaves|replicas)$/.test(on === 'it' ? selector : on);
-  return steps.filter((step) => step.do.verb === 'start' && isOnBrokers(step));
+  return steps.filter((step) => effectsOf(step.do).process === 'starts' && isOnBrokers(step));
 }
 
 /** The settings that are advised for the new release and mode, except for keys that the plan sets itself. */
@@ -77,7 +78,7 @@ function advisedSettings(
   const { start, stages } = plan;
   const own: Settings = Object.assign(
     {},
-    ...stages.flatMap(({ steps }) => steps.map(({ do: { verb, of } }) => (verb === 'set' ? of : {}))),
+    ...stages.flatMap(({ steps }) => steps.map((step) => effectsOf(step.do).setKeys)),
   );
   const entersMode = start.roles !== 'elected' && (start.groupsJoin || isOn(own.enableControllerMode));
   const isUpgrade = from.rocketmq !== to.rocketmq && upgradedRoles(plan).has('broker');

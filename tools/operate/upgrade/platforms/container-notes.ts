@@ -3,6 +3,7 @@ import { shellQuoted } from '../../../base/text/own-command.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { restartPatternOf } from '../plan/restarts.ts';
 import type { DeployedServer } from '../site/server.ts';
+import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /** Returns the brokers that must be masters, because the plan scales their StatefulSet down and they stop last. */
 export function podsThatMustLead(plan: UpgradePlan, servers: readonly DeployedServer[]): DeployedServer[] {
@@ -18,8 +19,11 @@ export function containerNotes(plan: UpgradePlan, servers: readonly DeployedServ
   const own = servers.filter(({ container }) => container !== null);
   const [first] = own.toSorted((a, b) => Number(b.role === 'broker') - Number(a.role === 'broker'));
   if (first === undefined) return [];
-  const verbs = new Set(stages.flatMap(({ steps }) => steps.map(({ do: { verb } }) => verb)));
-  const changesStores = (['keep', 'clear', 'delete', 'copy'] as const).some((verb) => verbs.has(verb));
+  const effects = stages.flatMap(({ steps }) => steps.map((step) => effectsOf(step.do)));
+  const storeChanges = new Set(effects.map(({ store }) => store));
+  const changesStores = (['backs up', 'empties', 'deletes files', 'copies'] as const).some((change) =>
+    storeChanges.has(change),
+  );
   const isPods = first.container!.workload.pods !== undefined;
   const shell = isPods
     ? t`a pod that mounts its volume claim`
@@ -27,11 +31,11 @@ export function containerNotes(plan: UpgradePlan, servers: readonly DeployedServ
   const copy = isPods
     ? t`Give the pod a second volume for the backup`
     : t`Mount a host folder for the backup, for example with --user root -v /srv/kept:/home/rocketmq/store.kept`;
-  const kept = verbs.has('keep')
+  const kept = storeChanges.has('backs up')
     ? t` A backup made there next to the store is deleted with the container. ${copy}.`
     : '';
   return [
-    ...(isPods && verbs.has('set')
+    ...(isPods && effects.some(({ files }) => files === 'sets')
       ? [
           t`Line numbers in diffs refer to your original files. A setting that you add to a manifest shifts the lines below it.`,
         ]
@@ -41,7 +45,7 @@ export function containerNotes(plan: UpgradePlan, servers: readonly DeployedServ
           t`Run commands that change a store on the host, as a user with write access to it. If a store is on a volume that you cannot reach from the host, use ${shell}.${kept}`,
         ]
       : []),
-    ...(verbs.has('convert')
+    ...(storeChanges.has('converts')
       ? [
           t`RocketMQ's images do not include Switchlab. Convert the stores on a machine that has both Switchlab and the store volumes, using the paths on that machine.`,
         ]

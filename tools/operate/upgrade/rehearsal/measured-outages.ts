@@ -6,6 +6,7 @@ import { startsElection } from '../../../lab/upgrade/planned-stops.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { outagesOf, rollbackDowntimeOf, stepRange } from '../runbook/outages.ts';
 import type { RehearsalResult } from './rehearsal.ts';
+import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /** A gap in the acknowledgements, compared with the runbook. These fields appear in the JSON output. */
 export interface MeasuredOutage {
@@ -60,7 +61,7 @@ export function measuredOutages({
 
 function announcesPause(step: ScriptStep, group: string, isRollback: boolean): boolean {
   if (!isRollback) return step.pauses?.includes(group) ?? false;
-  const suspends = step.rollback?.tasks.some(({ action }) => action.verb === 'suspend writes') ?? false;
+  const suspends = step.rollback?.tasks.some(({ action }) => effectsOf(action).writes === 'suspends') ?? false;
   return step.groups.includes(group) && (suspends || rollbackDowntimeOf(step).begins !== null);
 }
 

@@ -2,6 +2,8 @@ import { timeLeftText } from '../../../base/text/estimates.ts';
 import type { WorkDurations } from '../../../lab/targets/work-durations.ts';
 import type { PlanAction } from '../../../lab/upgrade/action.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import type { Effects } from '../../../lab/upgrade/effects.ts';
+import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 export type RehearsalPhase =
   | 'start'
@@ -24,9 +26,10 @@ interface Extent {
 /** The phases of a successful rehearsal in order, with their estimated durations. */
 export function phasesOf(script: readonly ScriptStep[], extent: Extent, recorded: WorkDurations): PhaseDurations {
   const secondsOf = ({ members }: ScriptStep, action: PlanAction | undefined) => {
-    if (action?.verb === 'stop') return recorded.stopBroker * members.filter(({ role }) => role === 'broker').length;
-    if (action?.verb === 'start') return recorded.startServers;
-    return action?.verb === 'wait' ? recorded.wait : 0;
+    const { process, waits }: Effects = action === undefined ? {} : effectsOf(action);
+    if (process === 'stops') return recorded.stopBroker * members.filter(({ role }) => role === 'broker').length;
+    if (process === 'starts') return recorded.startServers;
+    return waits === 'until condition' ? recorded.wait : 0;
   };
   const goesBack = extent.wayBack && script.every(({ noReturn }) => noReturn === null);
   const undone = goesBack ? script.toReversed() : [];

@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { writeFileSync } from 'node:fs';
 import { inLanguage, t } from '../../../base/text/language.ts';
-import { actionText } from '../../../lab/upgrade/plan-runner.ts';
 import type { PlanEvent } from '../../../lab/upgrade/plan-result.ts';
 import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import type { RehearsalPosition } from './interrupted.ts';
@@ -33,6 +32,7 @@ import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import { rehearsalOutcomeOf, rehearsalVerdictOf, type RehearsalVerdict, unfinishedParts } from './verdict.ts';
 import { resultText } from '../../../base/text/result.ts';
+import { actionText } from '../../../lab/upgrade/verbs/verbs.ts';
 
 export interface RehearsalDialogue {
   readonly say: (text: string) => void;

@@ -5,7 +5,6 @@ import { shellQuoted, switchlabCommand } from '../../../base/text/own-command.ts
 import type { CommandResult, NextStep } from '../../../base/text/result.ts';
 import { tableLines } from '../../../base/text/table.ts';
 import { t, translatedCount } from '../../../base/text/language.ts';
-import { actionText } from '../../../lab/upgrade/plan-runner.ts';
 import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { settlementOffer } from '../guarantees/acceptance.ts';
@@ -15,6 +14,7 @@ import type { Runbook } from '../runbook/runbook.ts';
 import type { Assessment } from './assessment.ts';
 import { rehearsalCommand } from './command-line.ts';
 import { dryRunScope, type rehearsedParts } from './scope.ts';
+import { effectsOf, actionText } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /** Everything that prevents "go ahead" whatever the rehearsal shows, with the entries that would accept it. */
 export function obstacleLines(assessment: Assessment): string[] {
@@ -43,10 +43,11 @@ export function stepLine(
 ): string {
   const names =
     members.length > 3 ? translatedCount(members.length, 'server') : members.map(({ name }) => name).join(', ');
-  const what = action.verb === 'upgrade' ? (action.of === 'to' ? 'upgrade' : 'downgrade') : actionText(action);
-  const mark = action.verb === 'run' ? `: ${t`not rehearsed`}` : isInserted ? `: ${t`added by rehearse`}` : '';
+  const { release, command, waits } = effectsOf(action);
+  const what = release === undefined ? actionText(action) : release === 'to' ? action.verb : 'downgrade';
+  const mark = command === 'shell' ? `: ${t`not rehearsed`}` : isInserted ? `: ${t`added by rehearse`}` : '';
   return displayText(
-    `[${isRollback ? 'undo ' : ''}${number}/${total}] ${what}${action.verb === 'pause' ? '' : ` (${names})`}${mark}`,
+    `[${isRollback ? 'undo ' : ''}${number}/${total}] ${what}${waits === 'for time' ? '' : ` (${names})`}${mark}`,
   );
 }
 

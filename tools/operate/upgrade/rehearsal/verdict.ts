@@ -280,7 +280,7 @@ function emptiedIn({ steps }: PlanResult): ReadonlySet<string> {
   const emptied = new Set<string>();
   for (const { step } of steps)
     for (const { name } of step.members)
-      if (step.action.verb === 'clear') emptied.add(name);
-      else if (step.action.verb === 'copy') emptied.delete(name);
+      if (step.effects.store === 'empties') emptied.add(name);
+      else if (step.effects.store === 'copies') emptied.delete(name);
   return emptied;
 }

@@ -13,10 +13,10 @@ const stoppedSlave = () =>
 export function applicationRequirements({ members, script }: PlannedFiles): Instruction[] {
   const namesrvs = members[0]?.labels.namesrvs ?? '';
   const list = namesrvs.includes(';') ? [t`Applications must list all NameServers: ${namesrvs}.`] : [];
-  const isStopped = script.some(({ action, members: own }) => action.verb === 'stop' && own.some(isBroker));
+  const isStopped = script.some((step) => step.effects.process === 'stops' && step.members.some(isBroker));
   const waitsForStoppedSlave =
     members.some(({ prepared: { config } }) => roleModeOf(config) === 'fixed' && config.brokerRole === 'SYNC_MASTER') &&
-    !script.some(({ action }) => action.verb === 'forbid writes');
+    !script.some(({ effects }) => effects.writes === 'forbids');
   const again = [
     t`You do not need to upgrade client libraries. Applications must retry failed sends, because a client can take 30 s to refresh its routes after a master starts.`,
     ...(waitsForStoppedSlave ? [stoppedSlave()] : []),

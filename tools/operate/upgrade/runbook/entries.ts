@@ -6,10 +6,10 @@ import {
   distinct,
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import { mergedChanges } from '../../../lab/upgrade/instructions/key-changes.ts';
-import { isEditVerb } from '../../../lab/upgrade/instructions/prepared-files.ts';
 import { commandLine, mqadminPrefixLength } from './instruction-text.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 import { runsOf } from '../../../base/runs.ts';
+import { editsFiles } from '../../../lab/upgrade/effects.ts';
 
 /** One step, or consecutive steps that only change the files of the same servers. Steps keep their numbers for `follow`. */
 export interface RunbookEntry extends RunbookStep {
@@ -28,11 +28,12 @@ export function entriesOf({ steps, outages }: Pick<Runbook, 'steps' | 'outages'>
 }
 
 /** Whether a step has nothing to announce or verify. Settings that a command publishes keep a step of their own. */
-function isPlainEdit({ verb, hand, after, rollbackAfter, rollbackDowntime, noReturn, harm }: RunbookStep): boolean {
+function isPlainEdit({ effects, hand, after, rollbackAfter, rollbackDowntime, noReturn, harm }: RunbookStep): boolean {
   const isPublished =
-    verb !== 'upgrade' && hand.some(({ parts }) => parts.some(({ kind }) => kind === 'command' || kind === 'shell'));
+    effects.release === undefined &&
+    hand.some(({ parts }) => parts.some(({ kind }) => kind === 'command' || kind === 'shell'));
   const notices = [...after, ...rollbackAfter, noReturn, harm, rollbackDowntime.begins, rollbackDowntime.ends];
-  return isEditVerb(verb) && !isPublished && notices.every((notice) => notice === null);
+  return editsFiles(effects) && !isPublished && notices.every((notice) => notice === null);
 }
 
 function single(step: RunbookStep): RunbookEntry {

@@ -1,33 +1,9 @@
 import { t } from '../../../base/text/language.ts';
-import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import { isFileChange } from '../../../lab/upgrade/instructions/instruction.ts';
 import { resumesWrites } from '../../../lab/upgrade/planned-stops.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import { verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 
-/**
- * The minimum and maximum seconds that an operator needs for an action on one host, including typing and reading the
- * output.
- */
-const seconds: Readonly<Partial<Record<PlanVerb, readonly [least: number, most: number]>>> = {
-  stop: [5, 30],
-  start: [10, 30],
-  upgrade: [15, 60],
-  set: [15, 60],
-  unset: [15, 60],
-  'forbid writes': [5, 15],
-  'allow writes': [5, 15],
-  // The operator first waits 30 s for the producers to refresh their routes.
-  freeze: [35, 60],
-  wait: [5, 30],
-  check: [5, 15],
-  mqadmin: [5, 15],
-  run: [5, 15],
-  keep: [30, 300],
-  copy: [30, 300],
-  clear: [15, 60],
-  delete: [15, 60],
-  convert: [30, 300],
-};
 /** Installing a prepared file takes one pasted command. */
 const installSeconds = [5, 15] as const;
 /** The runbook tells the operator to wait for a minute without writes. */
@@ -50,13 +26,15 @@ export function manualOutageSeconds(
   const again = own.findIndex((step, i) => i > from && resumesWrites(step, group));
   const stopped = own.slice(from, again === -1 ? undefined : again + 1);
   return stopped.reduce<readonly [number, number]>(
-    ([least, most], { action, members, hand }) => {
+    ([least, most], { action, effects, members, hand }) => {
       const isPrepared = hand.every(({ parts }) =>
         parts.some((part) => isFileChange(part) && part.prepared === 'install'),
       );
-      const [low, high] = isPrepared && hand.length > 0 ? installSeconds : (seconds[action.verb] ?? [0, 0]);
+      const [low, high] = isPrepared && hand.length > 0 ? installSeconds : (verbs[action.verb].manualSeconds ?? [0, 0]);
       const still =
-        action.verb === 'wait' && action.of === 'not written' ? stillSeconds : action.verb === 'pause' ? action.of : 0;
+        effects.waits === 'until condition' && effects.condition === 'not written'
+          ? stillSeconds
+          : (effects.pauseSeconds ?? 0);
       return [least + still + low * members.length, most + still + high * members.length];
     },
     [0, 0],

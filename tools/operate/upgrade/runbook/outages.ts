@@ -1,10 +1,10 @@
 import { t } from '../../../base/text/language.ts';
-import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
 import { resumesWrites, stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
+import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /** A period in which a group accepts no writes. */
 export interface Outage {
@@ -27,18 +27,13 @@ export function outagesOf({ members, script }: Pick<PlannedFiles, 'members' | 's
   const isStop = (step: ScriptStep) => stopsWrites(step, masters);
   const outages = [...Map.groupBy(visits, ({ group }) => group)].flatMap(([group, own]) => {
     const steps = own.map(({ step }) => step);
-    const running = new Set(replicas.get(group));
-    const dark = steps.filter(({ action, members: its }) => {
-      for (const member of its.filter((one) => one.group === group))
-        if (action.verb === 'stop') running.delete(member);
-        else if (action.verb === 'start') running.add(member);
-      return running.size === 0;
-    });
+    const isStopped = ({ states }: ScriptStep) =>
+      (replicas.get(group) ?? []).every((replica) => states.after(replica).process === null);
     return periodsIn(steps, isStop, (step) => resumesWrites(step, group)).map(({ during, isEnded }) => ({
       group,
       stops: during[0]!.number,
       resumes: isEnded ? during.at(-1)!.number : null,
-      readsStop: during.find((step) => dark.includes(step))?.number ?? null,
+      readsStop: during.find(isStopped)?.number ?? null,
       isUnconfirmed:
         during[0]!.sends?.get(group) === 'unconfirmed' && during.every(({ sends }) => sends?.get(group) !== 'refused'),
       seconds: manualOutageSeconds(during, group, isStop),
@@ -76,12 +71,12 @@ export function pauseSummary({
   steps,
   outages,
 }: {
-  readonly steps: readonly (Pick<ScriptStep, 'number' | 'pauses'> & { readonly verb: PlanVerb })[];
+  readonly steps: readonly Pick<ScriptStep, 'number' | 'pauses' | 'effects'>[];
   readonly outages: readonly Outage[];
 }): string[] {
   const stopping = new Set(outages.map(({ stops }) => stops));
   const pausing = steps.filter(
-    ({ number, verb, pauses = [] }) => pauses.length > 0 && verb !== 'hit' && !stopping.has(number),
+    ({ number, effects, pauses = [] }) => pauses.length > 0 && effects.fault === undefined && !stopping.has(number),
   );
   if (pausing.length === 0) return [];
   const first = pausing[0]!.number;
@@ -107,7 +102,8 @@ export function rollbackDowntimeOf({
 }: ScriptStep): RollbackDowntime {
   const [stopped] = members;
   const isElected = members.every(({ role, settings = {} }) => role === 'broker' && roleModeOf(settings) !== 'fixed');
-  const mayFailOver = isElected && rollback?.action.verb === 'stop' && members.length === 1;
+  const mayFailOver =
+    isElected && rollback !== null && effectsOf(rollback.action).process === 'stops' && members.length === 1;
   const pause = t`If ${stopped?.labels.name} is the master of ${groups.join(', ')}, writes pause until another replica has taken over. A master that waits for it as a slave pauses too.`;
   const begins = t`Downtime begins: writes to ${opens.join(', ')} stop with this entry.`;
   return {

@@ -5,7 +5,7 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
-import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
+import { isUpgraded, runsAtEnd } from '../plan/steps-on.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 
 export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
@@ -53,9 +53,7 @@ export function comparedDeploymentsOf(files: UserFiles): Record<'before' | 'afte
 
 /** The servers that run after the last step, with their workloads. */
 export function finalDeploymentOf(files: UserFiles): Deployment {
-  const isRetired = (member: SiteMember) =>
-    stepsOn(files.script, member).findLast(({ action }) => action.verb === 'start' || action.verb === 'stop')?.action
-      .verb === 'stop';
+  const isRetired = (member: SiteMember) => !member.joins && !runsAtEnd(files.script, member);
   const { before, after } = deploymentsOf({ ...files, members: files.members.filter((member) => !isRetired(member)) });
   return after.with(after.files, before.workloads);
 }

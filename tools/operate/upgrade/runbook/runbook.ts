@@ -1,5 +1,5 @@
 import { t, translated } from '../../../base/text/language.ts';
-import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
+import type { PlanAction } from '../../../lab/upgrade/action.ts';
 import { groupsOf } from '../../../lab/upgrade/script-builder.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
 import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/conclusion.ts';
@@ -24,6 +24,8 @@ import { displayText } from './pages/display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { RollbackTask } from '../../../lab/upgrade/rollback-task.ts';
 import { skipText } from './task-triggers.ts';
+import type { Effects } from '../../../lab/upgrade/effects.ts';
+import { verbs, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /**
  * The document that an operator follows by hand: a plan's steps with the user's hosts and files.
@@ -57,7 +59,8 @@ export interface RunbookStep {
   /** The title of the step's stage, with and without its group. */
   readonly stage: string;
   readonly stageTitle?: string;
-  readonly verb: PlanVerb;
+
+  readonly effects: Effects;
   /** The first step of this pass through the stage. Absent in a per-host runbook, whose passes are not folded. */
   readonly pass?: number;
   /** The groups whose writes pause briefly. */
@@ -161,36 +164,6 @@ export function stageTitle({ stage, members }: ScriptStep): string {
   return groups.size === 1 && group ? `${stage} (${displayText(group)})` : stage;
 }
 
-const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
-  start: t`Start`,
-  stop: t`Stop`,
-  check: t`Check`,
-  'add accounts': t`Add accounts`,
-  'copy accounts': t`Copy accounts`,
-  'copy users': t`Copy users to`,
-  'copy rules': t`Copy rules to`,
-  upgrade: t`Switch the release of`,
-  set: t`Configure`,
-  unset: t`Configure`,
-  restore: t`Revert the configuration of`,
-  'forbid writes': t`Forbid writes to`,
-  'allow writes': t`Allow writes to`,
-  freeze: t`Freeze the log of`,
-  unfreeze: t`Unfreeze the log of`,
-  wait: t`Wait for`,
-  pause: t`Pause for`,
-  mqadmin: t`Run mqadmin for`,
-  run: t`Run a command for`,
-  keep: t`Back up`,
-  'set backup aside': t`Set aside the backup of`,
-  copy: t`Copy data to`,
-  seed: t`Copy data to`,
-  clear: t`Empty the store of`,
-  delete: t`Delete files of`,
-  convert: t`Convert the store of`,
-  unconvert: t`Restore the old store of`,
-});
-
 const outcomes = () => ({ failed: t`failed after`, refused: t`not done, stopped after` }) as const;
 
 function stepOf(
@@ -202,16 +175,20 @@ function stepOf(
   const { number, action, members, hand, rollback, noReturn, harm } = step;
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
   const titleOf = ({ verb }: PlanAction) =>
-    `${verbTitles()[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
+    `${verbs[verb].title?.() ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
   // Omit the commands, because the instruction of a wait step already contains them.
-  const awaited = (own: PlanAction, subject = step) =>
-    own.verb === 'wait' ? checks(subject, [own.of]).map((check) => Object.assign(check, { commands: [] })) : [];
+  const awaited = (waiting: PlanAction, subject = step) => {
+    const { waits, condition } = effectsOf(waiting);
+    return waits === 'until condition'
+      ? checks(subject, [condition!]).map((check) => Object.assign(check, { commands: [] }))
+      : [];
+  };
   const printedTask = (task: RollbackTask): PrintedTask => {
     const { title, place, onlyIf, master } = task;
     const subject = { ...step, members: task.members };
     const notices = [
       ...(onlyIf === null ? [] : [skipText(onlyIf, master.labels.name ?? master.name)]),
-      ...(task.action.verb === 'suspend writes'
+      ...(effectsOf(task.action).writes === 'suspends'
         ? [t`Downtime begins: writes to ${master.group} stop with this entry.`]
         : []),
     ];
@@ -222,7 +199,8 @@ function stepOf(
     number,
     stage: stageTitle(step),
     stageTitle: step.stage,
-    verb: action.verb,
+
+    effects: step.effects,
     pass: step.pass,
     pauses: step.pauses,
     names,

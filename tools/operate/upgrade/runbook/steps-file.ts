@@ -22,6 +22,8 @@ import { displayText } from './pages/display-text.ts';
 import { parseLegacyInstruction } from '../../../lab/upgrade/instructions/legacy-sentences.ts';
 import { type RollbackTask, type ScriptRollback, taskTriggers } from '../../../lab/upgrade/rollback-task.ts';
 import { enteringControllerMode } from '../../../lab/upgrade/leaving-controller-mode.ts';
+import type { PlanAction } from '../../../lab/upgrade/action.ts';
+import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 export const stepsFileName = 'steps.json';
 
@@ -210,7 +212,7 @@ export function stepsOf(
     })),
     ...(controllers && { controllers: controllers.split(';') }),
     steps: script.map((step) => {
-      const { number, action, groups, before, after, rollback, noReturn } = step;
+      const { number, action, effects, groups, before, after, rollback, noReturn } = step;
       const executed = result?.run.steps.find((one) => one.step.number === number && one.outcome === 'held');
       const outages = (around?.outages ?? []).flatMap(({ group, stops, resumes, seconds: [least, most] }) =>
         stops === number && resumes !== null ? [{ group, resumes, seconds: [least, most] as [number, number] }] : [],
@@ -220,11 +222,13 @@ export function stepsOf(
         title: stageTitle(step),
         verb: action.verb,
         condition: conditionOf(action),
-        release: action.verb === 'upgrade' ? { from, to }[action.of].rocketmq : null,
+        release: effects.release === undefined ? null : { from, to }[effects.release].rocketmq,
         servers: step.members.map(nameOf),
         ...(outages.length > 0 && { outages }),
         ...(step.harm !== null && { harm: step.harm.what }),
-        ...((action.verb === 'set' || action.verb === 'unset') && { settings: comparableSettings(step, script) }),
+        ...((effects.files === 'sets' || effects.files === 'removes') && {
+          settings: comparableSettings(step, script),
+        }),
         groups: [...groups],
         hand: step.hand.map(stored),
         before: [...before],
@@ -273,7 +277,7 @@ function storedTask(task: RollbackTask): z.infer<typeof rollbackTask> {
   return { title, place, onlyIf, master: nameOf(master), servers: members.map(nameOf), ...storedRollback(task) };
 }
 
-const conditionOf = ({ verb, of }: ScriptStep['action']) => (verb === 'wait' || verb === 'check' ? of : null);
+const conditionOf = (action: PlanAction) => effectsOf(action).condition ?? null;
 const nameOf = ({ labels, name }: SiteMember) => labels.name ?? name;
 
 /**
@@ -288,11 +292,9 @@ function comparableSettings(
     const given = member.settings ?? member.prepared.config;
     const later = script.slice(step.number).filter(({ members }) => members.includes(member));
     const changedAgain = new Set(
-      later.flatMap(({ action }) =>
-        action.verb === 'unset' ? action.of : keyChanges(action, {}).map(({ key }) => key),
-      ),
+      later.flatMap(({ effects }) => effects.removedKeys ?? keyChanges(effects, {}).map(({ key }) => key)),
     );
-    return keyChanges(step.action, given).flatMap(({ key, from, to }) => {
+    return keyChanges(step.effects, given).flatMap(({ key, from, to }) => {
       const value = to ?? from ?? '';
       const isPlain = /^[\w.]+$/.test(value) && maskedSettingValue(key, value) === value;
       return isPlain && !changedAgain.has(key) ? [{ server: nameOf(member), key, value }] : [];

@@ -3,6 +3,7 @@ import { t } from '../../../base/text/language.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { DeployedServer } from './server.ts';
+import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /**
  * The first release that updates its configuration file in place. Older ones replace the file, which fails if it is
@@ -15,7 +16,7 @@ const writesInPlace = '5.1.0';
  * cannot write its mounted configuration.
  */
 export function liveSettingsNotes({ stages }: UpgradePlan, servers: readonly DeployedServer[]): string[] {
-  const isUsed = stages.some(({ steps }) => steps.some((step) => step.do.verb === 'forbid writes'));
+  const isUsed = stages.some(({ steps }) => steps.some((step) => effectsOf(step.do).writes === 'forbids'));
   const brokers = isUsed ? servers.filter(({ role, joins }) => role === 'broker' && !joins) : [];
   const ends = t`a restart undoes changes made with mqadmin updateBrokerConfig`;
   if (brokers.some(isReadOnly)) return [t`Brokers cannot write to the configuration that you mount, so ${ends}.`];

@@ -84,7 +84,7 @@ export async function copyUserStores(options: UserStoresOptions, signal: AbortSi
   const brokers = given.filter(({ server }) => server.role === 'broker');
   const logs = brokers.flatMap(({ member, from }) => {
     if (!hasDledgerLog(member)) return [originalLogOf(member, from)];
-    const isConverted = script.some(({ action, members }) => action.verb === 'convert' && members.includes(member));
+    const isConverted = script.some(({ effects, members }) => effects.store === 'converts' && members.includes(member));
     // A conversion verifies the messages itself.
     if (!isConverted) onProgress(`${member.name} keeps its messages in a DLedger log, so they are not compared`);
     return [];
@@ -133,9 +133,9 @@ function givenStoreOf(member: SiteMember, { file }: DeployedServer, folder: stri
 
 /** Counts how often a plan copies a member's store: to back it up, to convert it, or to other brokers of its group. */
 function copiesByPlan(member: SiteMember, script: readonly ScriptStep[]): number {
-  const copies = script.flatMap(({ action, members }) => {
-    if (action.verb === 'keep' || action.verb === 'convert') return members.filter((other) => other === member);
-    if (action.verb !== 'copy' || action.of.from === 'kept' || action.of.only !== undefined) return [];
+  const copies = script.flatMap(({ effects: { store, copy }, members }) => {
+    if (store === 'backs up' || store === 'converts') return members.filter((other) => other === member);
+    if (copy === undefined || copy.from === 'kept' || copy.only !== undefined) return [];
     // The step's members are the destinations, so a member outside the step is the source for those of its group.
     return members.includes(member)
       ? []

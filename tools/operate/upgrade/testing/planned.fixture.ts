@@ -13,6 +13,7 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import { sampleServers } from './samples.fixture.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { prepareUserSite } from '../site/user-site.ts';
+import type { UpgradePlan } from '../../../lab/upgrade/plan.ts';
 
 export type Files = Readonly<Record<string, string>>;
 
@@ -28,12 +29,12 @@ export async function planForFiles(files: Files, planName: string, to?: Target):
 
 export async function planForServers(
   servers: readonly DeployedServer[],
-  planName: string,
+  named: string | UpgradePlan,
   to: Target = parseOneTarget('reference:new'),
   from: Target = runningRelease(servers.filter(({ role }) => role === 'broker').map(({ file }) => file)).target,
 ): Promise<PlannedFiles & Pick<Upgrade, 'from' | 'to'> & { readonly masters: Masters }> {
   await using folder = await temporaryFolder();
-  const plan = readPlan(planName);
+  const plan = typeof named === 'string' ? readPlan(named) : named;
   const profile = readProfile('documented');
   const places = { folder: path.join(folder.path, 'site'), evidenceFolder: folder.path };
   await using prepared = await prepareUserSite({ servers, plan, from, to, profile, ...places, overrides: {} });

@@ -13,7 +13,16 @@ import {
 } from '../../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../../model/cluster/unreachable.ts';
 import { type Verdict, verdictOn } from '../evidence.ts';
-import { liveSwitches, replacesLog, starts } from '../expected-state.ts';
+import {
+  liveSwitches,
+  replacesLog,
+  starts,
+  stops,
+  launches,
+  forbidsWrites,
+  awaitsCondition,
+  storedEffects,
+} from '../expected-state.ts';
 import type { Outline, Section } from '../outline.ts';
 import { Position } from '../position.ts';
 import type { RollbackProgress } from '../progress.ts';
@@ -48,16 +57,16 @@ export function isNeeded({ task, steps }: Move, { now }: Scene): boolean | 'unch
 
 /** The servers on which a move that a snapshot can show is not in effect yet. */
 export function pendingServers(move: Move, scene: Scene): string[] {
-  const live = liveSwitches.find(({ after }) => move.verb in after);
+  const live = liveSwitches.find(({ after }) => after(move) !== undefined);
   const isInEffect = (name: string) => {
     const server = serverNamed(scene.now, name);
     if (server === undefined) return false;
-    if (move.verb === 'stop') return isStopped(server) || hasRestarted(move, name, scene);
-    if (live === undefined) return move.verb === 'start' && responds(server);
-    if (isStopped(server)) return move.verb === 'forbid writes';
-    return responds(server) && live.isOn(server) === live.after[move.verb];
+    if (stops(move)) return isStopped(server) || hasRestarted(move, name, scene);
+    if (live === undefined) return launches(move) && responds(server);
+    if (isStopped(server)) return forbidsWrites(move);
+    return responds(server) && live.isOn(server) === live.after(move);
   };
-  return move.verb === 'wait' ? [] : move.servers.filter((name) => !isInEffect(name));
+  return awaitsCondition(move) ? [] : move.servers.filter((name) => !isInEffect(name));
 }
 
 /** A pod can stop and start between two polls. */
@@ -83,7 +92,7 @@ export function dangersOf(move: Move, scene: Scene): string[] {
     return [
       t`Stop no broker: the rollback makes ${master} the master again, but another replica is the master now. A runbook from this version of Switchlab has the entries that elect ${master} first.`,
     ];
-  return (move.verb === 'set leftovers aside' ? move.servers : [])
+  return (storedEffects(move).store === 'renames epochs' ? move.servers : [])
     .filter((name) => !hasLeftControllerMode(brokerNamed(scene.now, name)))
     .map((name) => t`${name} is not known to run outside controller mode, so it may still need its epoch file.`);
 }
@@ -93,7 +102,7 @@ const hasLeftControllerMode = (broker: BrokerSnapshot | undefined) => responds(b
 /** What is wrong with the servers that a move has started. */
 export function startProblems(move: Move, scene: Scene): string[] {
   const section = scene.outline.sectionOf(move.steps[0]);
-  return (move.verb === 'start' ? move.servers : []).flatMap((name) => {
+  return (launches(move) ? move.servers : []).flatMap((name) => {
     const verdict = verdictFor(move, name, scene);
     if (verdict === 'after' || verdict === 'mixed')
       return t`Do not continue: ${name} still runs with the release or the settings of the upgrade. Stop it, wait for its exit, revert its files as the runbook says, and start it again.`;
@@ -110,14 +119,16 @@ function fixedMasterOf(outline: Outline, section: Section): string | undefined {
   const first = section.find(starts);
   if (first?.back == null || !first.after.includes('elected')) return undefined;
   const { name, group } = outline.track(first.servers[0]!);
-  return outline.stopsWholeGroup(section, group) && !section.some(({ verb }) => verb === 'convert') ? name : undefined;
+  return outline.stopsWholeGroup(section, group) && !section.some((step) => storedEffects(step).store === 'converts')
+    ? name
+    : undefined;
 }
 
 /** The broker that has to be master before a move stops a replica, if another one is. */
 export function displacedMaster(move: Move, scene: Scene): string | undefined {
   const { outline, now } = scene;
   const master = fixedMasterOf(outline, outline.sectionOf(move.steps[0]));
-  if (master === undefined || move.verb !== 'stop' || pendingServers(move, scene).length === 0) return undefined;
+  if (master === undefined || !stops(move) || pendingServers(move, scene).length === 0) return undefined;
   const group = outline.track(master).group!;
   const isAnother = isTriggered('another is master', now, group, master);
   return (isAnother ?? (groupOf(now, group).master?.name ?? master) !== master) ? master : undefined;

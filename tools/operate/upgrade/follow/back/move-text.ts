@@ -12,6 +12,7 @@ import { isHopeless, meaningOf, reasonsText, type RequirementResult } from '../s
 import { isManualMove } from './move-state.ts';
 import { type Move, moveInstructions, moveTitle } from './moves.ts';
 import { afterStopNotice, beforeStartNotice } from '../exit-notices.ts';
+import { stops, storedEffects, launches, awaitsCondition } from '../expected-state.ts';
 
 /** `verify` lists the conditions that only the operator can check. */
 export type MoveStatus = { readonly move: Move } & (
@@ -60,7 +61,7 @@ export function statusMessages(status: MoveStatus, now: Snapshot, isInteractive:
   const verify = status.verify.map((result) => t` Verify that ${meaningOf(result)}.`).join('');
   if (status.kind === 'done') {
     const text = isManualMove(move) ? t`Assuming that this was done: ${title}.` : t`Done: ${title}.`;
-    const exit = move.verb === 'stop' ? ` ${afterStopNotice(move.servers)}` : '';
+    const exit = stops(move) ? ` ${afterStopNotice(move.servers)}` : '';
     return [{ kind: 'done', text: text + verify + exit }];
   }
   const lines = [
@@ -71,14 +72,17 @@ export function statusMessages(status: MoveStatus, now: Snapshot, isInteractive:
   return [{ kind: 'next', text: lines.join('\n'), topic: title, isOnce: true }];
 }
 
-function notices({ verb, servers, steps: [{ groups }] }: Move, now: Snapshot): string[] {
+function notices(move: Move, now: Snapshot): string[] {
+  const { servers } = move;
+  const { groups } = move.steps[0];
+  const effects = storedEffects(move);
   const { name: group, master, record } = groupOf(now, groups[0] ?? '');
-  if (verb === 'suspend writes' || verb === 'forbid writes')
+  if (effects.writes === 'suspends' || effects.writes === 'forbids')
     return [t`Downtime begins: writes to ${group} stop with this entry.`];
-  if (verb === 'stop' && master !== undefined && servers.includes(master.name))
+  if (stops(move) && master !== undefined && servers.includes(master.name))
     return [t`${master.name} is now the master of ${group}.`];
-  if (verb === 'start') return [beforeStartNotice(servers)];
-  if (verb !== 'elect' || record === undefined) return [];
+  if (launches(move)) return [beforeStartNotice(servers)];
+  if (effects.record !== 'elects' || record === undefined) return [];
   const id = replicasAt(record, addressNamed(now, servers[0]!)).at(-1)?.brokerId ?? firstBrokerId;
   return id === firstBrokerId ? [] : [t`${servers[0]} has the brokerId ${id}.`];
 }
@@ -89,7 +93,7 @@ function blockedMessages(move: Move, { phase, unmet, problems, waitedMs }: Block
   const waysOut = t`If you have done and verified this entry yourself, type skip. follow --back without --live prints the remaining entries.`;
   const isStuck = unmet.length > 0 && (waitedMs >= adviceDelayMs || unmet.some(isHopeless));
   const advice = problems.length === 0 && isStuck ? [remedyFor(unmet[0]!)] : problems;
-  const hand = move.task === null || move.verb !== 'wait' ? [] : [`${title}:${instructionBlock(move.task.hand)}`];
+  const hand = move.task === null || !awaitsCondition(move) ? [] : [`${title}:${instructionBlock(move.task.hand)}`];
   const topic = `${prefix} ${unmet.map(({ condition }) => condition).join()}`;
   return [
     ...hand.map((text) => ({ kind: 'next', text }) as const),

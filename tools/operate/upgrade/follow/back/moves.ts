@@ -4,7 +4,7 @@ import type { Instruction } from '../../../../lab/upgrade/instructions/instructi
 import { inTaskOrder } from '../../../../lab/upgrade/rollback-task.ts';
 import { runsOf } from '../../../../base/runs.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { isEdit, type StoredStep } from '../expected-state.ts';
+import { isEdit, type StoredStep, storedEffects } from '../expected-state.ts';
 import { mergedInstructions } from '../instruction.ts';
 import type { RollbackProgress } from '../progress.ts';
 
@@ -21,20 +21,19 @@ export interface Move extends Pick<StoredStep, 'verb' | 'condition' | 'before' |
 }
 
 /** Older runbooks do not name the verb of a rollback. These are the ones that a snapshot shows. */
-const opposites: Readonly<Record<string, string>> = {
-  start: 'stop',
-  stop: 'start',
-  'forbid writes': 'allow writes',
-  'allow writes': 'forbid writes',
-  freeze: 'unfreeze',
-  unfreeze: 'freeze',
-};
+function oppositeOf(step: StoredStep): string {
+  const { process, writes, appends } = storedEffects(step);
+  if (process !== undefined) return process === 'starts' ? 'stop' : 'start';
+  if (writes !== undefined) return writes === 'allows' ? 'forbid writes' : 'allow writes';
+  if (appends !== undefined) return appends === 'freezes' ? 'unfreeze' : 'freeze';
+  return step.verb;
+}
 
 export function movesOf({ steps }: StepsFile, entries: RollbackProgress['entries']): Move[] {
   const moves = entries.flatMap(({ number, servers, isCertain }): Move[] => {
     const step = steps[number - 1]!;
     if (step.back === null) return [];
-    const { verb = opposites[step.verb] ?? step.verb, before = [], after, tasks = [], hand } = step.back;
+    const { verb = oppositeOf(step), before = [], after, tasks = [], hand } = step.back;
     const condition: Condition | null = step.back.condition ?? (step.condition === 'aligned' ? 'caught up' : null);
     const own = { steps: [step], task: null, verb, condition, before, after, servers, isCertain } as const;
     return inTaskOrder(tasks, null).flatMap((task): Move[] => {

@@ -2,7 +2,7 @@ import { t } from '../../../../base/text/language.ts';
 import { groupOf } from '../../../../model/cluster/groups.ts';
 import { brokerNamed, responds, serverNamed, type Snapshot, takesWrites } from '../../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { runningAfter } from '../expected-state.ts';
+import { runningAfter, storedEffects, awaitsCondition, launches, stops } from '../expected-state.ts';
 import { lastingEnd } from '../live-guarantees.ts';
 import { MessageFilter, type OperatorMessage } from '../operator-message.ts';
 import { Outline } from '../outline.ts';
@@ -33,6 +33,7 @@ import { closingMessage, unclearServers, movePrompt, type MoveStatus, statusMess
 import { type Move, movesOf, moveTitle } from './moves.ts';
 import { observedEntries } from './observed-entries.ts';
 import { commandsOf, hostsOf, instructionsFor } from '../instruction.ts';
+import { type VerbEffects, changesProcess } from '../../../../lab/upgrade/effects.ts';
 
 /**
  * Guides a rollback. It finds the moves from the cluster, and then takes them in order: a move is offered while its
@@ -153,7 +154,8 @@ export class RollbackTracker {
     const move = this.#moves[this.#state.done];
     if (move === undefined) return;
     const [step] = move.steps;
-    const isReopened = move.verb === 'elect' && groupOf(scene.now, step.groups[0]!).replicas.some(takesWrites);
+    const isReopened =
+      storedEffects(move).record === 'elects' && groupOf(scene.now, step.groups[0]!).replicas.some(takesWrites);
     if (!isReopened && displacedMaster(move, scene) === undefined) return;
     const section = this.#outline.sectionOf(step);
     const first = this.#moves.findIndex(({ task, steps }) => task?.place === 'before' && section.includes(steps[0]));
@@ -195,8 +197,8 @@ export class RollbackTracker {
         ? blocked('before', results)
         : { kind: 'due', move, servers, verify: results.filter(isManual) };
     }
-    if (move.verb === 'wait' && !move.isCertain) return { kind: 'needless', move, isChecked: true };
-    const awaited = move.verb === 'wait' ? [...move.before, move.condition!] : [];
+    if (awaitsCondition(move) && !move.isCertain) return { kind: 'needless', move, isChecked: true };
+    const awaited = awaitsCondition(move) ? [...move.before, move.condition!] : [];
     const results = check('after', on([...awaited, ...move.after.filter((one) => one !== 'stopped')]));
     const problems = startProblems(move, scene);
     if (results.some(blocks) || problems.length > 0) return blocked('after', results, problems);
@@ -204,19 +206,19 @@ export class RollbackTracker {
   }
 
   #hasFailed({ task, steps: [step] }: Move): boolean {
-    return task === null && step.verb === 'start' && this.#upgrade.isShown(step) && !this.#upgrade.isComplete(step);
+    return task === null && launches(step) && this.#upgrade.isShown(step) && !this.#upgrade.isComplete(step);
   }
 
   /** A server stops only while another can take over, unless they all stop. */
   #guards(index: number, servers: readonly string[]): StepRequirement[] {
     const move = this.#moves[index]!;
-    if (move.verb !== 'stop' || this.#hasFailed(move)) return [];
+    if (!stops(move) || this.#hasFailed(move)) return [];
     const [step] = move.steps;
     const { group, role } = this.#outline.track(servers[0]!);
     const section = this.#outline.sectionOf(step);
     const peers = this.#outline.tracks
       .filter(
-        (one) => one.group === group && one.role === role && one.runs && this.#nextChange(index, one.name) !== 'start',
+        (one) => one.group === group && one.role === role && one.runs && this.#nextChange(index, one.name) !== 'starts',
       )
       .flatMap(({ name, steps }) => (steps.some((one) => section.includes(one)) ? [] : name));
     return [{ condition: 'serves', step: { ...step, servers: peers } }, ...successorFor(this.#upgrade, step, servers)];
@@ -224,13 +226,15 @@ export class RollbackTracker {
 
   /** Work on the files of a stopped server must not be offered once that server runs again. */
   #notRestarted(index: number, now: Snapshot): string[] {
-    const hasStarted = (name: string) => this.#nextChange(index, name) === 'start' && responds(serverNamed(now, name));
+    const hasStarted = (name: string) => this.#nextChange(index, name) === 'starts' && responds(serverNamed(now, name));
     return this.#moves[index]!.servers.filter((name) => !hasStarted(name));
   }
 
-  #nextChange(index: number, name: string): string | undefined {
-    return this.#moves.slice(index).find(({ verb, servers }) => /^(start|stop)$/.test(verb) && servers.includes(name))
-      ?.verb;
+  #nextChange(index: number, name: string): VerbEffects['process'] {
+    const next = this.#moves
+      .slice(index)
+      .find((move) => changesProcess(storedEffects(move)) && move.servers.includes(name));
+    return next && storedEffects(next).process;
   }
 
   #check(key: string, requirements: readonly StepRequirement[], polled: Snapshot): RequirementResult[] {
@@ -247,9 +251,10 @@ export class RollbackTracker {
     return requirements.map((one) => checkRequirement(one, { ...seen, now: withoutStaleRecords(polled) }));
   }
 
-  #noteOffer({ verb, steps: [{ number: step }] }: Move, servers: readonly string[], now: Snapshot): void {
+  #noteOffer(move: Move, servers: readonly string[], now: Snapshot): void {
+    const step = move.steps[0].number;
     this.#hasBegun = true;
-    for (const broker of verb === 'stop' ? servers.map((name) => brokerNamed(now, name)).filter(responds) : []) {
+    for (const broker of stops(move) ? servers.map((name) => brokerNamed(now, name)).filter(responds) : []) {
       const { name, bootMs } = broker!;
       const others = this.#state.brokers.filter((one) => one.name !== name);
       this.#state.brokers = [...others, { name, step, bootMs, logEnd: lastingEnd(now, broker) }];
@@ -260,7 +265,7 @@ export class RollbackTracker {
   #dueToBeDown(): Set<string> {
     const { tracks, runbook } = this.#outline;
     const [running, move] = [runningAfter(runbook, this.done), this.#current];
-    const stopping = move?.kind === 'due' && move.move.verb === 'stop' ? move.servers : [];
+    const stopping = move?.kind === 'due' && stops(move.move) ? move.servers : [];
     return new Set([...tracks.flatMap(({ name }) => (running.has(name) ? [] : name)), ...stopping]);
   }
 

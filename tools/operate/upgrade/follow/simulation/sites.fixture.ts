@@ -17,6 +17,7 @@ import type { DeployedServer } from '../../site/server.ts';
 import { writeFiles } from '../../testing/containers.fixture.ts';
 import { planForServers } from '../../testing/planned.fixture.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
+import { type Runbook, runbookOf } from '../../runbook/runbook.ts';
 
 export interface SiteSize {
   readonly groups: number;
@@ -32,32 +33,37 @@ export interface SimulatedSite {
   readonly members: readonly SiteMember[];
   readonly script: readonly ScriptStep[];
   readonly runbook: StepsFile;
+  /** The runbook as the operator reads it. */
+  readonly printed: () => Runbook;
 }
 
 export const nameOf = ({ labels, name }: SiteMember): string => labels.name ?? name;
 
 /** Builds a site from the plan's declared initial state, so that new plans need no code here. Throws if the plan does not fit the size. */
-export async function siteFor(planName: string, size: SiteSize): Promise<SimulatedSite> {
-  const plan = readPlan(planName);
+export async function siteFor(named: string | UpgradePlan, size: SiteSize): Promise<SimulatedSite> {
+  const plan = typeof named === 'string' ? readPlan(named) : named;
   const files = filesFor(plan, size);
   await using folder = await temporaryFolder();
   writeFiles(folder.path, files);
   const add = Object.keys(files).filter((file) => file.startsWith('added-'));
-  return await siteOf(sampleServers(['.'], { base: folder.path, add }), planName, releasesFor(plan));
+  return await siteOf(sampleServers(['.'], { base: folder.path, add }), plan, releasesFor(plan));
 }
 
 export async function siteOf(
   servers: readonly DeployedServer[],
-  planName: string,
+  named: string | UpgradePlan,
   [old, next]: readonly [from: string, to: string],
 ): Promise<SimulatedSite> {
-  const plan = readPlan(planName);
+  const plan = typeof named === 'string' ? readPlan(named) : named;
   const [from, to] = [withoutLaunching(parseOneTarget(old)), withoutLaunching(parseOneTarget(next))];
-  const planned = await planForServers(servers, planName, to, from);
-  const around = { ...runbookSectionsOf(planned), outages: outagesOf(planned, planned.masters) };
+  const planned = await planForServers(servers, plan, to, from);
+  const sections = runbookSectionsOf(planned);
+  const assessment = { ...sections, hazards: null, advice: null, ownServer: null, fixFirst: [], notes: [] };
+  const printed = () => runbookOf({ plan, files: planned, masters: planned.masters, assessment, rehearsed: null });
+  const around = { ...sections, outages: outagesOf(planned, planned.masters) };
   const steps = stepsOf({ plan, from, to }, planned.script, null, around);
   const runbook = stepsFileSchema.parse(JSON.parse(JSON.stringify(steps)));
-  return { plan, from: old, to: next, members: planned.members, script: planned.script, runbook };
+  return { plan, from: old, to: next, members: planned.members, script: planned.script, runbook, printed };
 }
 
 /** The site with a runbook from before rollbacks had tasks. */

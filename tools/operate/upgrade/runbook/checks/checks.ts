@@ -12,6 +12,8 @@ import { listText } from '../../../../base/text/list.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import { hasProxy } from '../warnings/unprotected-proxies.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
+import { changesProcess } from '../../../../lab/upgrade/effects.ts';
+import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 
 export interface OperatorCheck {
   /** What the commands must show or, if there are no commands, what must be true. */
@@ -235,11 +237,9 @@ export function stepCheckBuilderFor({
   const byGroup = Map.groupBy(members, ({ group }) => group);
   const addressOf = ({ labels, address }: SiteMember) => labels.address ?? address;
   const lastSteps = (step: ScriptStep) => (member: SiteMember) =>
-    stepsOn(script, member).findLast(
-      ({ number, action }) => number < step.number && /^(start|stop)$/.test(action.verb),
-    );
+    stepsOn(script, member).findLast(({ number, effects }) => number < step.number && changesProcess(effects));
   const releaseAt = (step: ScriptStep, member: SiteMember) =>
-    stepsOn(script, member).some(({ number, action }) => number < step.number && action.verb === 'upgrade')
+    stepsOn(script, member).some(({ number, effects }) => number < step.number && effects.release !== undefined)
       ? 'new'
       : 'old';
   return (step, conditions) => {
@@ -251,7 +251,7 @@ export function stepCheckBuilderFor({
     });
     const groups = step.groups.slice(0, groupsMax);
     const isStopped = (member: SiteMember) =>
-      lastSteps(step)(member)?.action.verb === 'stop' && step.action.verb !== 'start';
+      lastSteps(step)(member)?.effects.process === 'stops' && effectsOf(step.action).process !== 'starts';
     const replicas = groups.flatMap((group) => byGroup.get(group) ?? []);
     const status = (member: SiteMember) => ask('brokerStatus', '-b', addressOf(member));
     const metadata = (address: string) => ask('getControllerMetaData', '-a', address);
@@ -260,7 +260,7 @@ export function stepCheckBuilderFor({
       return member.role === 'controller' ? metadata(addressOf(member)) : ask('clusterList', '-n', addressOf(member));
     };
     const isRunning = (member: SiteMember) =>
-      (lastSteps(step)(member)?.action.verb ?? (member.joins ? 'stop' : 'start')) === 'start';
+      (lastSteps(step)(member)?.effects.process ?? (member.joins ? 'stops' : 'starts')) === 'starts';
     const controller = controllers.split(';').find((address) => address !== addressOf(first)) ?? controllers;
     const isBroker = step.members.every(({ role }) => role === 'broker');
     const logs = new Set(step.members.map((member) => `${platformIn(member)?.userHome ?? '~'}/logs/rocketmqlogs`));
@@ -282,7 +282,7 @@ export function stepCheckBuilderFor({
         ask(
           'clusterList',
           '-n',
-          first.role === 'namesrv' && step.action.verb === 'start' ? addressOf(first) : namesrvs,
+          first.role === 'namesrv' && effectsOf(step.action).process === 'starts' ? addressOf(first) : namesrvs,
         ),
       ],
       probes: () => step.members.map(probe),

@@ -4,7 +4,7 @@ import { confLinesAfterPlan, type PlannedFiles } from '../../plan/new-files.ts';
 import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import { hasInternalName } from '../../platforms/containers.ts';
 import { isOn } from '../../../../base/input/settings-file.ts';
-import { isUpgraded, stepsOn } from '../../plan/steps-on.ts';
+import { isUpgraded, stepsOn, runsAtEnd } from '../../plan/steps-on.ts';
 import { switchlabArguments } from '../../../../base/text/own-command.ts';
 import type { TaskSection } from '../../platforms/platform.ts';
 
@@ -31,7 +31,8 @@ export function verificationOf(files: PlannedFiles): TaskSection[] {
 function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction[] {
   const isElected = (member: SiteMember) =>
     member.role === 'broker' &&
-    stepsOn(script, member).findLast(({ action }) => /^(start|stop)$/.test(action.verb))?.action.verb === 'start' &&
+    stepsOn(script, member).some(({ effects }) => effects.process === 'starts') &&
+    runsAtEnd(script, member) &&
     confLinesAfterPlan(script, member, serverOf(member)!.file).some(
       ({ key, value }) => key === 'enableControllerMode' && isOn(value),
     );

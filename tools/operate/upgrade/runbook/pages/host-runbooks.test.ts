@@ -8,6 +8,7 @@ import { textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep => {
   const hand = hosts.map((host) => ({ host, parts: [textPart(`Do ${number}.`)] }));
   const nothing = {
+    effects: {},
     before: [],
     after: [],
     rollbackBefore: [],

@@ -3,10 +3,8 @@
 import { runsOf } from '../../../../base/runs.ts';
 import { t, translatedCount } from '../../../../base/text/language.ts';
 import { secondsText } from '../../../../base/text/units.ts';
-import type { PlanVerb } from '../../../../lab/upgrade/action.ts';
 import { distinct } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { enteringControllerMode } from '../../../../lab/upgrade/leaving-controller-mode.ts';
-import { actionText } from '../../../../lab/upgrade/plan-runner.ts';
 import { groupsOf } from '../../../../lab/upgrade/script-builder.ts';
 import type { Masters } from '../../../../lab/upgrade/script-step.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
@@ -16,6 +14,8 @@ import type { MeasuredOutage } from '../../rehearsal/measured-outages.ts';
 import type { RollbackResult } from '../../rehearsal/rollback.ts';
 import { displayText } from './display-text.ts';
 import { type Outage, stepRange } from '../outages.ts';
+import { changedKeys } from '../../../../lab/upgrade/effects.ts';
+import { actionText } from '../../../../lab/upgrade/verbs/verbs.ts';
 
 interface OverviewInput {
   readonly masters: Masters;
@@ -52,7 +52,7 @@ export function overviewOf(input: OverviewInput): string[][] {
 }
 
 function serversText(steps: readonly ScriptStep[], { masters }: OverviewInput): string {
-  const acting = steps.filter(({ action }) => action.verb !== 'wait');
+  const acting = steps.filter(({ effects }) => effects.waits !== 'until condition');
   const members = [...new Set((acting.length > 0 ? acting : steps).flatMap((step) => step.members))];
   const [{ name, group }] = members as [SiteMember];
   if (members.length === 1)
@@ -65,25 +65,20 @@ function serversText(steps: readonly ScriptStep[], { masters }: OverviewInput): 
 }
 
 function changeText(steps: readonly ScriptStep[], { to }: OverviewInput): string {
-  const has = (...wanted: PlanVerb[]) => steps.some(({ action }) => wanted.includes(action.verb));
-  const keys = new Set(
-    steps.flatMap(({ action: { verb, of } }) => (verb === 'set' ? Object.keys(of) : verb === 'unset' ? of : [])),
-  );
+  const effects = steps.map((step) => step.effects);
+  const keys = new Set(effects.flatMap(changedKeys));
+  const stops = effects.some(({ process }) => process === 'stops');
+  const starts = effects.some(({ process }) => process === 'starts');
   const changes = [
-    steps.some(({ action, members }) => action.verb === 'start' && members[0]!.joins) && t`added`,
-    has('upgrade') && to,
+    steps.some((step) => step.effects.process === 'starts' && step.members[0]!.joins) && t`added`,
+    effects.some(({ release }) => release !== undefined) && to,
     steps.some((step) => enteringControllerMode(step).length > 0) && t`controller mode`,
     keys.size > 0 && translatedCount(keys.size, 'setting'),
-    has('clear', 'convert') && t`new store`,
+    effects.some(({ store }) => store === 'empties' || store === 'converts') && t`new store`,
   ].filter((text) => text !== false);
-  return (
-    changes.join(', ') ||
-    (has('stop')
-      ? has('start')
-        ? t`restarted`
-        : t`stopped`
-      : distinct(steps.map(({ action }) => actionText(action))).join(', '))
-  );
+  if (changes.length > 0) return changes.join(', ');
+  if (stops) return starts ? t`restarted` : t`stopped`;
+  return distinct(steps.map(({ action }) => actionText(action))).join(', ');
 }
 
 function sendsText(steps: readonly ScriptStep[], { outages, rehearsed }: OverviewInput): string {

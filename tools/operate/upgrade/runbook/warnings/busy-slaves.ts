@@ -29,7 +29,7 @@ function busyStopsOf({ script }: UserFiles): { step: ScriptStep; member: SiteMem
     for (const [group, sends] of step.sends ?? [])
       if (sends === 'refused') closed.add(group);
       else closed.delete(group);
-    if (step.action.verb !== 'stop') return [];
+    if (step.effects.process !== 'stops') return [];
     return step.members.flatMap((member) =>
       member.role === 'broker' && !closed.has(member.group) ? { step, member } : [],
     );

@@ -14,7 +14,7 @@ import { confIdOf } from '../../site/shared-conf.ts';
 export function earlySwitchDecisions({ members, script, serverOf }: PlannedFiles): string[] {
   const memberOf = new Map(members.map((member) => [serverOf(member), member]));
   const switchOf = (member: SiteMember) =>
-    stepsOn(script, member).find(({ action }) => action.verb === 'upgrade')?.number ?? Infinity;
+    stepsOn(script, member).find(({ states }) => states.after(member).isSwitched)?.number ?? Infinity;
   const early = members.flatMap((member) => {
     const others = (platformIn(member)?.switchedWith ?? []).flatMap((server) => memberOf.get(server) ?? []);
     const [first] = others.toSorted((a, b) => switchOf(a) - switchOf(b));
@@ -41,4 +41,4 @@ function keysLackingAt(number: number, steps: readonly ScriptStep[]): string[] {
 }
 
 const settingsSetBy = (steps: readonly ScriptStep[]) =>
-  new Map(steps.flatMap(({ action }) => (action.verb === 'set' ? Object.entries(action.of) : [])));
+  new Map(steps.flatMap(({ effects }) => Object.entries(effects.setKeys ?? {})));

@@ -66,16 +66,13 @@ function failoversOf({ members, script }: UserFiles): { step: ScriptStep; replic
       role === 'broker' && !joins && roleModeOf(settings ?? prepared.config) !== 'fixed',
   );
   const groups = Map.groupBy(electable, ({ group }) => group);
-  const [down, stopped] = [new Set<SiteMember>(), new Set<SiteMember>()];
+  const stopped = new Set<SiteMember>();
   return script.flatMap((step) => {
-    if (step.action.verb === 'start') for (const member of step.members) down.delete(member);
-    if (step.action.verb !== 'stop') return [];
-    for (const member of step.members) {
-      down.add(member);
-      stopped.add(member);
-    }
+    if (step.effects.process !== 'stops') return [];
+    for (const member of step.members) stopped.add(member);
+    const runs = (replica: SiteMember) => step.states.after(replica).process !== null;
     return [...new Set(step.members.map(({ group }) => group))]
       .map((group) => ({ step, replicas: groups.get(group) ?? [] }))
-      .filter(({ replicas }) => replicas.every((one) => stopped.has(one)) && replicas.some((one) => !down.has(one)));
+      .filter(({ replicas }) => replicas.every((one) => stopped.has(one)) && replicas.some(runs));
   });
 }

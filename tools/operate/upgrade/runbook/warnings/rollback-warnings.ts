@@ -64,12 +64,9 @@ function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' |
  * the old release.
  */
 function firstOwnMessages(script: readonly ScriptStep[]): number | null {
-  const upgraded = new Set<SiteMember>();
-  for (const { number, action, members } of script) {
-    if (action.verb === 'upgrade' && action.of === 'to') for (const member of members) upgraded.add(member);
-    if (action.verb === 'start' && members.some((member) => upgraded.has(member) && mayBeMaster(member))) return number;
-  }
-  return null;
+  const startsUpgradedMaster = ({ effects, members, states }: ScriptStep) =>
+    effects.process === 'starts' && members.some((member) => states.after(member).isSwitched && mayBeMaster(member));
+  return script.find(startsUpgradedMaster)?.number ?? null;
 }
 
 function mayBeMaster({ role, prepared: { config } }: SiteMember): boolean {

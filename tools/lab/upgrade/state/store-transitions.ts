@@ -1,0 +1,69 @@
+import path from 'node:path';
+import type { SiteMember } from '../site.ts';
+import type { StepContext } from '../step-context.ts';
+
+export function changeStore(member: SiteMember, step: StepContext): void {
+  const { effects, state } = step;
+  switch (effects.store) {
+    case 'empties':
+    case 'deletes files':
+      return removeFiles(member, step);
+    case 'copies':
+      return copyStore(member, step);
+    case 'backs up':
+      return state.change(member, { hasBackup: true });
+    case 'renames backup':
+      return state.change(member, { hasBackup: false });
+    case 'seeds':
+      return state.change(member, { store: 'plain', behindSince: null });
+    case 'converts':
+      return state.change(member, { store: 'plain', isAligned: true });
+    case 'reverts conversion':
+      return state.change(member, { store: 'dledger' });
+    case 'renames epochs':
+      return state.change(member, { hasOldRecords: false });
+    default:
+  }
+}
+
+/** Whether a step removes a file from the stores of its members. */
+export function removes({ effects: { removedFiles } }: StepContext, file: string): boolean {
+  if (removedFiles === undefined) return false;
+  return 'only' in removedFiles ? covers(removedFiles.only, file) : !covers(removedFiles.except, file);
+}
+
+export const removesLog = (step: StepContext, member: SiteMember): boolean =>
+  removes(step, step.state.of(member).store === 'dledger' ? 'dledger-n0/data' : 'commitlog/0');
+
+/** Whether one of the paths or patterns selects a file of a store, or a folder above it. */
+function covers(patterns: readonly string[], file: string): boolean {
+  const places = [file, path.dirname(file)];
+  return patterns.some((pattern) => places.some((place) => path.matchesGlob(place, pattern.replace(/\/$/, ''))));
+}
+
+function removeFiles(member: SiteMember, step: StepContext): void {
+  const { state, members } = step;
+  if (removes(step, 'config/topics.json')) state.change(member, { hasTopics: false });
+  if (removes(step, 'epochFileCheckpoint')) state.change(member, { hasOldRecords: false });
+  if (!removesLog(step, member)) return;
+  state.change(member, { store: 'empty', isAligned: false, behindSince: null });
+  const { site } = state;
+  if (member.group === null && site.controllers.every((controller) => state.of(controller).store === 'empty'))
+    for (const group of site.groups(false)) state.changeGroup(group, { isRecorded: false });
+  if (member.group === null || state.group(member.group).master !== member) return;
+  // The complete log is now that of an equal replica, if there is one.
+  const equal = site
+    .replicas(member.group)
+    .find((replica) => !members.includes(replica) && state.of(replica).isAligned);
+  if (equal !== undefined) state.changeGroup(member.group, { master: equal });
+}
+
+function copyStore(member: SiteMember, { effects, state, masters }: StepContext): void {
+  const { from, only } = effects.copy!;
+  const master = masters.get(member.replaces ?? member.group ?? '');
+  const source = from === 'kept' || master === undefined ? state.initialOf(member) : state.of(master);
+  const { store, hasTopics, hasOldRecords } = source;
+  if (only === undefined || covers(only, 'config/topics.json')) state.change(member, { hasTopics });
+  if (only === undefined || covers(only, 'commitlog/0'))
+    state.change(member, { store, hasOldRecords, isAligned: from === 'master', behindSince: null });
+}
