@@ -3,13 +3,13 @@
 apache:
   clusterRow: 150
   programRow: 60
-  startCluster: 18
-  startServers: 8
-  stopBroker: 8
+  startCluster: 40
+  startServers: 10
+  stopBroker: 10
   wait: 3
-  checkMessages: 7
-  killTrial: 32
-  disconnectionTrial: 70
+  checkMessages: 25
+  killTrial: 60
+  disconnectionTrial: 160
 own:
   clusterRow: 60
   programRow: 25 # not measured: Apache's time, scaled like clusterRow

@@ -8,7 +8,7 @@ about: >-
 goal: access-control
 rank: 2
 takeIf: NameServers and controllers already run the new release, or the release does not change
-outage: each master restarts once, and another replica takes its place
+outage: one group at a time refuses writes while its brokers restart; the only group of a cluster fails over instead
 requirements: [CTL-ACC-01, CTL-ACC-02, CTL-ACC-03, CTL-OPS-04]
 from: '>=5.3.0'
 to: '>=5.3.0'
@@ -25,35 +25,42 @@ steps:
             In the plain_acl.yml of every broker, add RMQ_SYS_TRACE_TOPIC=PUB to the topicPerms of accounts whose clients send
             traces. The files must be the same on all brokers.
       - copy accounts: replicas
-  - title: Migrate each slave
-    for: each slave
-    steps: &broker
-      - stop
-      - upgrade
-      - set:
-          aclEnable: false
-          authenticationEnabled: true
-          authenticationMetadataProvider: org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
-          authorizationEnabled: true
-          authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
-          innerClientAuthenticationCredentials: '{credentials}'
-          migrateAuthFromV1Enabled: true
-        note: 'Use the credentials of an account that has admin: true in plain_acl.yml. Use the same account on every broker.'
-      - keep synchronous
-      - start: it
-        after: [serves, in the SyncStateSet, online, offsets copied, acknowledged]
-        note: Once it is in sync, its broker.log must have no new "SyncTopicConfig Exception".
-      - check: serves
-        after: [accounts accepted]
-        hand:
-          - >-
-            Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with
-            the mqadmin command updateAcl and the actions Sub,Get. Users and rules are not replicated, so repeat this on
-            every broker. This must then list Get for each of these users:
-          - { read: [mqadmin, listAcl, -b, '{address}'] }
-  - title: Migrate each master
-    for: each master
-    steps: *broker
+  - title: Migrate the broker group
+    for: each group
+    steps:
+      # The only group of a cluster keeps accepting writes, because no other can take them.
+      - { forbid writes: replicas, onlyWithOtherGroups: true }
+      - { wait: caught up, onlyWithOtherGroups: true }
+      - title: Migrate each slave
+        for: each slave
+        steps: &broker
+          - stop
+          - upgrade
+          - set:
+              aclEnable: false
+              authenticationEnabled: true
+              authenticationMetadataProvider: org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+              authorizationEnabled: true
+              authorizationMetadataProvider: org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+              innerClientAuthenticationCredentials: '{credentials}'
+              migrateAuthFromV1Enabled: true
+            note: 'Use the credentials of an account that has admin: true in plain_acl.yml. Use the same account on every broker.'
+          - keep synchronous
+          - start: it
+            after: [serves, in the SyncStateSet, online, offsets copied, acknowledged]
+            note: Once it is in sync, its broker.log must have no new "SyncTopicConfig Exception".
+          - check: serves
+            after: [accounts accepted]
+            hand:
+              - >-
+                Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with
+                the mqadmin command updateAcl and the actions Sub,Get. Users and rules are not replicated, so repeat this on
+                every broker. This must then list Get for each of these users:
+              - { read: [mqadmin, listAcl, -b, '{address}'] }
+      - title: Migrate each master
+        for: each master
+        steps: *broker
+      - { allow writes: replicas, onlyWithOtherGroups: true }
   - title: Finish the migration
     for: once
     steps:

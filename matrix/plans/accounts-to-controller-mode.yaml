@@ -6,7 +6,7 @@ about: >-
   second stage, the controllers start, and each broker group moves to controller mode with its existing data.
 goal: controller-mode
 rank: 2
-outage: each group refuses writes while its master restarts, and again until its slaves have caught up and it has restarted in controller mode
+outage: each group refuses writes while its brokers restart, and again until its slaves have caught up and it has restarted in controller mode
 requirements: [CTL-UPG-01, CTL-UPG-02, CTL-UPG-03, CTL-CMP-15, CTL-ACC-01, CTL-ACC-02, CTL-ACC-03]
 from: '>=4.0.0'
 to: '>=5.3.3'

@@ -6,7 +6,7 @@ about: >-
   data.
 goal: more-controllers
 rank: 1
-outage: each master restarts once, and another replica takes its place
+outage: one group at a time refuses writes while its brokers restart; the only group of a cluster fails over instead
 requirements: [CTL-DEP-04, CTL-CFG-03]
 from: '>=5.1.1'
 to: '>=5.1.1'
@@ -30,9 +30,16 @@ steps:
           - 'Check that it reports the leader, and the same master as before:'
           - { read: [mqadmin, getControllerMetaData, -a, '{address}'] }
           - { read: [mqadmin, getSyncStateSet, -a, '{address}', -b, '{group}'] }
-  - title: List all three controllers in each slave's controllerAddr
-    for: each slave
-    steps: &broker [stop, { set: { controllerAddr: '{controllers}' } }, start]
-  - title: List all three controllers in each master's controllerAddr
-    for: each master
-    steps: *broker
+  - title: Restart the broker group
+    for: each group
+    steps:
+      # The only group of a cluster keeps accepting writes, because no other can take them.
+      - { forbid writes: replicas, onlyWithOtherGroups: true }
+      - { wait: caught up, onlyWithOtherGroups: true }
+      - title: List all three controllers in each slave's controllerAddr
+        for: each slave
+        steps: &broker [stop, { set: { controllerAddr: '{controllers}' } }, start]
+      - title: List all three controllers in each master's controllerAddr
+        for: each master
+        steps: *broker
+      - { allow writes: replicas, onlyWithOtherGroups: true }

@@ -5,20 +5,20 @@ about: >-
   5.2.0 on. The upgraded controller would start without data, so the plan first sets controllerStorePath to the old folder.
 goal: new-release
 rank: 3
-takeIf: you want to upgrade only the controllers, all at once
-outage: none; failover is not possible while the controllers restart
+takeIf: you want to upgrade only the controllers
+outage: none; failover works while a majority of the controllers is running
 requirements: [CTL-CFG-05]
 from: '>=5.1.1 <5.2.0'
 to: '>=5.2.0'
 start: { namesrv: to, controller: from, broker: from, roles: elected, controllers: apart, defaultControllerFolder: true, replicasLeast: 2 }
 steps:
   - title: Upgrade the controllers and keep their data folder
-    for: once
+    for: each controller
     steps:
-      - stop: controllers
-      - { set: { controllerStorePath: '{store}' }, on: controllers }
-      - upgrade: controllers
-      - start: controllers
+      - stop
+      - set: { controllerStorePath: '{store}' }
+      - upgrade
+      - start: it
         after: [serves, led, master elected, acknowledged]
         note:
           - 'Once the controllers have a leader, check that they report the master immediately:'

@@ -5,15 +5,22 @@ about: >-
   replica takes its place.
 goal: restart
 rank: 1
-outage: each master restarts once, and another replica takes its place
+outage: one group at a time refuses writes while its brokers restart; the only group of a cluster fails over instead
 requirements: [CTL-DSN-20, CTL-OPS-04]
 from: '>=5.1.1'
 to: '>=5.1.1'
 start: { namesrv: to, controller: to, broker: to, roles: elected, controllers: anywhere, replicasLeast: 2 }
 steps:
-  - title: Restart each slave
-    for: each slave
-    steps: [restart]
-  - title: Restart each master
-    for: each master
-    steps: [restart]
+  - title: Restart the broker group
+    for: each group
+    steps:
+      # The only group of a cluster keeps accepting writes, because no other can take them.
+      - { forbid writes: replicas, onlyWithOtherGroups: true }
+      - { wait: caught up, onlyWithOtherGroups: true }
+      - title: Restart each slave
+        for: each slave
+        steps: [restart]
+      - title: Restart each master
+        for: each master
+        steps: [restart]
+      - { allow writes: replicas, onlyWithOtherGroups: true }

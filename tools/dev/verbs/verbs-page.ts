@@ -7,6 +7,7 @@ import { endRules } from '../../lab/upgrade/rules/end-rules.ts';
 import { endlessWait } from '../../lab/upgrade/rules/wait-rule.ts';
 import { stageSelectors, stepSelectors } from '../../lab/upgrade/selectors.ts';
 import { verbFamilies, verbs } from '../../lab/upgrade/verbs/verbs.ts';
+import { invariants } from '../../lab/upgrade/rules/invariants.ts';
 
 export const verbsPageFile = path.join(projectRoot, 'docs/reference/verbs.md');
 
@@ -32,7 +33,7 @@ export function verbsPage(): string {
       rule: own[0]!.rule,
       at: own.map(({ name }) => code(name)).join(', '),
     })),
-    { rule: endlessWait([]), at: 'every step' },
+    ...[endlessWait([]), ...invariants].map((rule) => ({ rule, at: 'every step' })),
     ...endRules.map((rule) => ({ rule, at: 'the end' })),
   ];
   return `${[
@@ -48,6 +49,7 @@ export function verbsPage(): string {
     '## Selectors',
     `The servers of a step: ${stepSelectors.map(code).join(', ')}.`,
     `After \`for\`: ${stageSelectors.map(code).join(', ')}.`,
+    'Both also take [the names of servers, groups and hosts](../plans.md#servers).',
     '## Rules about order',
     table(
       ['Rule', 'Checked at', 'Mistake'],

@@ -2,7 +2,7 @@ import { parseAddress } from '../../../reference-impl/base/address.ts';
 import type { SiteMember } from './site.ts';
 
 /** NameServer keys that a standalone controller does not need. */
-const namesrvKeys = ['listenPort', 'kvConfigPath', 'enableControllerInNamesrv'];
+export const namesrvKeys = ['listenPort', 'kvConfigPath', 'enableControllerInNamesrv'];
 
 /** The standalone process that an embedded controller can become, with the same address and data. */
 export function standaloneControllerOf(namesrv: SiteMember, name: string): SiteMember {

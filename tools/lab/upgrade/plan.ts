@@ -2,12 +2,12 @@ import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
 import type { PlanHeader, PlanStart } from './format/plan-header.ts';
 import type { InstructionTemplate } from './instructions/instruction-schema.ts';
-import type { StageSelector, StepSelector } from './selectors.ts';
+import type { StageSelector, Selection } from './selectors.ts';
 
 /** One action on the members that `on` selects. Its verb supplies the instruction, conditions and undo that it lacks. */
-export interface PlanStep {
+export interface PlanStep extends Selection {
   readonly do: PlanAction;
-  readonly on: StepSelector;
+
   /** The file and line. */
   readonly place: () => string;
   /** The step is from a shipped plan, whose commands have tests of their own. */
@@ -24,6 +24,7 @@ export interface PlanStep {
   readonly onlyTo?: string;
   readonly onlyOn?: '4.x' | '5.x';
   readonly onlyWith?: readonly string[];
+  readonly onlyWithOtherGroups?: boolean;
   readonly before?: readonly Condition[];
   readonly after?: readonly Condition[];
   /** Null if there is nothing to undo. */
@@ -45,6 +46,10 @@ export interface PlanHarm {
 export interface PlanStage {
   readonly title: string;
   readonly for: StageSelector;
+  /** Limits the stage to these groups. */
+  readonly groups?: readonly string[];
+  /** Consecutive stages of the same block all run for one group before any runs for the next. */
+  readonly block?: symbol;
   readonly steps: readonly PlanStep[];
 }
 

@@ -46,6 +46,12 @@ export class PlannedState {
         hasTopics: !joins,
         hasBackup: false,
         hasOldRecords: (mode === 'elected' || hostsController(member)) && writesOldRecords(setup.target),
+        hasEpochs: mode === 'elected' && !joins,
+        hasRecords:
+          member.controllerAddress !== null &&
+          site.withControllerAddress.some(
+            (other) => !other.joins && other.controllerAddress === member.controllerAddress,
+          ),
         isAligned: false,
         isInSync: !joins,
         behindSince: null,
@@ -140,15 +146,27 @@ export class PlannedState {
   }
 
   isController(member: SiteMember): boolean {
-    return member.role === 'controller' || isOn(this.#setupOf(member).settings.enableControllerInNamesrv);
+    const { settings, target } = this.#setupOf(member);
+    return member.role === 'controller' || (isOn(settings.enableControllerInNamesrv) && target.release === 'new');
+  }
+
+  get runningControllers(): SiteMember[] {
+    return this.site.withControllerAddress.filter((member) => this.runs(member) && this.isController(member));
+  }
+
+  /** Whether the next leader has the records of the groups. A majority without them can elect one of its own. */
+  get hasRecords(): boolean {
+    const running = this.runningControllers;
+    if (this.canElect && !running.some((member) => this.of(member).hasRecords)) return false;
+    const original = this.site.withControllerAddress.filter((member) => !member.joins && hostsController(member));
+    return original.filter((member) => !this.of(member).hasRecords).length <= original.length / 2;
   }
 
   /** Whether a majority of the controllers runs. New controllers count once the others know them. */
   get canElect(): boolean {
-    const all = this.site.withControllerAddress;
-    const running = all.filter((member) => this.runs(member) && this.isController(member));
+    const running = this.runningControllers;
     const peers = running.map((member) => String(this.#setupOf(member).settings.controllerDLegerPeers ?? '{peers}'));
-    const size = new Set(all.map(({ controllerAddress }) => controllerAddress)).size;
+    const size = this.site.finalControllers.length;
     return peers.some(
       (list) => running.length > (list === '{peers}' ? size : list.split(';').filter(Boolean).length) / 2,
     );

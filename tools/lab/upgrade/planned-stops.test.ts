@@ -5,12 +5,13 @@ import type { PlanAction } from './action.ts';
 import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
 import type { ScriptStep } from './script.ts';
 import type { SiteMember } from './site.ts';
+import { verbs } from './verbs/verbs.ts';
 
 const [master, slave] = ['b0', 'b1'].map((name) => ({ name, group: 'a' }) as SiteMember);
 const masters = new Map([['a', master!]]);
 
 function time(fromMs: number, verb: PlanAction['verb'], member: SiteMember, after: ScriptStep['after'] = []): StepTime {
-  const step = { action: { verb, of: null }, members: [member], groups: ['a'], after } as unknown as ScriptStep;
+  const step = { effects: verbs[verb].effects, members: [member], groups: ['a'], after } as unknown as ScriptStep;
   return { step, fromMs, untilMs: fromMs + 100 };
 }
 

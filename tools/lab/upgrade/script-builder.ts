@@ -19,22 +19,25 @@ import { type PlaceholderValues, displayValuesOf, placeholderValuesOf } from './
 import { withPreparedFiles } from './instructions/prepared-files.ts';
 import { withSharedSettingsKept } from './instructions/shared-rollback.ts';
 import { withRollbackTasks } from './leaving-controller-mode.ts';
-import type { PlanStage, PlanStep } from './plan.ts';
-import type { PlannedState } from './planned-state.ts';
+import type { PlanStep } from './plan.ts';
+import { type PlannedState, permitsWrites } from './planned-state.ts';
 import { rollbackPreconditions } from './rollback-conditions.ts';
 import { endRules } from './rules/end-rules.ts';
-import { firstWarning } from './rules/order-rule.ts';
+import { type Breach, withoutConsequences, firstBreach } from './rules/order-rule.ts';
 import type { PlanWarning } from './rules/warning.ts';
 import { endlessWait } from './rules/wait-rule.ts';
 import type { Masters, ScriptStep } from './script-step.ts';
-import type { Place } from './selection.ts';
-import { type Site, type SiteMember, operationsOf } from './site.ts';
+import type { StageRun } from './selection.ts';
+import { type Site, type SiteMember, operationsOf, groupsOf } from './site.ts';
 import { roleOf } from './synchronous-replication.ts';
 import type { Template } from './verbs/verb.ts';
 import type { StepContext } from './step-context.ts';
 import { templateOf, verbs, effectsOf } from './verbs/verbs.ts';
 import type { Effects } from './effects.ts';
 import { applyEffects } from './state/transitions.ts';
+import { atPlace } from './format/written-steps.ts';
+import { invariants, brokenInvariants } from './rules/invariants.ts';
+import { namesSingleReplicas } from './selectors.ts';
 
 interface Entry {
   readonly step: ScriptStep & { readonly warnings: PlanWarning[] };
@@ -52,7 +55,8 @@ export class ScriptBuilder {
   readonly #upgraded: ReadonlySet<SiteMember>;
   readonly #entries: Entry[] = [];
   readonly #byMember = new Map<SiteMember, Entry[]>();
-  readonly #passes = new Map<Place, number>();
+  readonly #passes = new Map<object, number>();
+  readonly #breaches: Breach[] = [];
   /** The groups that have passed their point of no return. */
   readonly #committed = new Set<string | null>();
   /** The preconditions of an omitted step, which the next one takes over. */
@@ -66,16 +70,17 @@ export class ScriptBuilder {
   }
 
   /** Throws `SetupError` with the step's line. */
-  add(stage: PlanStage, place: Place, step: PlanStep, selected: readonly SiteMember[], isOmitted: boolean): void {
+  add(run: StageRun, step: PlanStep, selected: readonly SiteMember[], isOmitted: boolean): void {
     const state = this.#state;
     const masters = this.#masters;
     const eligible = selected.filter((member) => appliesTo(member, step, state));
-    try {
+    atPlace(step.place, () => {
       if (effectsOf(step.do).files === 'restores' && step.hand === undefined)
         throw new SetupError('"restore" is only for a rollback. Use "set" or "unset".');
       for (const { action, members } of resolved(step.do, eligible, state)) {
-        const [own, number] = [groupsOf(members), this.#entries.length + 1];
-        const groups = own.length > 0 ? own : place.groups;
+        const touched = groupsOf(members);
+        const number = this.#entries.length + 1;
+        const groups = touched.length > 0 ? touched : run.place.groups;
         const context = {
           of: action.of,
           effects: effectsOf(action),
@@ -84,34 +89,26 @@ export class ScriptBuilder {
           groups,
           state,
           masters,
-          isRolling: place.member !== null,
+          isRolling: run.place.member !== null || namesSingleReplicas(step),
           isUndo: false,
         };
         state.step = number;
-        for (const group of own) state.passTime(group, number);
+        for (const group of touched) state.passTime(group, number);
         const before = [
           ...new Set([...this.#inherited, ...(step.before ?? verbs[action.verb].before?.(context) ?? [])]),
         ];
         this.#inherited = isOmitted ? before : [];
-        if (!isOmitted) this.#append(this.#entryOf(stage, place, { ...step, before }, action, context));
+        if (!isOmitted) this.#append(this.#entryOf(run, { ...step, before }, action, context));
       }
-    } catch (thrown) {
-      throw thrown instanceof SetupError
-        ? new SetupError(`${step.place()} ${thrown.message}`, { cause: thrown })
-        : thrown;
-    }
+    });
   }
 
   finish(): ScriptStep[] {
     const entries = this.#entries;
-    for (const member of this.#byMember.keys())
-      for (const rule of endRules) {
-        const last = this.#lastOn(member, (effects) => rule.isCause(effects, this.#state.of(member)));
-        if (last === undefined || last.step.warnings.length > 0) continue;
-        last.step.warnings.push(
-          ...firstWarning([rule], { ...last.context, members: [member], number: entries.length + 1 }, last.place),
-        );
-      }
+    for (const { rule, mistake, number } of withoutConsequences([...this.#breaches, ...this.#breachesAtEnd()])) {
+      const { step, place } = entries[number - 1]!;
+      step.warnings.push({ ...mistake, rule: rule.id, place });
+    }
     const contexts = entries.map(({ instructionContexts }) => instructionContexts);
     const after = withDeferredAcknowledgements(entries.map(({ forward }) => forward));
     const afterRollback = withDeferredAcknowledgements(entries.map(({ back }) => back).reverse()).reverse();
@@ -126,6 +123,18 @@ export class ScriptBuilder {
     return withRollbackTasks(withPreparedFiles(delivered), contexts, this.#masters);
   }
 
+  #breachesAtEnd(): Breach[] {
+    const number = this.#entries.length + 1;
+    return endRules.flatMap((rule) =>
+      [...this.#byMember.keys()].flatMap((member) => {
+        const cause = this.#lastOn(member, (effects) => rule.isCause(effects, this.#state.of(member)));
+        if (cause === undefined) return [];
+        const [breach] = firstBreach([rule], { ...cause.context, members: [member], number });
+        return breach === undefined ? [] : { ...breach, number: cause.step.number };
+      }),
+    );
+  }
+
   #append(entry: Entry): void {
     const { members, noReturn } = entry.step;
     this.#entries.push(entry);
@@ -137,10 +146,12 @@ export class ScriptBuilder {
     return this.#byMember.get(member)?.findLast(({ step }) => isWanted(step.effects));
   }
 
-  #entryOf(stage: PlanStage, place: Place, written: PlanStep, action: PlanAction, context: StepContext): Entry {
+  #entryOf({ stage, place, pass }: StageRun, written: PlanStep, action: PlanAction, context: StepContext): Entry {
     const { effects, number, members, groups, state } = context;
-    const [verb, own, { before = [], harm }] = [verbs[action.verb], groupsOf(members), written];
-    const group = place.groups.length === 1 ? place.groups[0]! : null;
+    const verb = verbs[action.verb];
+    const touched = groupsOf(members);
+    const { before = [], harm } = written;
+    const group = [place.groups, touched].find(({ length }) => length === 1)?.[0] ?? null;
     const checkpoint = (after: readonly Condition[] = []) => ({
       after,
       group,
@@ -148,28 +159,34 @@ export class ScriptBuilder {
     });
 
     const required = effects.condition === undefined ? before : [...before, effects.condition];
-    const warnings = firstWarning([...(verb.rules ?? []), endlessWait(required)], context, written.place);
-    for (const condition of required) state.learn(condition, members, own);
+    this.#breaches.push(...firstBreach([...(verb.rules ?? []), endlessWait(required)], context));
+    const held = invariants.filter((invariant) => invariant.holds(state));
+    for (const condition of required) state.learn(condition, members, touched);
     const noReturn = written.noReturn ?? (written.rollback === undefined ? verb.noReturn?.(context) : undefined);
     const undo = noReturn === undefined ? this.#undoOf(written, action, context) : null;
     const back = checkpoint(undo?.after);
-    const open = own.filter((name) => state.sendsTo(name) === 'acknowledged');
+    const open = touched.filter((name) => state.sendsTo(name) === 'acknowledged');
     const pausing = open.filter((name) => pausesWrites(name, context));
 
     const instructionContexts = new Map(members.map((member) => [member, this.#apply(written, member, context)]));
 
-    const after = written.after ?? verb.after?.(context) ?? [];
-    if (warnings.length === 0) warnings.push(...firstWarning([endlessWait(after)], context, written.place));
-    for (const condition of after) state.learn(condition, members, own);
-    const sends = new Map(own.map((name) => [name, state.sendsTo(name)]));
+    const isDrained = touched.length > 0 && touched.every((name) => state.isReadOnly(state.group(name).master));
+    // The same block can run on a group that accepts writes, and on one that an earlier step has closed.
+    const wanted = written.after?.filter(
+      (condition) => condition !== 'acknowledged' || !isDrained || effects.writes !== undefined,
+    );
+    const after = wanted ?? verb.after?.(context) ?? [];
+    this.#breaches.push(...brokenInvariants(held, context), ...firstBreach([endlessWait(after)], context));
+    for (const condition of after) state.learn(condition, members, touched);
+    const sends = new Map(touched.map((name) => [name, state.sendsTo(name)]));
     const isOpen = (name: string) => sends.get(name) === 'acknowledged';
     const instructions = (template: (role: Role) => Template) =>
       withEditsOnce(distinct([...instructionContexts].map(([{ role }, one]) => instructionOf(template(role), one))));
     const memberValues = Array.from(instructionContexts.values(), ({ values }) => values);
-    if (!this.#passes.has(place)) this.#passes.set(place, number);
+    if (!this.#passes.has(pass)) this.#passes.set(pass, number);
     const step = {
       number,
-      pass: this.#passes.get(place),
+      pass: this.#passes.get(pass),
       stage: translated(stage.title),
       action,
       effects,
@@ -192,10 +209,10 @@ export class ScriptBuilder {
       noReturn: noReturn === undefined ? null : translated(noReturn),
       harm: harm === undefined ? null : { ...harm, what: translated(harm.what) },
       closes: open.filter((name) => !isOpen(name)),
-      opens: own.filter((name) => !open.includes(name) && isOpen(name)),
+      opens: touched.filter((name) => !open.includes(name) && isOpen(name)),
       pauses: pausing.filter(isOpen),
       sends,
-      warnings,
+      warnings: [],
       isInserted: effectsOf(written.do).files === 'advises',
       unrehearsed: { place: written.place, programs: unrehearsedPrograms(written, members[0]!.role) },
       unknownPlaceholders: { place: written.place, found: unknownPlaceholdersOf(written, memberValues) },
@@ -247,8 +264,6 @@ export class ScriptBuilder {
   }
 }
 
-export const groupsOf = (members: readonly SiteMember[]) => [...new Set(members.flatMap(({ group }) => group ?? []))];
-
 /** Refuses an address outside the copy before any server starts. */
 function assertLocal({ setKeys, adminArguments }: Effects, site: Site, values: () => PlaceholderValues): void {
   if (setKeys !== undefined) localSettings(setKeys, site, values());
@@ -264,7 +279,11 @@ function pausesWrites(group: string, { effects, members, state }: StepContext): 
   return members.includes(master) || isOn(state.of(master).process?.settings.allAckInSyncStateSet);
 }
 
-function appliesTo(member: SiteMember, { onlyOn, onlyWith }: PlanStep, state: PlannedState): boolean {
+function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boolean {
+  const { onlyOn, onlyWith, isShipped } = step;
+  // A built-in plan must not open a group that the user keeps read-only.
+  if (isShipped && effectsOf(step.do).writes === 'allows' && !permitsWrites(state.initialOf(member).settings))
+    return false;
   const settings = member.settings ?? member.prepared.config;
   const isSet = (key: string) => !/^\s*(false)?\s*$/i.test(String(settings[key] ?? ''));
   return (onlyOn === undefined || state.seriesOf(member) === onlyOn) && (onlyWith?.some(isSet) ?? true);

@@ -56,3 +56,16 @@ export function rolesOn(selector: StepSelector | StageSelector): Role[] {
 }
 
 export const isForOneServer = (selector: StageSelector) => selector !== 'once' && !selector.endsWith('group');
+
+/** The servers of a step. */
+export interface Selection {
+  /** If the step has `names`, the kind of those servers. */
+  readonly on: StepSelector;
+  readonly names?: readonly string[] | undefined;
+  /** Limits `on` to these groups. */
+  readonly groups?: readonly string[] | undefined;
+}
+
+/** Whether a step names at most one replica of each group, so that the others keep running. */
+export const namesSingleReplicas = ({ names, groups }: Selection): boolean =>
+  names !== undefined && names.length === (groups?.length ?? 1);

@@ -1,7 +1,8 @@
+import path from 'node:path';
 import { splitAddresses } from '../../../reference-impl/base/address.ts';
 import { ConfFile } from './conf-file.ts';
 import type { Deployment } from './deployment.ts';
-import { parseEndpoint, parseAddress, normalizedAddress, normalizedHost } from './host.ts';
+import { parseEndpoint, parseAddress, normalizedAddress, normalizedHost, announcedHost } from './host.ts';
 import { listenPort } from './ports.ts';
 import { SetupError } from '../../base/errors.ts';
 
@@ -76,7 +77,10 @@ function assignAddresses(deployment: Deployment, free: Set<string>): AddressedNa
   const isOn = (address: string, host: string | null) =>
     host !== null && normalizedHost(parseAddress(address).host) === host;
   const hasPortOf = (file: ConfFile) => (address: string) => parseAddress(address).port === listenPort(file, 9876);
-  const hosts = namesrvs.map((file) => deployment.hostOf(file));
+  const hosts = namesrvs.map((file) => {
+    const declared = deployment.hostOf(file);
+    return [...free].some((address) => isOn(address, declared)) ? declared : hostOfFolder(file, deployment);
+  });
   const exact = namesrvs.map((file, i) => take((address) => isOn(address, hosts[i]!) && hasPortOf(file)(address)));
   const byHost = exact.map((found, i) => found ?? take((address) => isOn(address, hosts[i]!)));
   const open = [...free];
@@ -87,6 +91,17 @@ function assignAddresses(deployment: Deployment, free: Set<string>): AddressedNa
     hasFile: true,
     isAddressGuessed: byHost[i] === undefined && open.length > 1 && open.filter(hasPortOf(file)).length !== 1,
   }));
+}
+
+/** The host of the brokers whose files are nearest to a NameServer's, if they agree, and no other NameServer is as near. */
+function hostOfFolder(namesrv: ConfFile, { brokers, namesrvs }: Deployment): string | null {
+  for (let folder = path.dirname(namesrv.path); ; folder = path.dirname(folder)) {
+    const isInside = (file: ConfFile) => !path.relative(folder, file.path).startsWith('..');
+    if (namesrvs.filter(isInside).length > 1) return null;
+    const [host, other] = new Set(brokers.filter(isInside).flatMap((broker) => announcedHost(broker) ?? []));
+    if (host !== undefined) return other === undefined ? normalizedHost(host) : null;
+    if (folder === path.dirname(folder)) return null;
+  }
 }
 
 function withoutFile(address: string, version: string): ConfFile {

@@ -4,12 +4,14 @@ import type { PlanStage } from '../plan.ts';
 import type { PlanStart } from './plan-header.ts';
 import { changedKeys, changesProcess } from '../effects.ts';
 import { effectsOf } from '../verbs/verbs.ts';
+import type { NameableServer } from './server-names.ts';
 
 /** What the user's files say about the cluster. */
 export interface GivenCluster {
   readonly roles: PlanStart['roles'];
   /** `new`: the user has named them as servers to add. */
   readonly controllers: 'none' | 'given' | 'new';
+  readonly servers: readonly NameableServer[];
 }
 
 /** @param cluster absent in a scenario, whose cluster is built to suit the steps */

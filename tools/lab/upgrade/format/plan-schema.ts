@@ -7,14 +7,13 @@ import { requirement, versionRange } from '../../../base/input/settings-file.ts'
 import { type PlanVerb, planActionSchema, verbArguments } from '../action.ts';
 import { conditionSchema } from '../conditions/condition.ts';
 import { instructionTemplateSchema } from '../instructions/instruction-schema.ts';
-import { type StepSelector, selectorSynonyms, stageSelectors, stepSelectors } from '../selectors.ts';
+import { stageSelectors } from '../selectors.ts';
 import { verbs } from '../verbs/verbs.ts';
+import { selectorWords } from './server-names.ts';
 
 const conditions = z.array(conditionSchema).optional();
-const synonyms: Readonly<Record<string, StepSelector>> = selectorSynonyms;
-const selectorNames = [...stepSelectors, ...Object.keys(synonyms)];
-export const selectorOf = (name: string) => synonyms[name] ?? (name as StepSelector);
-const selector = z.enum(selectorNames);
+const namesError = { error: mustBeMessage('a selector such as slaves, a name, or a list of names') };
+const selector = z.union([text.meta({ examples: [...selectorWords] }), z.array(text).min(1)], namesError);
 
 export const takesServers = (verb: PlanVerb) => verbArguments[verb] instanceof z.ZodNull;
 const planVerbs = Object.keys(verbArguments) as PlanVerb[];
@@ -26,7 +25,7 @@ function valueOf(verb: PlanVerb): z.ZodType {
       error: ({ input }) =>
         /^\d/.test(String(input)) ? 'must be a condition. To let time pass, write "pause: 30s"' : undefined,
     });
-  if (files === 'switches release') return z.enum([...selectorNames, 'to', 'from']);
+  if (files === 'switches release') return selector;
   return takesServers(verb) ? selector : verbArguments[verb];
 }
 
@@ -70,15 +69,20 @@ const stepKeys = z.strictObject({
   onlyTo: versionRange.optional().describe('The step applies only to upgrades to these releases.'),
   onlyOn: z.enum(['4.x', '5.x']).optional().describe('The step applies only to servers of this series.'),
   onlyWith: z.array(text).min(1).optional().describe('The step applies only to servers that enable one of these keys.'),
+  onlyWithOtherGroups: z.boolean().optional().describe('The step applies only if the cluster has several groups.'),
   requirement: requirement.optional().describe('The statement that the step rests on.'),
 });
 const bareVerb = word([...planVerbs.filter(takesServers), 'upgrade', 'restart']);
 const notAStep = { error: mustBeMessage('a step, such as "stop: slaves"') };
 const steps = z.array(z.union([bareVerb, stepKeys], notAStep)).min(1);
+const title = text.optional();
+const innerBlock = z.strictObject({ title, for: z.enum(['each slave', 'each master']), steps });
 const stage = z.strictObject({
-  title: text.optional(),
-  for: z.enum(stageSelectors).describe('The steps run once for each of these, one after the other.'),
-  steps,
+  title,
+  for: z
+    .union([text.meta({ examples: [...stageSelectors] }), z.array(text).min(1)], namesError)
+    .describe('The steps run once for each of these, one after the other.'),
+  steps: z.array(z.union([bareVerb, stepKeys.extend(innerBlock.partial().shape)], notAStep)).min(1),
 });
 const entryKeys = stepKeys.extend({
   ...stage.partial().shape,

@@ -20,7 +20,7 @@ export function placeholderValuesOf(
   member: SiteMember,
   masters: ReadonlyMap<string, SiteMember>,
 ): PlaceholderValues {
-  const controllers = site.withControllerAddress.filter(isController);
+  const controllers = site.finalControllers;
   const master = masters.get(member.replaces ?? member.group ?? '');
   const ofMaster = Object.entries(master === undefined ? {} : ownValues(master));
   return {
@@ -92,9 +92,4 @@ export function fillSettings(settings: Settings, values: PlaceholderValues): Set
 /** A controller's entry in `controllerDLegerPeers`. */
 function peerOf({ controllerAddress, prepared }: SiteMember, i: number): string {
   return `${prepared.config.controllerDLegerSelfId ?? `n${i}`}-${controllerAddress}`;
-}
-
-/** Selects one member per controller address, since an embedded and a standalone controller may share one. */
-function isController(member: SiteMember, _: number, all: readonly SiteMember[]): boolean {
-  return all.find(({ controllerAddress }) => controllerAddress === member.controllerAddress) === member;
 }

@@ -5,6 +5,8 @@ import type { StepTime } from '../planned-stops.ts';
 export interface WriteGap {
   readonly group: string;
   readonly ms: number;
+  /** Producers sent to the other groups instead, and no send failed or waited. That is no outage. */
+  readonly isSkipped?: true;
   /** The steps that ran meanwhile, in the order in which they ran, each with its share of the time. */
   readonly steps: readonly { readonly number: number; readonly ms: number }[];
 }
@@ -17,13 +19,12 @@ const silenceMs = 3_000;
 export function writeGaps(attempts: readonly SendAttempt[], times: readonly StepTime[]): WriteGap[] {
   const endMs = times.at(-1)?.untilMs ?? 0;
   const failed = attempts.filter(({ outcome }) => outcome !== 'SEND_OK');
-  const byGroup = Map.groupBy(
-    attempts.filter(({ outcome }) => outcome === 'SEND_OK'),
-    ({ brokerName }) => brokerName,
-  );
-  return [...byGroup].flatMap(([group, own]) => {
-    const answers = own.map(({ answeredMs }) => answeredMs).sort((a, b) => a - b);
-    return answers.flatMap((fromMs, i) => {
+  const acknowledged = attempts.filter(({ outcome }) => outcome === 'SEND_OK');
+  const slow = acknowledged.filter(({ sentMs, answeredMs }) => answeredMs - sentMs >= noticedMs);
+  const byGroup = Map.groupBy(acknowledged, ({ brokerName }) => brokerName);
+  return [...byGroup].flatMap(([group, ofGroup]) => {
+    const answers = ofGroup.map(({ answeredMs }) => answeredMs).sort((a, b) => a - b);
+    return answers.flatMap((fromMs, i): WriteGap | [] => {
       const untilMs = answers[i + 1] ?? endMs;
       if (untilMs - fromMs < noticedMs) return [];
       const steps = times
@@ -40,7 +41,16 @@ export function writeGaps(attempts: readonly SendAttempt[], times: readonly Step
         ({ step }) => step.closes?.includes(group) && steps.some(({ number }) => number === step.number),
       );
       const ms = untilMs - Math.max(fromMs, times[0]?.fromMs ?? 0);
-      return steps.length > 0 && (hasFailure || isExpected || ms >= silenceMs) ? { group, ms, steps } : [];
+      if (steps.length === 0) return [];
+      if (hasFailure || isExpected) return { group, ms, steps };
+      const hasWaited = slow.some(
+        ({ brokerName, sentMs, answeredMs }) => brokerName === group && sentMs < untilMs && answeredMs > fromMs,
+      );
+      const others = acknowledged.filter(({ answeredMs }) => answeredMs > fromMs && answeredMs < untilMs);
+      const moments = [fromMs, ...others.map(({ answeredMs }) => answeredMs).sort((a, b) => a - b), untilMs];
+      const wentOn = others.length > 0 && moments.every((atMs, n) => n === 0 || atMs - moments[n - 1]! < silenceMs);
+      if (wentOn && !hasWaited) return { group, ms, steps, isSkipped: true };
+      return ms >= silenceMs ? { group, ms, steps } : [];
     });
   });
 }

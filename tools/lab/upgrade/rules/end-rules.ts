@@ -1,10 +1,11 @@
 import { t } from '../../../base/text/language.ts';
 import { type PlannedState, permitsWrites } from '../planned-state.ts';
-import type { SiteMember } from '../site.ts';
+import { type SiteMember, raftIdOf } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import { undrained } from './store-rules.ts';
 import type { Effects } from '../effects.ts';
 import type { MemberState } from '../state/member-state.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
 
 /** A rule about the state after the last step. Its warning names the member's last step with the effects that caused it. */
 interface EndRule extends OrderRule {
@@ -15,13 +16,21 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'left-stopped',
     about: 'A server is never started again, and no other replaces it.',
+    consequences: [
+      'no-writable-group',
+      'last-nameserver',
+      'controller-majority',
+      'no-successor',
+      'too-few-replicas',
+      'endless-wait',
+    ],
     isCause: ({ process }) => process === 'stops',
     check(member, { state, number }) {
       if (state.runs(member) || member.joins) return null;
-      const [{ group, name, controllerAddress }, { site }] = [member, state];
-      const isReplacement = (one: SiteMember) =>
-        state.runs(one) && state.isController(one) && one.controllerAddress === controllerAddress;
-      if (member.role === 'controller' && site.namesrvs.some(isReplacement)) return null;
+      const { group, name, controllerAddress } = member;
+      const isReplacement = (other: SiteMember) =>
+        other.controllerAddress === controllerAddress || (other.joins && raftIdOf(other) === raftIdOf(member));
+      if (member.role === 'controller' && state.runningControllers.some(isReplacement)) return null;
       if (group !== null && isReplaced(group, state)) return undrained(group, state);
       return {
         harm: t`${name} stops here, and no later step starts it.`,
@@ -48,6 +57,7 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'left-closed',
     about: 'A broker still refuses writes after the last step.',
+    consequences: ['no-writable-group', 'endless-wait'],
     isCause: ({ writes, appends, command }, { process }) =>
       command === 'mqadmin' ||
       (permitsWrites(process?.settings ?? {}) ? appends === 'freezes' : writes === 'forbids' || writes === 'suspends'),
@@ -64,6 +74,41 @@ export const endRules: readonly EndRule[] = [
         proof: { condition: 'acknowledged', members: [member], step: number },
       };
     },
+  },
+  {
+    id: 'too-few-replicas',
+    about: 'A master ends with settings that require more replicas than its group has running.',
+    isCause: ({ setKeys }) => Object.keys(setKeys ?? {}).some((key) => /inSyncReplicas$/i.test(key)),
+    check({ group }, { state }) {
+      if (group === null || !state.lacksReplicas(group)) return null;
+      return {
+        harm: t`After the last step, ${group} requires more replicas than it has, and acknowledges no message.`,
+        remedy: t`Set inSyncReplicas and minInSyncReplicas to at most ${state.running(group).length}.`,
+      };
+    },
+  },
+  {
+    id: 'only-learners',
+    about: 'All slaves of a group in controller mode end as learners.',
+    isCause: ({ setKeys }) => isOn(setKeys?.asyncLearner),
+    check({ group }, { state }) {
+      if (group === null) return null;
+      const electable = state.running(group).filter((replica) => !isOn(state.of(replica).settings.asyncLearner));
+      if (electable.length > 1 || state.modeOf(state.group(group).master) !== 'elected') return null;
+      return {
+        harm: t`After the last step, ${group} cannot fail over, because learners are never elected.`,
+        remedy: t`Keep two replicas without asyncLearner.`,
+      };
+    },
+  },
+  {
+    id: 'left-without-producers',
+    about: 'The producers are never started again.',
+    isCause: ({ hasProducers }) => hasProducers === false,
+    check: (_, { state }) =>
+      state.hasProducers
+        ? null
+        : { harm: t`The producers stop here, and no later step starts them.`, remedy: t`Add "load: on" at the end.` },
   },
   {
     id: 'left-unknown',
@@ -83,6 +128,7 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'not-restarted',
     about: 'A server gets another release or setting, and is not restarted afterwards.',
+    consequences: ['not-upgraded'],
     isCause: ({ files }, { process, target }) => files === (process?.target === target ? 'sets' : 'switches release'),
     check(member, { state }) {
       const { process, settings, target } = state.of(member);

@@ -1,56 +1,48 @@
-import { isOn, type Settings } from '../../../base/input/settings-file.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { localCallOf } from '../commands/admin-call.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import type { SiteMember } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
-
-export const lastNameServer: OrderRule = {
-  id: 'last-nameserver',
-  about: 'All of several NameServers are stopped while brokers accept writes.',
-  check({ role }, { state, members, number, groups }) {
-    if (role !== 'namesrv') return null;
-    const { namesrvs } = state.site;
-    const remains = (one: SiteMember) => state.runs(one) && !members.includes(one);
-    const isUsed = groups.some((group) => state.isOpen(group) && state.running(group).some(remains));
-    if (namesrvs.length < 2 || namesrvs.some(remains) || !isUsed) return null;
-    return {
-      harm: t`No NameServer runs after this step, so a client that starts or needs a new route fails.`,
-      remedy: t`Start each NameServer before the next one stops, in a block "for: each NameServer".`,
-      proof: { condition: 'another serves', members, step: number },
-    };
-  },
-};
+import type { PlannedState } from '../planned-state.ts';
 
 export const noSuccessor: OrderRule = {
   id: 'no-successor',
-  about: 'A master in controller mode stops under traffic, and no running slave can take over.',
-  check(member, { state, members }) {
+  about: 'An elected master stops under traffic and no slave can take over, or a DLedger group loses its majority.',
+  consequences: ['no-writable-group', 'endless-wait'],
+  check(member, step) {
     const { group, name } = member;
-    if (
-      group === null ||
-      state.group(group).master !== member ||
-      state.modeOf(member) !== 'elected' ||
-      !state.isOpen(group)
-    )
-      return null;
-    const others = state.running(group).filter((one) => !members.includes(one));
-    const canElect = state.canElect && state.group(group).isRecorded;
-    if (others.length === 0 || (canElect && others.some((one) => state.isElectable(one)))) return null;
-    return {
-      harm: t`No slave can take over from ${name}, so ${group} has no master until it is back.`,
-      remedy: canElect
-        ? remedyAmong(others.map((one) => state.of(one).settings))
-        : t`Start the controllers with their data first, or stop the slaves first.`,
-    };
+    const { state, members } = step;
+    if (group === null || !state.isOpen(group)) return null;
+    const replicas = state.site.replicas(group).filter((replica) => !replica.joins || state.runs(replica));
+    const remaining = state.running(group).filter((replica) => !members.includes(replica));
+    if (state.modeOf(member) === 'dledger' && replicas.length > 2 && remaining.length <= replicas.length / 2)
+      return {
+        harm: t`${group} loses its majority with this step, so it has no master while producers still send to it.`,
+        remedy: t`Restart one replica at a time, in a block "for: each slave". If the group is meant to be down, forbid writes before this step.`,
+      };
+    if (state.group(group).master !== member || state.modeOf(member) !== 'elected' || replicas.length < 2) return null;
+    const remedy = successionRemedy(group, remaining, state);
+    return remedy === null
+      ? null
+      : { harm: t`No slave can take over from ${name}, so ${group} has no master until it is back.`, remedy };
   },
 };
 
-const remedyAmong = (slaves: readonly Settings[]) =>
-  slaves.every(({ asyncLearner }) => isOn(asyncLearner))
+/** What it takes for one of the remaining replicas to be elected. Null if one will be, or if no order of the steps could help. */
+function successionRemedy(group: string, remaining: readonly SiteMember[], state: PlannedState): string | null {
+  const { isRecorded, master } = state.group(group);
+  if (remaining.length === 0)
+    return isRecorded && !state.of(master).hasOldRecords
+      ? t`Start a slave, and wait until it is in the SyncStateSet, before the master stops. If the group is meant to be down, forbid writes before this step.`
+      : null;
+  if (!state.canElect || !isRecorded) return t`Start a majority of the controllers, with their data, before this step.`;
+  if (remaining.some((replica) => state.isElectable(replica))) return null;
+  return remaining.every((replica) => isOn(state.of(replica).settings.asyncLearner))
     ? t`Learners are never elected. Start another slave first, or forbid writes before this step.`
     : t`Add "wait: in the SyncStateSet" before this step.`;
+}
 
 const stoppedServer = ({ name }: SiteMember): OrderMistake => ({
   harm: t`${name} is stopped at this point, so the command fails.`,
@@ -81,6 +73,7 @@ export const adminTargetStopped: OrderRule = {
 export const frozenTimers: OrderRule = {
   id: 'frozen-timers',
   about: 'A 5.x master is frozen.',
+  consequences: [],
   check: (member, { state }) =>
     state.of(member).process?.target.release === 'new'
       ? {

@@ -21,9 +21,10 @@ type BrokerCheck = (
 ) => OrderMistake | false;
 
 /** A rule for the start of a stopped broker. */
-const rule = (id: string, about: string, check: BrokerCheck): OrderRule => ({
+const rule = (id: string, about: string, check: BrokerCheck, consequences?: readonly string[]): OrderRule => ({
   id,
   about,
+  consequences,
   check(member, step) {
     const { group } = member;
     if (group === null || step.state.runs(member)) return null;
@@ -42,6 +43,20 @@ function foldersOf({ labels, storeFolder, settings: given }: SiteMember, setting
   return [root, ...storePaths(root, settings).commitLog!.split(',')].map((folder) =>
     path.join(fillPlaceholders(folder, { store }), '.'),
   );
+}
+
+/** Whether a broker's controllerAddr has the address of any controller. */
+function listsController({ controllerAddr = '' }: Settings, { site }: PlannedState): boolean {
+  const entries = String(controllerAddr)
+    .split(';')
+    .map((entry) => entry.trim());
+  const ofOthers = new Set([
+    '',
+    '{namesrvs}',
+    '{address}',
+    ...site.members.flatMap(({ role, address, labels }) => (role === 'controller' ? [] : [address, labels.address])),
+  ]);
+  return entries.some((entry) => !ofOthers.has(entry));
 }
 
 export const startRules: readonly OrderRule[] = [
@@ -111,12 +126,12 @@ export const startRules: readonly OrderRule[] = [
   ),
   rule(
     'slave-without-id',
-    'A broker with a fixed role starts as SLAVE with the id 0.',
+    'A broker with a fixed role starts as SLAVE with an id below 1.',
     ({ name, settings }) =>
       roleModeOf(settings) === 'fixed' &&
       roleOf(settings) === 'SLAVE' &&
-      Number(settings.brokerId ?? 0) === 0 && {
-        harm: t`${name} does not start with brokerRole=SLAVE and brokerId=0.`,
+      Number(settings.brokerId ?? 0) <= 0 && {
+        harm: t`${name} does not start with brokerRole=SLAVE and brokerId=${settings.brokerId ?? 0}.`,
         remedy: t`Set enableControllerMode before they start, or keep brokerRole and brokerId.`,
       },
   ),
@@ -125,7 +140,7 @@ export const startRules: readonly OrderRule[] = [
     'A broker starts in controller mode, and cannot reach a controller leader.',
     ({ name, settings }, { state }) =>
       roleModeOf(settings) === 'elected' &&
-      (!state.canElect || settings.controllerAddr === undefined) && {
+      (!state.canElect || !listsController(settings, state)) && {
         harm: t`${name} finds no controller leader, so it gets no role.`,
         remedy: state.canElect
           ? t`Set controllerAddr to '{controllers}' before this step.`
@@ -144,6 +159,37 @@ export const startRules: readonly OrderRule[] = [
       };
     },
   },
+  rule(
+    'stale-epochs',
+    'A broker starts with its epochs, although the controllers have lost or deleted the record of its group.',
+    ({ name, group, settings, hasEpochs }, { state }) =>
+      hasEpochs &&
+      roleModeOf(settings) === 'elected' &&
+      !state.group(group).isRecorded && {
+        harm: t`The controllers no longer know ${group}, so they count its epochs from 1 again. ${name} still has the old ones, and can truncate its log.`,
+        remedy: t`Keep the controllers' stores. If they must start afresh, add "set leftovers aside: replicas" before this step.`,
+      },
+  ),
+  rule(
+    'renamed-group',
+    'A broker starts with its store under another brokerName.',
+    ({ name, group, settings, store }) =>
+      store !== 'empty' &&
+      ![group, '{group}'].includes(String(settings.brokerName ?? group).trim()) && {
+        harm: t`${name} leaves ${group}, so it no longer replicates that group, and consumers lose their offsets in it.`,
+        remedy: t`Keep brokerName.`,
+      },
+  ),
+  rule(
+    'no-nameserver',
+    'A broker starts without the NameServers that it had.',
+    ({ name, settings }, { state }, member) =>
+      settings.namesrvAddr === undefined &&
+      state.initialOf(member).settings.namesrvAddr !== undefined && {
+        harm: t`${name} registers with no NameServer, so clients cannot find it.`,
+        remedy: t`Keep namesrvAddr.`,
+      },
+  ),
   rule(
     'slave-first',
     "A replica becomes master although its log may be shorter than the old master's.",
@@ -221,5 +267,6 @@ export const startRules: readonly OrderRule[] = [
         }
       );
     },
+    [],
   ),
 ];

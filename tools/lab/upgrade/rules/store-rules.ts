@@ -82,3 +82,18 @@ export const epochsInUse: OrderRule = {
     };
   },
 };
+
+export const consumerOffsets: OrderRule = {
+  id: 'no-offsets',
+  about: 'A master loses its consumer offsets, but keeps its log.',
+  consequences: [],
+  check(member, step) {
+    const isMaster = member.group !== null && step.state.group(member.group).master === member;
+    if (!isMaster || !removes(step, 'config/consumerOffset.json') || removesLog(step, member)) return null;
+    if (removes(step, 'config/topics.json')) return null;
+    return {
+      harm: t`${member.name} loses the offsets of its consumer groups, so they repeat or skip messages.`,
+      remedy: t`Keep config/consumerOffset.json.`,
+    };
+  },
+};

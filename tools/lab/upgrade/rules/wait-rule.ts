@@ -33,15 +33,16 @@ export function endlessWait(conditions: readonly Condition[]): OrderRule {
     about: 'A step waits for, or requires, something that cannot be true at that point.',
     check(member, { state, groups }) {
       for (const condition of conditions) {
-        const own = member.group === null ? groups : [member.group];
-        const reason =
-          obstacleOn(member, condition, state) ?? own.map((group) => obstacleIn(group, condition, state)).find(Boolean);
-        if (reason)
+        const concerned = member.group === null ? groups : [member.group];
+        const obstacle =
+          obstacleOn(member, condition, state) ??
+          concerned.map((group) => obstacleIn(group, condition, state)).find(Boolean);
+        if (obstacle)
           return {
-            harm: t`The procedure is stuck here: it needs "${condition}", but ${reason}.`,
-            remedy: t`Move this step, or add the step that is missing before it.`,
+            harm: t`The procedure is stuck here: it needs "${condition}", but ${obstacle.reason}.`,
+            remedy: obstacle.remedy,
             ...(condition === 'aligned' && {
-              provocation: { kind: 'late message', group: own[0]!, step: state.group(own[0]!).lastAppend },
+              provocation: { kind: 'late message', group: concerned[0]!, step: state.group(concerned[0]!).lastAppend },
             }),
           };
       }
@@ -50,23 +51,40 @@ export function endlessWait(conditions: readonly Condition[]): OrderRule {
   };
 }
 
-function obstacleOn(member: SiteMember, condition: Condition, state: PlannedState): string | null {
-  if (condition === 'stopped' && state.runs(member)) return t`${member.name} is running`;
+interface Obstacle {
+  readonly reason: string;
+  readonly remedy: string;
+}
+
+function obstacleOn(member: SiteMember, condition: Condition, state: PlannedState): Obstacle | null {
+  if (condition === 'stopped' && state.runs(member))
+    return { reason: t`${member.name} is running`, remedy: t`Stop ${member.name} before this step.` };
   if (condition === 'no learner' && isOn(state.of(member).settings.asyncLearner))
-    return t`${member.name} has asyncLearner=true`;
-  if (needingProcess.has(condition) && !state.runs(member)) return t`${member.name} is not running`;
-  if ((condition === 'led' || needingControllers.has(condition)) && !state.canElect) return t`too few controllers run`;
+    return { reason: t`${member.name} has asyncLearner=true`, remedy: t`Start a replica that is no learner first.` };
+  if (needingProcess.has(condition) && !state.runs(member))
+    return { reason: t`${member.name} is not running`, remedy: t`Start ${member.name} before this step.` };
+  if ((condition === 'led' || needingControllers.has(condition)) && !state.canElect)
+    return { reason: t`too few controllers run`, remedy: t`Start a majority of the controllers before this step.` };
   return null;
 }
 
-function obstacleIn(group: string, condition: Condition, state: PlannedState): string | null {
-  if (needingMaster.has(condition) && !state.hasMaster(group)) return t`${group} has no master`;
-  if (needingNoWrites.has(condition) && state.isOpen(group)) return t`${group} still accepts writes`;
-  if (condition === 'acknowledged' && !state.isOpen(group)) return t`${group} accepts no writes`;
+function obstacleIn(group: string, condition: Condition, state: PlannedState): Obstacle | null {
+  if (needingMaster.has(condition) && !state.hasMaster(group))
+    return {
+      reason: t`${group} has no master`,
+      remedy: t`Move this step before the stop of the master, or after its start.`,
+    };
+  if (needingNoWrites.has(condition) && state.isOpen(group))
+    return { reason: t`${group} still accepts writes`, remedy: t`Add "forbid writes: master" before this step.` };
+  if (condition === 'acknowledged' && !state.isOpen(group))
+    return { reason: t`${group} accepts no writes`, remedy: t`Add "allow writes: master" before this step.` };
   if (needingControllers.has(condition) && state.modeOf(state.group(group).master) !== 'elected')
-    return t`${group} is not in controller mode`;
+    return {
+      reason: t`${group} is not in controller mode`,
+      remedy: t`Restart its brokers with enableControllerMode before this step.`,
+    };
   if (condition === 'nothing pending' && state.isFrozen(state.group(group).master))
-    return t`a frozen master delivers nothing`;
+    return { reason: t`a frozen master delivers nothing`, remedy: t`Move this step before "freeze".` };
   if (condition !== 'aligned') return null;
   const isStuck = (one: SiteMember) =>
     !one.joins &&
@@ -74,5 +92,10 @@ function obstacleIn(group: string, condition: Condition, state: PlannedState): s
     state.of(state.group(group).master).store !== 'empty' &&
     !(state.runs(one) && state.hasMaster(group));
   const behind = state.site.replicas(group).find(isStuck);
-  return behind === undefined ? null : t`${behind.name} may be behind, and no longer replicates`;
+  return behind === undefined
+    ? null
+    : {
+        reason: t`${behind.name} may be behind, and no longer replicates`,
+        remedy: t`Move this step before the first broker stops.`,
+      };
 }

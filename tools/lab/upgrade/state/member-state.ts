@@ -18,6 +18,10 @@ export interface MemberState extends Setup {
   readonly hasBackup: boolean;
   /** The epochs of a broker, or the data of a controller, as releases up to 5.1.0 write them. */
   readonly hasOldRecords: boolean;
+  /** A broker has an epoch file. */
+  readonly hasEpochs: boolean;
+  /** A controller has the records of the groups, in the folder that it reads. */
+  readonly hasRecords: boolean;
   /** A step has shown that the log has everything that the master's has. */
   readonly isAligned: boolean;
   /** The replica has caught up since its last start. */

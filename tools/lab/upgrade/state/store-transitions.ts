@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { SiteMember } from '../site.ts';
+import { type SiteMember, raftIdOf } from '../site.ts';
 import type { StepContext } from '../step-context.ts';
 
 export function changeStore(member: SiteMember, step: StepContext): void {
@@ -21,7 +21,7 @@ export function changeStore(member: SiteMember, step: StepContext): void {
     case 'reverts conversion':
       return state.change(member, { store: 'dledger' });
     case 'renames epochs':
-      return state.change(member, { hasOldRecords: false });
+      return state.change(member, { hasOldRecords: false, hasEpochs: false });
     default:
   }
 }
@@ -32,8 +32,10 @@ export function removes({ effects: { removedFiles } }: StepContext, file: string
   return 'only' in removedFiles ? covers(removedFiles.only, file) : !covers(removedFiles.except, file);
 }
 
-export const removesLog = (step: StepContext, member: SiteMember): boolean =>
-  removes(step, step.state.of(member).store === 'dledger' ? 'dledger-n0/data' : 'commitlog/0');
+export function removesLog(step: StepContext, member: SiteMember): boolean {
+  const isRaftLog = member.group === null || step.state.of(member).store === 'dledger';
+  return removes(step, isRaftLog ? `dledger-${raftIdOf(member) || 'n0'}/data` : 'commitlog/0');
+}
 
 /** Whether one of the paths or patterns selects a file of a store, or a folder above it. */
 function covers(patterns: readonly string[], file: string): boolean {
@@ -44,9 +46,9 @@ function covers(patterns: readonly string[], file: string): boolean {
 function removeFiles(member: SiteMember, step: StepContext): void {
   const { state, members } = step;
   if (removes(step, 'config/topics.json')) state.change(member, { hasTopics: false });
-  if (removes(step, 'epochFileCheckpoint')) state.change(member, { hasOldRecords: false });
+  if (removes(step, 'epochFileCheckpoint')) state.change(member, { hasOldRecords: false, hasEpochs: false });
   if (!removesLog(step, member)) return;
-  state.change(member, { store: 'empty', isAligned: false, behindSince: null });
+  state.change(member, { store: 'empty', isAligned: false, behindSince: null, hasRecords: false });
   const { site } = state;
   if (member.group === null && site.controllers.every((controller) => state.of(controller).store === 'empty'))
     for (const group of site.groups(false)) state.changeGroup(group, { isRecorded: false });
@@ -62,8 +64,15 @@ function copyStore(member: SiteMember, { effects, state, masters }: StepContext)
   const { from, only } = effects.copy!;
   const master = masters.get(member.replaces ?? member.group ?? '');
   const source = from === 'kept' || master === undefined ? state.initialOf(member) : state.of(master);
-  const { store, hasTopics, hasOldRecords } = source;
+  const { store, hasTopics, hasOldRecords, hasEpochs, hasRecords } = source;
   if (only === undefined || covers(only, 'config/topics.json')) state.change(member, { hasTopics });
   if (only === undefined || covers(only, 'commitlog/0'))
-    state.change(member, { store, hasOldRecords, isAligned: from === 'master', behindSince: null });
+    state.change(member, {
+      store,
+      hasOldRecords,
+      hasEpochs,
+      hasRecords,
+      isAligned: from === 'master',
+      behindSince: null,
+    });
 }

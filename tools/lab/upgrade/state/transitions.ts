@@ -2,10 +2,12 @@
 import { isOn } from '../../../base/input/settings-file.ts';
 import { plannedCall, routeOpposites } from '../commands/planned-call.ts';
 import type { PlannedState } from '../planned-state.ts';
-import { type SiteMember, isConfiguredMaster } from '../site.ts';
+import { type SiteMember, isConfiguredMaster, hostsController } from '../site.ts';
 import type { StepContext } from '../step-context.ts';
 import { roleOf } from '../synchronous-replication.ts';
 import { changeStore } from './store-transitions.ts';
+import { isFolderRenamed } from '../release-ranges.ts';
+import type { MemberState } from './member-state.ts';
 
 /** Applies a step to one of its members. Edits of the member's configuration have been applied already. */
 export function applyEffects(member: SiteMember, step: StepContext): void {
@@ -56,9 +58,12 @@ function start(member: SiteMember, { state }: StepContext): void {
   const { group } = member;
   const { settings, target } = state.of(member);
   const mode = state.modeOf(member);
+  if (state.isController(member) && readsOtherFolder(member, state)) state.change(member, { hasRecords: false });
   if (group !== null && takesOver(member, state)) {
     if (mode === 'elected' && !state.group(group).isRecorded) beginFirstEpoch(member, state);
     state.changeGroup(group, { master: member, isRecorded: mode === 'elected' });
+    if (mode === 'elected')
+      for (const controller of state.runningControllers) state.change(controller, { hasRecords: true });
   }
   const isMaster = group !== null && state.group(group).master === member;
   // A master that registers again brings its own permissions.
@@ -68,8 +73,36 @@ function start(member: SiteMember, { state }: StepContext): void {
     isInSync: isMaster,
     behindSince: null,
     hasTopics: true,
+    hasEpochs: state.of(member).hasEpochs || mode === 'elected',
     store: mode === 'dledger' ? 'dledger' : 'plain',
   });
+  if (state.isController(member)) replicateRecords(state);
+}
+
+/** Whether a controller's first start after a change looks for its data in another folder than before the upgrade. */
+function readsOtherFolder(member: SiteMember, state: PlannedState): boolean {
+  const folderOf = ({ settings }: MemberState) =>
+    String(settings.controllerStorePath ?? '')
+      .trim()
+      .replace(/\/+$/, '');
+  const owner = state.site.withControllerAddress.find(
+    (other) => !other.joins && other.controllerAddress === member.controllerAddress && hostsController(other),
+  );
+  if (owner === undefined) return false;
+  const folder = folderOf(state.of(member));
+  if (folder === '' && state.of(member).isSwitched && isFolderRenamed(member, state.site)) return true;
+  // A process that the lab derives from another has that one's folder, under a path of the lab.
+  const isDerived = owner !== member && (member.role === 'namesrv' || member.settings === owner.settings);
+  return !isDerived && ![folderOf(state.initialOf(owner)), '{store}', owner.labels.store].includes(folder);
+}
+
+/** A leader sends its records to every running controller. One without any makes the groups unknown. */
+function replicateRecords(state: PlannedState): void {
+  if (!state.canElect) return;
+  const running = state.runningControllers;
+  if (running.some((controller) => state.of(controller).hasRecords))
+    for (const controller of running) state.change(controller, { hasRecords: true });
+  else for (const group of state.site.groups(false)) state.changeGroup(group, { isRecorded: false });
 }
 
 /** The first epoch begins at the end of the master's log, so a replica with a shorter log lies before it. */

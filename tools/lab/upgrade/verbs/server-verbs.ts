@@ -1,11 +1,12 @@
 import type { Condition } from '../conditions/condition.ts';
-import { lastNameServer, noSuccessor, notRunning } from '../rules/process-rules.ts';
+import { noSuccessor, notRunning } from '../rules/process-rules.ts';
 import { startRules } from '../rules/start-rules.ts';
 import { type SiteMember, isRunning, processOf } from '../site.ts';
 import { type Template, type Verbs, applying, areOpen, areServed, areWhole, query } from './verb.ts';
 import type { StepContext } from '../step-context.ts';
 import { t } from '../../../base/text/language.ts';
 import { electBroker, forgetGroup } from '../group-record.ts';
+import { serverStartRules } from '../rules/server-start-rules.ts';
 
 const stopTexts = { namesrv: 'Stop the NameServer:', controller: 'Stop the controller:', broker: 'Stop {name}:' };
 const startTexts = { namesrv: 'Start the NameServer:', controller: 'Start the controller:', broker: 'Start {name}:' };
@@ -26,7 +27,7 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
     },
     instruction: (_, role) => [stopTexts[role], { use: 'stop' }],
     before: beforeStop,
-    rules: [lastNameServer, noSuccessor],
+    rules: [noSuccessor],
     after: (step) =>
       applying({
         stopped: true,
@@ -65,7 +66,7 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
         'master elected': isRecorded && state.hasMaster(first!.group) && (!isRolling || first!.joins),
       });
     },
-    rules: startRules,
+    rules: [...serverStartRules, ...startRules],
     after: (step) => ['serves', ...(step.members[0]!.group === null ? afterServerStart(step) : afterBrokerStart(step))],
     undo: () => ({ verb: 'stop', of: null }),
   },

@@ -6,7 +6,14 @@ import { t } from '../../../base/text/language.ts';
 import type { Role } from '../../settings/role.ts';
 import type { VerbArguments, PlanAction } from '../action.ts';
 import type { Condition } from '../conditions/condition.ts';
-import { copySource, discardedGroup, storeInUse, unreadMessages, epochsInUse } from '../rules/store-rules.ts';
+import {
+  copySource,
+  discardedGroup,
+  storeInUse,
+  unreadMessages,
+  epochsInUse,
+  consumerOffsets,
+} from '../rules/store-rules.ts';
 import type { SiteMember } from '../site.ts';
 import { type Template, type Verbs, applying, query } from './verb.ts';
 import type { StepContext } from '../step-context.ts';
@@ -84,7 +91,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
       ...(except.length === 0 ? [] : [t`Keep ${except.join(', ')}.`]),
     ],
     before: whenStopped,
-    rules: [storeInUse, unreadMessages, epochsInUse],
+    rules: [storeInUse, unreadMessages, epochsInUse, consumerOffsets],
     undo: restored,
     noReturn: deletedMessages,
   },
@@ -99,7 +106,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
     run: async (member, { of }) => `${member.name}: ${await deleteFiles(member, of)} files removed`,
     instruction: (files) => [t`Delete ${files.join(', ')} in {store}.`],
     before: whenStopped,
-    rules: [storeInUse, unreadMessages, epochsInUse],
+    rules: [storeInUse, unreadMessages, epochsInUse, consumerOffsets],
     undo: restored,
     noReturn: deletedMessages,
   },

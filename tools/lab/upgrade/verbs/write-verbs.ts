@@ -43,7 +43,10 @@ export const writeVerbs: Verbs<'forbid writes' | 'allow writes' | 'suspend write
     isForBrokers: true,
     manualSeconds: [5, 15],
     run: (member, { site }) => permit(member, 6, site),
-    instruction: () => [{ use: 'allow writes' }],
+    instruction: () => [
+      { use: 'allow writes' },
+      'Producers return to {group} within 30 s. Close no other group before that.',
+    ],
     rules: [notRunning],
     after: (step) => applying({ acknowledged: areOpen(step) && step.state.modeOf(step.members[0]!) !== 'dledger' }),
     // The verb's own instruction would overwrite the backup from before the upgrade.

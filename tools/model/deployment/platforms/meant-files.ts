@@ -3,7 +3,8 @@ import type { FileAccess } from './reader.ts';
 
 /**
  * Finds the local files that correspond to a path on another machine. Users copy files with or without their parent
- * folders, so the file with the longest matching path suffix wins. A variable in the name can match several files.
+ * folders, so the file with the longest matching path suffix wins, and among those the one that shares the longest
+ * folder with `reader`, because users keep the files of a host together. A variable in the name can match several files.
  * @param reader the file that contains the path
  */
 export function localFilesForPath(asked: string, reader: string, around: FileAccess): string[] {
@@ -26,13 +27,17 @@ export function localFilesForPath(asked: string, reader: string, around: FileAcc
     return {
       file,
       alike: other < 0 ? patterns.length : other,
-      isNear: !path.relative(path.dirname(reader), file).startsWith('..'),
+      foldersUp: path
+        .relative(path.dirname(reader), file)
+        .split(path.sep)
+        .filter((name) => name === '..').length,
     };
   });
   const named = found.filter(({ alike }) => alike > 0);
   const most = Math.max(...named.map(({ alike }) => alike));
   const best = named.filter(({ alike }) => alike === most);
-  const near = best.some(({ isNear }) => isNear) ? best.filter(({ isNear }) => isNear) : best;
+  const fewestUp = Math.min(...best.map(({ foldersUp }) => foldersUp));
+  const near = best.filter(({ foldersUp }) => foldersUp === fewestUp);
   const files = near.map(({ file }) => file).filter((file) => around.pairs(file) !== null);
   if (files.length === 1 || isVariable) return files;
   // Use the absolute path only as a last resort: this machine may have a different file there.

@@ -106,19 +106,40 @@ function sectionsOf(steps: readonly StoredStep[], servers: readonly Server[]): S
       first === undefined ||
       ((step.title !== first.title ||
         (isDeepStrictEqual(storedEffects(step), storedEffects(first)) && roleOf(step) === roleOf(first))) &&
-        !servers.some((server) => isInterruptedAt(server, step)));
+        !servers.some((server) => isInterruptedAt(server, step, servers)));
     if (isNew) sections.push([step]);
     else sections.at(-1)!.push(step);
   }
   return sections;
 }
 
-/** Whether a server is stopped or read-only just before `step`, and a later step restores its service. */
-function isInterruptedAt({ steps }: Server, step: StoredStep): boolean {
+/**
+ * Whether a server is stopped just before `step` and a later step starts it, or is read-only for a stop of its whole group.
+ * Replicas that restart in turn while their group is closed each have a section of their own.
+ */
+function isInterruptedAt(server: Server, step: StoredStep, servers: readonly Server[]): boolean {
+  if (periodAround(server, step, stops, launches) !== null) return true;
+  const closed = periodAround(server, step, forbidsWrites, allowsWrites);
+  if (closed === null) return false;
+  const replicas = servers.filter(({ group }) => group === server.group);
+  const startsMeanwhile = replicas.flatMap(({ steps }) =>
+    steps.filter((start) => launches(start) && start.number > closed.from && start.number < closed.to),
+  );
+  return (
+    startsMeanwhile.length === 0 ||
+    startsMeanwhile.some((start) => replicas.every((replica) => periodAround(replica, start, stops, launches) !== null))
+  );
+}
+
+/** The steps of a server that begin a state before `step`, and end it with `step` or later; null if it is not in that state. */
+function periodAround(
+  { steps }: Server,
+  step: StoredStep,
+  begins: typeof stops,
+  ends: typeof stops,
+): { from: number; to: number } | null {
   const changes = steps.filter(changesServerState);
-  const isBetween = (begins: typeof stops, ends: typeof stops) => {
-    const last = changes.findLast((change) => change.number < step.number && (begins(change) || ends(change)));
-    return last !== undefined && begins(last) && changes.some((change) => change.number >= step.number && ends(change));
-  };
-  return isBetween(stops, launches) || isBetween(forbidsWrites, allowsWrites);
+  const last = changes.findLast((change) => change.number < step.number && (begins(change) || ends(change)));
+  const next = changes.find((change) => change.number >= step.number && ends(change));
+  return last !== undefined && begins(last) && next !== undefined ? { from: last.number, to: next.number } : null;
 }

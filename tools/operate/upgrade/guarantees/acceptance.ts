@@ -8,6 +8,8 @@ export interface OpenPoint {
   readonly text: string;
   /** The name of an entry that settles this point together with others. It is the one that is offered. */
   readonly partOf?: string;
+  /** The point is offered under its own name, although `partOf` settles it too. */
+  readonly isGrave?: boolean;
 }
 
 export interface Settlement {
@@ -23,15 +25,22 @@ export interface Settlement {
   readonly acceptsTrialLoss: boolean;
 }
 
-/** A loss in a trial failover that the old settings allowed too. Any other fails the rehearsal. */
+/** A loss in a trial failover that the old settings allowed too. Any other must be accepted as a known issue. */
 export const trialLoss = 'trial-loss';
 
-export function settle(points: readonly OpenPoint[], acceptances: readonly Acceptance[]): Settlement {
+/** @param existing what the cluster has already, and what therefore needs an entry only if a trial shows it */
+export function settle(
+  points: readonly OpenPoint[],
+  acceptances: readonly Acceptance[],
+  existing: readonly OpenPoint[] = [],
+): Settlement {
   const named = (name?: string) =>
     acceptances.find(({ finding }) => name !== undefined && finding === upgradePrefix + name);
   const entryOf = ({ name, partOf }: OpenPoint) => named(name) ?? named(partOf);
   const known = new Set(
-    [...points.flatMap(({ name, partOf = name }) => [name, partOf]), trialLoss].map((name) => upgradePrefix + name),
+    [...[...points, ...existing].flatMap(({ name, partOf = name }) => [name, partOf]), trialLoss].map(
+      (name) => upgradePrefix + name,
+    ),
   );
   const open = points.filter((point) => entryOf(point) === undefined);
   const ofTrial: OpenPoint = {
@@ -40,8 +49,8 @@ export function settle(points: readonly OpenPoint[], acceptances: readonly Accep
   };
   return {
     open: [...new Set(open.map(({ name }) => name))],
-    missing: [...new Set(open.map(({ name, partOf }) => partOf ?? name))],
-    accepted: [...points, ofTrial].flatMap((point) => {
+    missing: [...new Set(open.map(({ name, partOf = name, isGrave }) => (isGrave ? name : partOf)))],
+    accepted: [...points, ...existing, ofTrial].flatMap((point) => {
       const entry = entryOf(point);
       return entry === undefined
         ? []
@@ -82,9 +91,12 @@ export function settlementNotes(settlement: Settlement): string[] {
   ];
 }
 
-/** The entries that would settle what is open. Their reasons are empty, so they are refused until someone writes them. */
-export function settlementOffer({ missing, acceptsTrialLoss }: Settlement, hasTrialLoss: boolean): string[] {
-  const names = [...missing, ...(hasTrialLoss && !acceptsTrialLoss ? [trialLoss] : [])];
+/**
+ * The entries that would settle what is open. Their reasons are empty, so they are refused until someone writes them.
+ * @param shown the names of what the trials have shown
+ */
+export function settlementOffer({ missing, accepted }: Settlement, shown: readonly string[] = []): string[] {
+  const names = [...new Set([...missing, ...shown.filter((name) => accepted.every((point) => point.name !== name))])];
   if (names.length === 0) return [];
   return [
     t`To accept a decision or a risk, copy its entry into a YAML file, write the reason, and pass the file with --accept:`,

@@ -7,6 +7,7 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import type { OpenPoint } from './acceptance.ts';
 import { guaranteeDescriptions } from './guarantees.ts';
 import type { PlannedChange } from './planned-changes.ts';
+import { upgradePrefix } from '../../doctor/accepted.ts';
 
 type Files = Pick<PlannedFiles, 'members' | 'serverOf'> & Pick<Upgrade, 'to'>;
 
@@ -56,7 +57,7 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
   if (!file.flag('allAckInSyncStateSet'))
     return t`Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
-  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${translated(issue.title)} If the trial with a disconnected master shows it, the rehearsal fails, whatever you accept.`}`;
+  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${translated(issue.title)} Accept it as ${upgradePrefix + issue.id}.`}`;
   const choice =
     replicas > Number(before)
       ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`

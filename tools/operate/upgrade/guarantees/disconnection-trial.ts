@@ -12,7 +12,7 @@ import { healEverything } from '../../../lab/actions/faults/heal-everything.ts';
 import { LedgerCheck } from '../../../lab/assertions/messages/ledger-check.ts';
 import { OutageMeter } from '../../../lab/assertions/messages/outage-meter.ts';
 import { awaitGroupOnline } from '../../../lab/assertions/roles/group.ts';
-import type { Violation } from '../../../lab/judge/history/ledger.ts';
+import type { Violation, SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import { startLinkServer } from '../../../lab/network/link-server.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import type { Topology } from '../../../lab/settings/topology-nodes.ts';
@@ -26,6 +26,12 @@ import { confFileOf } from '../site/conf-file-of.ts';
 import { GroupCheck, watchedGroup } from '../../../lab/assertions/group/group-check.ts';
 import { compareReplicas } from '../../../lab/assertions/replication/replica-comparison.ts';
 import { realHost } from '../../../lab/host/real/real-host.ts';
+import { bySettings } from '../../../lab/assertions/messages/message-evidence.ts';
+import { readProcesses } from '../../../lab/audit/process-files.ts';
+import { creditFailures } from '../../../lab/judge/credit/credit.ts';
+import { violationFailure } from '../../../lab/run/violations.ts';
+import { type Target, inheritedRelease } from '../../../lab/targets/target.ts';
+import { knownIssues, releaseMayHaveIssue } from '../../../model/known-issues/known-issue.ts';
 
 /** The result of disconnecting a master. These fields appear in the JSON output. */
 export type Disconnection = {
@@ -41,9 +47,21 @@ export type Disconnection = {
       readonly lost: number;
       /** How long writes stopped. Null: until the old master was back. */
       readonly stoppedMs: number | null;
+      /** The lost messages, by the kind of producer that sent them. */
+      readonly losses?: readonly LossPeriod[];
+      /** The known issues that explain every lost message and every failed check. Empty if anything is unexplained. */
+      readonly knownIssues?: readonly string[];
     }
   | { readonly lost: null; readonly reason: string }
 );
+
+/** The time in which one kind of producer got acknowledgements for messages that were then lost. */
+export interface LossPeriod {
+  /** A producer with a stale route keeps sending to the old master after the election. */
+  readonly producer: 'stale route' | 'current route';
+  readonly lost: number;
+  readonly ms: number;
+}
 
 export interface DisconnectionCase extends Pick<Disconnection, 'groups' | 'wasSynchronous'> {
   readonly topology: Topology;
@@ -122,10 +140,10 @@ export async function runDisconnectionTrial(
 ): Promise<Disconnection> {
   const hasOwnTimeouts = name === 'documented';
   const profile = hasOwnTimeouts ? withOwnTimeouts(readProfile(name), topology) : readProfile(name);
-  await using own = resources.use(new AsyncDisposableStack());
+  await using stack = resources.use(new AsyncDisposableStack());
   try {
     mkdirSync(evidenceFolder, { recursive: true });
-    const { url: toxiproxyUrl } = own.use(await startLinkServer({ runFolder: evidenceFolder }));
+    const { url: toxiproxyUrl } = stack.use(await startLinkServer({ runFolder: evidenceFolder }));
     const options = {
       topology,
       targets,
@@ -135,7 +153,12 @@ export async function runDisconnectionTrial(
       host: realHost(toxiproxyUrl),
       observe: () => undefined,
     };
-    return { ...subject, ...(await disconnectMaster(own.use(await Trial.start(options)), hasOwnTimeouts, onProgress)) };
+    const trial = stack.use(await Trial.start(options));
+    const explain = (violations: readonly Violation[]) =>
+      issuesExplaining(violations, targets.of('broker', 'new'), evidenceFolder);
+    await disconnectMaster(trial, hasOwnTimeouts, onProgress);
+    onProgress?.('reconnecting the old master, and counting the messages');
+    return { ...subject, ...(await countLoss(trial, explain)) };
   } catch (thrown) {
     if (isLabBug(thrown)) throw thrown;
     return { ...subject, lost: null, reason: errorText(thrown).split('\n')[0]! };
@@ -144,7 +167,8 @@ export async function runDisconnectionTrial(
 
 /** @param hasOwnTimeouts the producer keeps its old route for as long as Apache's clients do */
 async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgress: DisconnectionOptions['onProgress']) {
-  const [meter, producer] = [trial.with(OutageMeter), trial.with(PinnedProducer)];
+  const meter = trial.with(OutageMeter);
+  const producer = trial.with(PinnedProducer);
   await awaitGroupOnline(trial);
   await meter.startTraffic();
   const master = await trial.master();
@@ -166,15 +190,46 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
     // The rehearsal's verdict takes the timeline's violations from the history. Ending the trial at one would hide a loss.
     trial.with(GroupCheck).timeline();
   }
-  onProgress?.('reconnecting the old master, and counting the messages');
+}
+
+async function countLoss(trial: Trial, explain: (violations: readonly Violation[]) => string[]) {
   await healEverything(trial).finally(() => trial.with(GroupCheck).timeline());
-  const { lost, violations, overload } = await trial.with(LedgerCheck).checkDelivered();
+  const ledger = trial.with(LedgerCheck);
+  await trial.traffic.stopProducing();
+  // The master is read first, because the consumer would wait for lost messages until its deadline.
+  const served = await ledger.checkServed(bySettings);
+  const { lost, violations, overload } = served.violations.length > 0 ? served : await ledger.checkDelivered();
   if (overload !== undefined) throw overload;
-  if (violations.length === 0) await compareReplicas(watchedGroup(trial), 'master disconnected');
+  const issues = explain(violations);
+  if (violations.length === 0 || issues.length > 0) await compareReplicas(watchedGroup(trial), 'master disconnected');
+  const allLost = lost.length > 0 ? lost : served.lost;
   return {
     acknowledged: trial.traffic.ledger.tally.count('SEND_OK'),
-    lost: lost.length,
+    lost: allLost.length,
+    losses: lossPeriodsOf(allLost),
+    knownIssues: issues,
     violations: violations.map(({ check, text }) => ({ check, text })),
-    stoppedMs: meter.resumedAfterMs,
+    stoppedMs: trial.with(OutageMeter).resumedAfterMs,
   };
+}
+
+export function lossPeriodsOf(lost: readonly Pick<SendAttempt, 'producer' | 'sentMs' | 'answeredMs'>[]): LossPeriod[] {
+  const byKind = Map.groupBy(lost, ({ producer }) => (producer.startsWith('pinned') ? 'stale route' : 'current route'));
+  return [...byKind].map(([producer, sends]) => ({
+    producer,
+    lost: sends.length,
+    ms: Math.max(...sends.map(({ answeredMs }) => answeredMs)) - Math.min(...sends.map(({ sentMs }) => sentMs)),
+  }));
+}
+
+/** Each lost message must fit the mechanism of an issue, as the brokers' logs show it. */
+function issuesExplaining(violations: readonly Violation[], brokers: Target, evidenceFolder: string): string[] {
+  const release = inheritedRelease(brokers);
+  if (violations.length === 0 || release == null) return [];
+  const candidates = knownIssues().filter(
+    (issue) => issue.role === 'broker' && releaseMayHaveIssue(release, issue) && !brokers.patches?.includes(issue.id),
+  );
+  const failed = [{ texts: [], details: violationFailure(violations) }];
+  const [credit] = creditFailures({ failed }, candidates, readProcesses(evidenceFolder));
+  return credit!.isComplete ? [...credit!.issues] : [];
 }

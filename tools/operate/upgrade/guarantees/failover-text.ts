@@ -1,15 +1,28 @@
 import { t, translatedCount } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import type { Disconnection } from './disconnection-trial.ts';
+import type { Disconnection, LossPeriod } from './disconnection-trial.ts';
 import type { FailoverTrial, GroupFailover } from './failover-trial.ts';
+import { upgradePrefix } from '../../doctor/accepted.ts';
 
-/** The groups that lost messages although their old settings allowed no loss. */
-export function weakenedGroups(trial: FailoverTrial | null): string[] {
+/** Whether known issues explain all that a trial found, and the operator has accepted each of them. */
+export function isAccepted(trial: Disconnection, accepted: readonly string[]): boolean {
+  const issues = issuesShownBy(trial);
+  return issues.length > 0 && issues.every((id) => accepted.includes(id));
+}
+
+export const issuesShownBy = (trial: Disconnection): readonly string[] =>
+  trial.lost === null ? [] : (trial.knownIssues ?? []);
+
+/**
+ * The groups that lost messages although their old settings allowed no loss.
+ * @param accepted the ids of the accepted known issues
+ */
+export function weakenedGroups(trial: FailoverTrial | null, accepted: readonly string[] = []): string[] {
   const killed = (trial?.groups ?? []).flatMap(({ group, wasSynchronous, lost }) =>
     wasSynchronous && lost ? group : [],
   );
-  const cutOff = (trial?.disconnected ?? []).flatMap(({ groups, wasSynchronous, lost }) =>
-    wasSynchronous && lost ? groups : [],
+  const cutOff = (trial?.disconnected ?? []).flatMap((result) =>
+    result.wasSynchronous && result.lost && !isAccepted(result, accepted) ? result.groups : [],
   );
   return [...new Set([...killed, ...cutOff])];
 }
@@ -51,7 +64,24 @@ export function disconnectionText(result: Disconnection): string {
   const groups = result.groups.join(', ');
   if (result.lost === null)
     return t`It is unknown what a disconnected master of ${groups} loses, because that trial did not finish: ${result.reason}`;
-  return t`With the final settings of ${groups}, a disconnected master lost ${result.lost} of ${result.acknowledged} acknowledged messages.`;
+  if (result.lost === 0)
+    return t`With the final settings of ${groups}, a disconnected master lost no acknowledged message.`;
+  const periodOf = (kind: LossPeriod['producer']) => {
+    const period = result.losses?.find(({ producer }) => producer === kind);
+    return period === undefined
+      ? t`nothing`
+      : t`what it sent for ${secondsText(period.ms)} (${translatedCount(period.lost, 'acknowledged message')})`;
+  };
+  const issues = issuesShownBy(result)
+    .map((id) => upgradePrefix + id)
+    .join(', ');
+  const cause =
+    issues !== ''
+      ? t`The brokers' logs show the known issue ${issues}.`
+      : result.violations?.length
+        ? t`No known issue explains that, so it cannot be accepted.`
+        : t`These settings allow that.`;
+  return t`With the final settings of ${groups}, a disconnected master lost messages. A producer that kept its old route lost ${periodOf('stale route')}, and one that followed the routes lost ${periodOf('current route')}. ${cause}`;
 }
 
 function resultText({ wasSynchronous, sent, acknowledged, lost }: GroupFailover): string {

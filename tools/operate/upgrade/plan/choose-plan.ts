@@ -21,6 +21,7 @@ import {
 } from './fit.ts';
 import { goalText, otherPlansText } from './goal-text.ts';
 import { alternativesAdvice } from './alternatives.ts';
+import { nameableServersOf } from './nameable-servers.ts';
 
 /** The plan or goal that the user requested. With neither, the plan is chosen from the files. */
 export interface PlanRequest {
@@ -181,5 +182,6 @@ function givenClusterOf({ servers }: Upgrade): GivenCluster {
   return {
     roles: roleModeOf(broker === undefined ? {} : settingsOf(broker.file)),
     controllers: controllers.length === 0 ? 'none' : controllers.every(({ joins }) => joins) ? 'new' : 'given',
+    servers: nameableServersOf(servers),
   };
 }

@@ -10,9 +10,10 @@ import {
   upgradedRoles,
 } from '../../../lab/upgrade/plan-requirements.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { roleModeOf } from '../../../lab/upgrade/site.ts';
+import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { planAddsControllers, missingFiles, whyControllersCannotMove, whyAddedFilesDoNotFit } from '../site/joining.ts';
 import type { DeployedServer } from '../site/server.ts';
+import type { PlannedFiles } from './new-files.ts';
 
 export interface PlanFit {
   readonly plan: UpgradePlan;
@@ -82,22 +83,36 @@ export function planScopeOf({ start, stages }: UpgradePlan): Record<'left' | 'do
   };
 }
 
-/** Describes `planScopeOf` in sentences, so that the user does not mistake a partial upgrade for a complete one. */
-export function planScopeText(plan: UpgradePlan, from: Target, to: Target): string[] {
-  const { left, done } = planScopeOf(plan);
+/** Says which servers the steps do not upgrade, so that the user does not mistake a partial upgrade for a complete one. */
+export function planScopeText({
+  members,
+  script,
+  from,
+  to,
+}: Pick<PlannedFiles, 'members' | 'script'> & Pick<Upgrade, 'from' | 'to'>): string[] {
+  const states = script.at(-1)?.states;
+  if (states === undefined || from.name === to.name) return [];
+  const running = members.filter((member) => states.after(member).process !== null);
+  const unswitched = running.filter((member) => !member.joins && !states.after(member).isSwitched);
+  const left = unswitched.filter((member) => states.after(member).target === from);
+  const done = unswitched.filter((member) => states.after(member).target === to);
+  const namesOf = (some: readonly SiteMember[]) => {
+    const names = [...Map.groupBy(some, ({ role }) => role)].flatMap(([role, same]) =>
+      same.length === running.filter((member) => member.role === role).length
+        ? t`the ${pluralRoleNames[role]}`
+        : same.map(({ name }) => name),
+    );
+    return new Intl.ListFormat(currentLanguage()).format(names);
+  };
   return [
-    ...(left.length === 0 ? [] : [t`This plan leaves the ${namesOf(left)} on ${releaseOf(from)}.`]),
-    ...(done.length === 0 || from.name === to.name
+    ...(left.length === 0 ? [] : [t`This plan leaves ${namesOf(left)} on ${releaseOf(from)}.`]),
+    ...(done.length === 0 || unswitched.length === running.length
       ? []
-      : [t`This plan assumes that the ${namesOf(done)} already run ${releaseOf(to)}. Their upgrade is not rehearsed.`]),
+      : [t`This plan assumes that ${namesOf(done)} already run ${releaseOf(to)}. Their upgrade is not rehearsed.`]),
   ];
 }
 
 const releaseOf = ({ isReference, rocketmq, name }: Target) => (isReference ? rocketmq : name);
-
-function namesOf(some: readonly Role[]): string {
-  return new Intl.ListFormat(currentLanguage()).format(some.map((role) => pluralRoleNames[role]));
-}
 
 export const pluralRoleNames: Readonly<Record<Role, string>> = {
   namesrv: 'NameServers',

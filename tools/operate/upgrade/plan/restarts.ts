@@ -1,5 +1,5 @@
 import type { PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import type { StageSelector, StepSelector } from '../../../lab/upgrade/selectors.ts';
+import { type StageSelector, type StepSelector, namesSingleReplicas } from '../../../lab/upgrade/selectors.ts';
 import { templateOf, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import type { PlatformContext } from '../platforms/platform.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -37,10 +37,12 @@ export function restartPatternOf(
   { stages }: UpgradePlan,
   role: Role,
 ): Pick<PlatformContext, 'isUpgraded' | 'commandValues' | 'isOneByOne' | 'isConfiguredOneByOne' | 'isStoppedTogether'> {
-  const oneByOne = stages.flatMap((stage) => (rolesOfStage[stage.for].includes(role) ? stage.steps : []));
-  const together = stages
+  const unrepeated = stages
     .flatMap((stage) => (rolesOfStage[stage.for].length === 0 ? stage.steps : []))
     .filter(({ on }) => (rolesOfStep[on] ?? ['broker']).includes(role));
+  const repeated = stages.flatMap((stage) => (rolesOfStage[stage.for].includes(role) ? stage.steps : []));
+  const oneByOne = [...repeated, ...unrepeated.filter(namesSingleReplicas)];
+  const together = unrepeated.filter((step) => !namesSingleReplicas(step));
   const upgrades = (step: PlanStep) => effectsOf(step.do).files === 'switches release';
   const configures = (step: PlanStep) => editsFiles(effectsOf(step.do)) && !upgrades(step);
   const stops = (step: PlanStep) => effectsOf(step.do).process === 'stops';

@@ -18,6 +18,7 @@ import {
 } from '../../doctor/releases/upgraded-files.ts';
 import { hazardTexts, unsafeChangesOf } from './store-changes.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { namesSingleReplicas } from '../../../lab/upgrade/selectors.ts';
 
 /**
  * Adds steps to a plan that give each broker the recommended settings, and those that the user chose, before it starts.
@@ -36,10 +37,14 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
     const places = placesIn(stage);
     const steps = stage.steps.flatMap((step): PlanStep[] => {
       // How a procedure for a whole group replicates is its author's decision, which the rules about order check.
-      const recommended = effectsOf(step.do).files === 'completes' || step.on === 'it' ? replication : {};
+      const recommended =
+        effectsOf(step.do).files === 'completes' || step.on === 'it' || namesSingleReplicas(step) ? replication : {};
       const of = { recommended, chosen: { ...others, ...chosen } };
       if (!places.includes(step) || Object.keys({ ...recommended, ...of.chosen }).length === 0) return [step];
-      return [{ do: { verb: 'configure', of }, on: step.on, place: step.place }, step];
+      return [
+        { do: { verb: 'configure', of }, on: step.on, names: step.names, groups: step.groups, place: step.place },
+        step,
+      ];
     });
     return { ...stage, steps };
   };

@@ -12,6 +12,7 @@ import type { DeployedServer } from '../site/server.ts';
 import { hasPatchedJars, type Target } from '../../../lab/targets/target.ts';
 import { environmentEdits, environmentSharers, withHomeInUnit } from './shared-environment.ts';
 import { editBetween, editPartsFor, withPlaceOnHost } from './file-edits.ts';
+import { dataPathsOf } from '../../../model/deployment/data-paths.ts';
 
 /**
  * The part of a platform common to start scripts and systemd units: the release is installed in a folder that their
@@ -189,7 +190,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
 
 /** The data folders and the configuration of a server, where its files give absolute paths. */
 function usedPaths({ file }: DeployedServer, { conf, userHome }: Installation): string[] {
-  const stores = file.facts.pairs.flatMap(({ key, value }) => (/storePath/i.test(key) ? value.split(',') : []));
+  const stores = dataPathsOf(file);
   return [...stores.map((store) => store.trim()), ...[userHome, conf].flatMap((own) => own ?? [])];
 }
 

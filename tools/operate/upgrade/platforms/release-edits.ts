@@ -17,6 +17,7 @@ import { isApacheImage, isApacheImageOrMirror, releaseOfImage } from '../../../m
 import { imageIn, newImageOf } from './images.ts';
 import { buildText } from './build-text.ts';
 import { editPartsFor, escapeRegExp } from './file-edits.ts';
+import { dataPathsOf } from '../../../model/deployment/data-paths.ts';
 
 export interface ContainerRelease {
   /** Null if the new image is unknown. */
@@ -112,7 +113,7 @@ interface Replacement extends FileLocation {
 function movedPaths({ container, file }: DeployedServer, { rocketmq }: Target): Replacement[] {
   if (rocketmq === null) return [];
   const { path: own, mounts, command: started, environment, workingFolder } = container!.workload;
-  const stores = file.facts.pairs.filter(({ key }) => /storePath/i.test(key)).map(({ value }) => value.trim());
+  const stores = dataPathsOf(file);
   // Do not move the mount of a store: the configuration refers to its path.
   const moved = mounts.filter(({ target }) => !stores.some((store) => `${store}/`.startsWith(`${target}/`)));
   const texts = [

@@ -28,7 +28,7 @@ export function assessUpgrade(
   { settings, leftOut, proxies, releaseQuestions, acceptances }: Omit<ResolvedRequest, 'introduction'>,
   argv: readonly string[],
 ): Assessment {
-  const { plan, from, to, access, evidenceFolder, shown } = settings;
+  const { plan, access, evidenceFolder, shown } = settings;
   // The verdict already spells out these risks.
   const amongRisks = new Set(
     addedIssuesOf(files)
@@ -45,7 +45,7 @@ export function assessUpgrade(
   const notes = [
     ...settlementNotes(sections.settlement),
     ...busySlaveNotes(files),
-    ...planScopeText(plan, from, to),
+    ...planScopeText(files),
     ...leftOut,
     ...generalRunbookNotes(plan, settings),
     ...notRehearsedNotes(settings),

@@ -1,5 +1,6 @@
 import { t } from '../../../base/text/language.ts';
 import type { Assessment } from './assessment.ts';
+import { upgradePrefix } from '../../doctor/accepted.ts';
 
 /** Whether to carry out a runbook. */
 export interface Conclusion {
@@ -11,12 +12,20 @@ export interface Conclusion {
 
 /**
  * With `stalled` and `lossy`, the steps passed, but in a trial after them a new master accepted no writes, or messages were lost.
- * With `deviates`, a check failed through a known issue.
+ * With `weakened`, they passed too, but a trial lost what the settings do not allow. With `deviates`, a check failed through a known issue.
  */
-export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'stalled' | 'deviates' | 'lossy' | 'passed';
+export type RehearsalOutcome =
+  | 'not run'
+  | 'unfinished'
+  | 'failed'
+  | 'weakened'
+  | 'stalled'
+  | 'deviates'
+  | 'lossy'
+  | 'passed';
 
 type Facts = Pick<Assessment, 'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'ownServer' | 'settlement'> &
-  Partial<Pick<Assessment, 'mistakes'>> & {
+  Partial<Pick<Assessment, 'mistakes' | 'exposure'>> & {
     /** The measured outages that the runbook does not announce. */
     readonly surprises?: readonly string[];
     readonly unfinished?: readonly string[];
@@ -27,6 +36,8 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
   const doNot = (text: string): Conclusion => ({ kind: 'do not', text, changes: [] });
   if (outcome === 'failed') return doNot(t`Do not go ahead: the rehearsal failed.`);
   if (mistakes.length > 0) return doNot(t`Do not go ahead: the order of the steps can do harm.`);
+  if (outcome === 'weakened')
+    return doNot(t`Do not go ahead: the steps passed, but the resulting cluster failed a trial failover.`);
   const isUnproven = outcome === 'not run' || ownServer !== null;
   const changes = [
     ...surprises,
@@ -38,7 +49,7 @@ export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusio
       !settlement.acceptsTrialLoss &&
       t`Prevent the loss that the trial failover showed, or accept it.`,
     outcome === 'deviates' &&
-      t`Prepare for each known issue that failed a check, and for any loss in the trial failover.`,
+      t`Accept each known issue that failed a check, and prepare for any loss in the trial failover.`,
     outcome === 'stalled' &&
       t`Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.`,
     outcome === 'unfinished' &&
@@ -56,10 +67,13 @@ function decisionsText(decisions: readonly string[]): string {
   return t`Settle the "Open decisions" in the runbook (${decisions.length}).${example}`;
 }
 
-function goAheadText({ settlement }: Facts, outcome: RehearsalOutcome): string {
+function goAheadText({ settlement, exposure }: Facts, outcome: RehearsalOutcome): string {
+  const losses = (exposure?.knownLosses ?? []).filter(({ isGrave, isAccepted }) => isGrave && isAccepted);
+  if (losses.length > 0)
+    return t`Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: ${losses.map(({ id }) => upgradePrefix + id).join(', ')}.`;
   if (outcome === 'lossy')
     return t`Go ahead, although the trial failover lost acknowledged messages. The notes list what you accepted.`;
   return settlement.accepted.length > 0
-    ? t`Go ahead: the rehearsal passed. The decisions and risks that you accepted still apply; the notes list them.`
-    : t`Go ahead: the rehearsal passed, and nothing is left to fix or decide.`;
+    ? t`Go ahead: the procedure works. The decisions and risks that you accepted still apply; the notes list them.`
+    : t`Go ahead: the procedure works.`;
 }

@@ -3,7 +3,7 @@ import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { rangeText } from '../../../model/known-issues/known-issue.ts';
 import { issueHitsOf, issueCount } from '../../doctor/releases/known-issues.ts';
 import { diagnose, type Finding, placesOf } from '../../doctor/diagnose.ts';
-import { comparedDeploymentsOf, deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
+import { deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
 
 export interface DoctorNote {
   /**
@@ -41,15 +41,12 @@ export function unrehearsedIssueNotes(files: UserFiles): string[] {
  */
 export function doctorNotes(files: UserFiles): DoctorNote[] {
   const { before, after } = deploymentsOf(files);
-  const foundNow = diagnose(before);
-  // A server that the plan adds does not run yet, so its warnings are new. Its errors are listed with those to fix first.
-  const ofRunning = files.members.some(({ joins }) => joins) ? diagnose(comparedDeploymentsOf(files).before) : foundNow;
-  const known = new Set(
-    [
-      ...foundNow.filter(({ severity }) => severity === 'error'),
-      ...ofRunning.filter(({ severity }) => severity !== 'error'),
-    ].map(kindOf),
+  // A server that the plan adds does not run yet, so whatever is wrong with its file is new.
+  const joining = new Set(
+    files.members.flatMap((member) => (member.joins ? (files.serverOf(member)?.file.path ?? []) : [])),
   );
+  const foundNow = diagnose(before.with(before.files.filter(({ path }) => !joining.has(path))));
+  const known = new Set(foundNow.map(kindOf));
   const causes = (findings: readonly Finding[]) => findings.filter(({ follows }) => follows === null);
   return [
     ...causes(foundNow)

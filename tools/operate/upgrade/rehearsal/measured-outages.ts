@@ -7,6 +7,7 @@ import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { outagesOf, rollbackDowntimeOf, stepRange } from '../runbook/outages.ts';
 import type { RehearsalResult } from './rehearsal.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { distinct } from '../../../lab/upgrade/instructions/instruction.ts';
 
 /** A gap in the acknowledgements, compared with the runbook. These fields appear in the JSON output. */
 export interface MeasuredOutage {
@@ -54,8 +55,21 @@ export function measuredOutages({
     };
   };
   return [
-    ...(run.gaps ?? []).map((gap) => compare(gap, false)),
-    ...(wayBack?.gaps ?? []).map((gap) => compare(gap, true)),
+    ...withoutSkips(run.gaps).map((gap) => compare(gap, false)),
+    ...withoutSkips(wayBack?.gaps).map((gap) => compare(gap, true)),
+  ];
+}
+
+const withoutSkips = (gaps: readonly WriteGap[] = []) => gaps.filter(({ isSkipped }) => !isSkipped);
+
+/** Says which groups the producers left out for a while, although they accepted writes. */
+export function skippedGroupLines(gaps: readonly WriteGap[] = []): string[] {
+  const [longest] = gaps.filter(({ isSkipped }) => isSkipped).toSorted((a, b) => b.ms - a.ms);
+  if (longest === undefined) return [];
+  const groups = distinct(gaps.flatMap(({ group, isSkipped }) => (isSkipped ? group : []))).join(', ');
+  const steps = stepRange(longest.steps[0]!.number, longest.steps.at(-1)!.number);
+  return [
+    t`Producers skipped ${groups} for up to ${secondsText(longest.ms)}, during step ${steps}. No send failed or waited, so that is no outage. A producer of ordered messages chooses among fewer queues meanwhile, so messages with one key can be consumed out of order.`,
   ];
 }
 

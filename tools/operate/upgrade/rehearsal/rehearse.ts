@@ -30,9 +30,17 @@ import { writeRunbooks } from '../runbook/pages/write-runbooks.ts';
 import { writeSteps } from '../runbook/steps-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
-import { rehearsalOutcomeOf, rehearsalVerdictOf, type RehearsalVerdict, unfinishedParts } from './verdict.ts';
+import {
+  rehearsalOutcomeOf,
+  rehearsalVerdictOf,
+  type RehearsalVerdict,
+  unfinishedParts,
+  isProcedureComplete,
+  shownRisks,
+} from './verdict.ts';
 import { resultText } from '../../../base/text/result.ts';
 import { actionText } from '../../../lab/upgrade/verbs/verbs.ts';
+import { exposureLines } from './answers.ts';
 
 export interface RehearsalDialogue {
   readonly say: (text: string) => void;
@@ -117,6 +125,8 @@ async function runRehearsal(
   });
   const assessment = assessUpgrade(rehearsal, resolved, request.argv);
   const { mistakes, dangers, risks, decisions, advice, fixFirst } = assessment;
+  const accepted = assessment.settlement.accepted.map(({ name }) => name);
+  say(`${exposureLines(assessment.exposure).join('\n')}\n`);
   const names = { from: from.name, to: to.name };
   const notes = [...mistakes, ...dangers, ...risks, ...decisions, ...fixFirst, ...assessment.notes];
   const sayFindings = () => {
@@ -126,8 +136,8 @@ async function runRehearsal(
     if (advice !== null) say(`${verbose ? advice : assessment.hazards}\n`);
     for (const line of obstacleLines(assessment)) say(line);
   };
-  /** Writes the runbook, prints the result, and returns the conclusion. */
-  const finish = (result: RehearsalResult | null, { lines, summary }: Omit<RehearsalVerdict, 'exitCode'>) => {
+  /** Writes the runbook, prints the result, and returns the fields of the JSON output that conclude it. */
+  const finish = (result: RehearsalResult | null, { lines, summary, trials }: Omit<RehearsalVerdict, 'exitCode'>) => {
     // Use the script that actually ran: the controllers may have elected different masters than the dry run assumed.
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
     const final =
@@ -136,7 +146,9 @@ async function runRehearsal(
         : { ...assessment, ...runbookSectionsOf({ ...files, proxies, releaseQuestions, acceptances }), dangers };
     const rehearsed = result && {
       steps: result.run.steps,
-      outcome: rehearsalOutcomeOf(result),
+      outcome: rehearsalOutcomeOf(result, accepted),
+      isComplete: isProcedureComplete(result),
+      trials,
       lines,
       summary,
       scope: rehearsalScopeOf(settings, result),
@@ -148,16 +160,15 @@ async function runRehearsal(
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
     writeSteps(evidenceFolder, settings, files.script, result, { ...final, outages: runbook.outages });
     const { kind } = runbook.conclusion;
-    const offer =
-      rehearsed !== null && kind === 'after changes'
-        ? settlementOffer(final.settlement, rehearsed.outcome === 'lossy')
-        : [];
-    const evidence = [...summary, ...planScopeText(plan, from, to)];
+    const seen = result === null || rehearsed === null ? [] : shownRisks(result, rehearsed.outcome);
+    const isAcceptable = kind === 'after changes' || (rehearsed?.outcome === 'weakened' && seen.length > 0);
+    const offer = rehearsed !== null && isAcceptable ? settlementOffer(final.settlement, seen) : [];
+    const evidence = [...summary, ...planScopeText(files)];
     writeRunbooks(runbook, evidenceFolder);
     const parts = result && rehearsedParts(settings, result);
     const place = { folder: shown(evidenceFolder), argv: request.argv };
     say(resultText(rehearsalResult({ runbook, script: files.script, evidence, offer, parts, ...place })));
-    return kind;
+    return { conclusion: kind, procedure: runbook.procedure, exposure: runbook.exposure };
   };
 
   if (options.dryRun) {
@@ -168,7 +179,7 @@ async function runRehearsal(
     );
     say(`${verbose ? stepsText(script) : script.map((step) => stepLine(step, script.length)).join('\n')}\n`);
     sayFindings();
-    const conclusion = finish(null, { lines: [], summary: [] });
+    const conclusion = finish(null, { lines: [], summary: [], trials: [] });
     const steps = script.map((step) => stepFields(step, { hand: step.hand.map(instructionText) }));
 
     return {
@@ -176,7 +187,7 @@ async function runRehearsal(
       json: jsonOf({
         plan: plan.name,
         ...names,
-        conclusion,
+        ...conclusion,
         scope: [dryRunScope()],
         advice,
         notes,
@@ -190,16 +201,16 @@ async function runRehearsal(
   const copying = settings.stores.size === 0 ? '' : ', plus the time to copy and read your stores';
   say(`The rehearsal takes ${estimateText(progress.secondsLeft())}${copying}.`);
   const result = await untilInterrupted(rehearsal.run());
-  const { lines, summary, exitCode } = rehearsalVerdictOf(result);
+  const { lines, summary, trials, exitCode } = rehearsalVerdictOf(result, accepted);
   const scope = rehearsalScopeOf(settings, result);
   say('');
-  detail(scope[0], ...lines.slice(1).filter((line) => !summary.includes(line)));
-  const conclusion = finish(result, { lines, summary });
+  detail(scope[0], ...lines.slice(1).filter((line) => ![...summary, ...trials].includes(line)));
+  const conclusion = finish(result, { lines, summary, trials });
   const json = jsonOf({
     plan: plan.name,
     ...names,
     exitCode,
-    conclusion,
+    ...conclusion,
     scope,
     advice,
     notes,
@@ -207,6 +218,7 @@ async function runRehearsal(
     checks: result.evidence?.checked,
     warnings: warningFields(result.script),
     outages: measuredOutages(result),
+    skipped: (result.run.gaps ?? []).filter(({ isSkipped }) => isSkipped),
     ...resultFields(result),
   });
   writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);

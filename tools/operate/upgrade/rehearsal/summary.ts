@@ -15,6 +15,7 @@ import type { Assessment } from './assessment.ts';
 import { rehearsalCommand } from './command-line.ts';
 import { dryRunScope, type rehearsedParts } from './scope.ts';
 import { effectsOf, actionText } from '../../../lab/upgrade/verbs/verbs.ts';
+import { procedureLine, exposureLines } from './answers.ts';
 
 /** Everything that prevents "go ahead" whatever the rehearsal shows, with the entries that would accept it. */
 export function obstacleLines(assessment: Assessment): string[] {
@@ -24,7 +25,7 @@ export function obstacleLines(assessment: Assessment): string[] {
   return [
     t`Known before any server starts, and in the way of "go ahead":`,
     ...texts.map((text) => `- ${displayText(text)}`),
-    ...settlementOffer(settlement, false),
+    ...settlementOffer(settlement),
     '',
   ];
 }
@@ -75,9 +76,11 @@ export function rehearsalResult(closing: Closing): CommandResult {
     verdict: conclusion.text,
     evidence: [
       ...conclusion.changes.map((change) => `- ${change}`),
+      procedureLine(runbook.procedure, parts === null),
       ...mistakeLines(script),
-      // The reason for a refusal matters more than the time to plan for.
-      ...(conclusion.kind === 'do not' ? [...findings, ...window] : [...window, ...findings]),
+      ...findings,
+      ...window,
+      ...exposureLines(runbook.exposure, runbook.trials),
     ],
     notTested: parts?.missing,
     next: nextStep(closing),
@@ -88,7 +91,13 @@ export function rehearsalResult(closing: Closing): CommandResult {
   };
 }
 
-function nextStep({ runbook: { conclusion, ownServer }, parts, folder, argv }: Closing): NextStep {
+function nextStep({ runbook: { conclusion, procedure, ownServer }, parts, folder, argv, offer }: Closing): NextStep {
+  if (conclusion.kind === 'do not' && (procedure === 'works' || procedure === 'unknown'))
+    return [
+      offer.length > 0
+        ? t`Choose another release or other settings, or accept a known issue with its entry above, and rehearse again.`
+        : t`Choose another release or other settings, and rehearse again.`,
+    ];
   if (conclusion.kind === 'do not') return [t`Correct the cause, which the runbook begins with, and rehearse again.`];
   if (ownServer !== null) return [ownServer.said, ownServer.command];
   if (parts === null)

@@ -8,7 +8,7 @@ import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instr
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type TaskSection, platformIn, type PlatformTask, taskTitles } from '../platforms/platform.ts';
 import type { Upgrade } from '../plan/fit.ts';
-import { addedIssuesOf, addedIssueTexts, isRisk, riskTexts } from './warnings/added-issues.ts';
+import { addedIssuesOf, addedIssueTexts, isRisk, riskTexts, finalIssuesOf } from './warnings/added-issues.ts';
 import { applicationRequirements } from './applications.ts';
 import { backupInstructions, dataLossDangers, storeQuestions } from './warnings/kept-data.ts';
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
@@ -30,6 +30,8 @@ import { plannedFailoverMessages } from './warnings/planned-failovers.ts';
 import { type Acceptance, upgradePrefix } from '../../doctor/accepted.ts';
 import { type OpenPoint, settle, type Settlement } from '../guarantees/acceptance.ts';
 import { hostLossDecisions } from '../guarantees/host-losses.ts';
+import { isGrave } from '../../../model/known-issues/known-issue.ts';
+import { type Exposure, exposureOf } from '../guarantees/exposure.ts';
 
 /** The parts of a runbook other than the numbered steps. */
 export interface RunbookSections {
@@ -43,6 +45,8 @@ export interface RunbookSections {
   readonly decisions: readonly string[];
   /** What `--accept` has taken out of `risks` and `decisions`, and what it can still take. */
   readonly settlement: Settlement;
+  /** What the cluster can lose after the upgrade, as far as that is known without a trial. */
+  readonly exposure: Exposure;
   /** The serious known issues that the cluster has only after the upgrade, with their workarounds. */
   readonly addedIssues: readonly string[];
   /** The guarantees that the plan changes. `dangers` and `decisions` announce all of them. */
@@ -120,10 +124,17 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...named('not-rehearsed', unrehearsedCommands(script)),
     ...once(unread.flatMap(({ name, question }) => (name === undefined ? [] : { name, text: question }))),
   ];
-  const risks = issues
-    .filter(isRisk)
-    .map(({ id, title }) => ({ name: id, text: translated(title), partOf: `risks-of-${files.to.rocketmq}` }));
-  const settlement = settle([...decisions, ...risks], files.acceptances ?? []);
+  const risks = issues.filter(isRisk).map((issue) => ({
+    name: issue.id,
+    text: translated(issue.title),
+    partOf: `risks-of-${files.to.rocketmq}`,
+    isGrave: issue.harm === 'lost' && isGrave(issue),
+  }));
+  const remaining = finalIssuesOf(files);
+  const existing = remaining
+    .filter(({ id }) => risks.every(({ name }) => name !== id) && decisions.every(({ name }) => name !== id))
+    .map(({ id, title }) => ({ name: id, text: translated(title) }));
+  const settlement = settle([...decisions, ...risks], files.acceptances ?? [], existing);
   return {
     mistakes: warningsOf(script).map(warningText),
     risks: riskTexts(
@@ -148,6 +159,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...new Set(unread.flatMap(({ name, question }) => (name === undefined ? question : []))),
     ],
     settlement,
+    exposure: exposureOf(files, { remaining, added: issues }, settlement),
     addedIssues: addedIssueTexts(issues),
     changes,
     preparation: sections(preparation),

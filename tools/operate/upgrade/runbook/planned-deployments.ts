@@ -7,6 +7,7 @@ import type { Upgrade } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded, runsAtEnd } from '../plan/steps-on.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
+import { namesrvKeys } from '../../../lab/upgrade/move-controller.ts';
 
 export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
   /** Files other than server configurations, such as account files. */
@@ -16,10 +17,9 @@ export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
 }
 
 /** The user's deployment before the first step and after the last, each interpreted by the releases that run at that time. */
-export function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: UserFiles) {
-  // `prepared.target` is already the new release after a rehearsal, so upgraded members use `from` instead.
-  const begins = (member: SiteMember) =>
-    member.joins ? to : isUpgraded(script, member) ? from : member.prepared.target;
+export function deploymentsOf(files: UserFiles): Record<'before' | 'after', Deployment> {
+  const { members, from, to, script, serverOf, auxiliaryFiles } = files;
+  const begins = (member: SiteMember) => script[0]?.states.before(member).target ?? member.prepared.target;
   const given = members.flatMap((member) => {
     const server = serverOf(member);
     // Skip generated configurations of servers without a file: findings in them are not the user's mistakes.
@@ -27,7 +27,10 @@ export function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFi
   });
   // Servers that the plan expects to be upgraded already run the new release from the start.
   const before = given.map(({ file, member }) => readBy(file, begins(member), file.facts.pairs));
-  const after = given.map(({ file, member }) => {
+  const remaining = given.filter(
+    ({ member }) => member.role !== 'controller' || member.joins || runsAtEnd(script, member),
+  );
+  const after = remaining.map(({ file, member }) => {
     const pairs = confLinesAfterPlan(script, member, file);
     if (!member.joins && !isUpgraded(script, member)) return readBy(file, begins(member), pairs);
     return readBy(file, to, pairs, member.joins || isReleaseAssumed(from) ? null : from.rocketmq);
@@ -36,8 +39,32 @@ export function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFi
   const workloads = [...new Set(members.flatMap((member) => serverOf(member)?.container?.workload ?? []))];
   return {
     before: new Deployment(before, [], workloads, auxiliaryFiles),
-    after: new Deployment(after, [], [], auxiliaryFiles),
+    after: new Deployment([...after, ...movedControllerFiles(files)], [], [], auxiliaryFiles),
   };
+}
+
+/** The files of the controllers that have left their NameServers. The runbook has the operator copy their settings. */
+function movedControllerFiles({ members, script, serverOf, to }: UserFiles): ConfFile[] {
+  const moved = members.filter(
+    (member) => member.role === 'controller' && serverOf(member) === null && runsAtEnd(script, member),
+  );
+  return moved.flatMap(({ controllerAddress, labels }) => {
+    const namesrv = members.find(
+      (member) => member.role === 'namesrv' && member.controllerAddress === controllerAddress,
+    );
+    const facts = namesrv && serverOf(namesrv)?.file.facts;
+    if (facts === undefined) return [];
+    const pairs = facts.pairs.filter(({ key }) => !namesrvKeys.includes(key));
+    const { host, version } = facts;
+    return new ConfFile({
+      path: labels.conf!,
+      role: 'controller',
+      host,
+      pairs,
+      version: to.rocketmq ?? version,
+      versionGiven: true,
+    });
+  });
 }
 
 /** `deploymentsOf` for comparing known issues: with the Proxies, and without the added servers before they have joined. */

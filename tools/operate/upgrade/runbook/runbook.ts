@@ -1,6 +1,5 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { PlanAction } from '../../../lab/upgrade/action.ts';
-import { groupsOf } from '../../../lab/upgrade/script-builder.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
 import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/conclusion.ts';
 import { type MeasuredOutage, surprisesIn } from '../rehearsal/measured-outages.ts';
@@ -26,6 +25,8 @@ import type { RollbackTask } from '../../../lab/upgrade/rollback-task.ts';
 import { skipText } from './task-triggers.ts';
 import type { Effects } from '../../../lab/upgrade/effects.ts';
 import { verbs, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { groupsOf } from '../../../lab/upgrade/site.ts';
+import { type ProcedureAnswer, procedureAnswerOf } from '../rehearsal/answers.ts';
 
 /**
  * The document that an operator follows by hand: a plan's steps with the user's hosts and files.
@@ -34,6 +35,9 @@ export interface Runbook extends Omit<Assessment, 'settlement'> {
   readonly title: string;
   readonly about: string;
   readonly conclusion: Conclusion;
+  readonly procedure: ProcedureAnswer;
+  /** What the trial failovers have shown; empty after a dry run. */
+  readonly trials: readonly string[];
   /** The release names shown to the operator. */
   readonly from: string;
   readonly to: string;
@@ -104,6 +108,8 @@ export interface RunbookInput {
   readonly rehearsed: {
     readonly steps: PlanResult['steps'];
     readonly outcome: RehearsalOutcome;
+    readonly isComplete?: boolean;
+    readonly trials?: readonly string[];
     readonly lines: readonly string[];
     readonly summary?: readonly string[];
     readonly scope?: readonly string[];
@@ -129,6 +135,8 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
       { ...assessment, unfinished: rehearsed?.unfinished, surprises: surprisesIn(rehearsed?.outages ?? []) },
       rehearsed?.outcome ?? 'not run',
     ),
+    procedure: procedureAnswerOf(rehearsed?.outcome ?? 'not run', assessment.mistakes, rehearsed?.isComplete ?? false),
+    trials: rehearsed?.trials ?? [],
     from: `${releaseOf(files.from)}${isReleaseAssumed(files.from) ? t` (assumed)` : ''}`,
     to: releaseOf(files.to),
     scope: rehearsed?.scope ?? [],

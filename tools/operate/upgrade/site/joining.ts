@@ -57,9 +57,17 @@ export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly Deplo
   const brokers = servers.filter(({ joins, role }) => joins && role === 'broker');
   const misfit = brokers.map((broker) => whyBrokerDoesNotFit(plan, broker)).find((reason) => reason !== null);
   if (misfit !== undefined) return misfit;
+  const takesOver = (server: DeployedServer) =>
+    plan.start.controllersMove &&
+    servers.some((other) => other.role === 'namesrv' && standaloneFileOf(other, servers) === server);
   const unwanted =
     (groupsJoin || replicasJoin ? undefined : added(servers, 'broker')) ??
-    (controllersJoin || planAddsControllers(plan) ? undefined : added(servers, 'controller')) ??
+    (controllersJoin || planAddsControllers(plan)
+      ? undefined
+      : added(
+          servers.filter((server) => !takesOver(server)),
+          'controller',
+        )) ??
     added(servers, 'namesrv');
   return unwanted === undefined ? null : `it adds no ${unwanted.role}, but --add specifies ${unwanted.name}.`;
 }
@@ -99,7 +107,7 @@ export function namesrvsForControllers(servers: readonly DeployedServer[]): Map<
     servers.filter(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress === null),
   );
   const homes = new Map<DeployedServer, DeployedServer>();
-  for (const controller of servers.filter(({ role }) => role === 'controller')) {
+  for (const controller of servers.filter(({ role, joins }) => role === 'controller' && !joins)) {
     const home = [...free].find((namesrv) => hostOf(namesrv) === hostOf(controller));
     if (home === undefined) continue;
     free.delete(home);
@@ -111,3 +119,16 @@ export function namesrvsForControllers(servers: readonly DeployedServer[]): Map<
 function hostOf({ address }: DeployedServer): string {
   return normalizedHost(parseAddress(address).host);
 }
+
+/** The added controller that takes over the address of the one in a NameServer, if the user has written its file. */
+export function standaloneFileOf(
+  namesrv: DeployedServer,
+  servers: readonly DeployedServer[],
+): DeployedServer | undefined {
+  return servers.find(
+    ({ role, joins, address }) => role === 'controller' && joins && address === namesrv.controllerAddress,
+  );
+}
+
+/** The name of that controller if the user has not. */
+export const standaloneNameOf = ({ name }: Pick<DeployedServer, 'name'>): string => `${name}-controller`;

@@ -4,6 +4,7 @@ import { haPort } from '../../../model/deployment/ports.ts';
 import { clusterPorts } from '../../../lab/machine/ports.ts';
 import type { DeployedServer } from './server.ts';
 import { splitList } from './namesrvs.ts';
+import { replicationAddressesOf } from '../../../model/deployment/addresses.ts';
 
 /** Maps each address of the user's cluster, normalized by `normalizedAddress`, to its local address in the rehearsal. */
 export type LabAddresses = ReadonlyMap<string, string>;
@@ -24,7 +25,8 @@ export async function labAddresses(servers: readonly DeployedServer[], ports = c
     await place(address, role === 'broker' ? brokerPorts : port);
     if (controllerAddress !== null) await place(controllerAddress, port);
     if (role === 'broker')
-      places.set(normalizedAddress(haAddressOf(address, file)), nextPort(places.get(normalizedAddress(address))!));
+      for (const replication of [haAddressOf(address, file), ...replicationAddressesOf(file)])
+        places.set(normalizedAddress(replication), nextPort(places.get(normalizedAddress(address))!));
     if (role === 'broker' && file.flag('enableDLegerCommitLog'))
       for (const peer of splitList(file.text('dLegerPeers'))) await place(peerAddress(peer), port);
   }

@@ -16,7 +16,7 @@ import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { changesOf, type SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { withoutAccessControl, type SiteAccess } from './access/site-access.ts';
 import { settingsOf } from '../plan/fit.ts';
-import { namesrvsForControllers, planAddsControllers } from './joining.ts';
+import { namesrvsForControllers, planAddsControllers, standaloneFileOf, standaloneNameOf } from './joining.ts';
 import { labAddresses } from './lab-addresses.ts';
 import { pathInRehearsal, rewriteConfig, takesFreePort } from './rewrite.ts';
 import type { DeployedServer } from './server.ts';
@@ -29,6 +29,7 @@ import { platformsOf } from '../platforms/platform-of.ts';
 import { replicaCounts, storePaths } from '../../../lab/upgrade/instructions/placeholders.ts';
 import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { controllerFolderName } from '../../../model/deployment/home-folder.ts';
+import { finalControllers } from '../../../lab/upgrade/final-controllers.ts';
 
 export interface UserSiteOptions {
   readonly servers: readonly DeployedServer[];
@@ -209,8 +210,13 @@ function secondPlaces(byServer: Map<DeployedServer, SiteMember>): SiteMember[] {
   const leaving = [...byServer].filter(
     ([{ role, controllerAddress }]) => role === 'namesrv' && controllerAddress !== null,
   );
-  return leaving.map(([server, member]) => {
-    const name = `${server.name}-controller`;
+  return leaving.flatMap(([server, member]) => {
+    const given = standaloneFileOf(server, [...byServer.keys()]);
+    if (given !== undefined) {
+      byServer.set(given, withStoreOf(member, byServer.get(given)!));
+      return [];
+    }
+    const name = standaloneNameOf(server);
     const conf = path.join(path.dirname(server.file.path), `${name}.conf`);
     const address = server.controllerAddress!;
     const operations = withoutStartFile({
@@ -225,6 +231,15 @@ function secondPlaces(byServer: Map<DeployedServer, SiteMember>): SiteMember[] {
       labels: Object.assign({}, member.labels, { name, address, conf }),
     });
   });
+}
+
+/** A controller whose file names the NameServer's data folder gets that folder in the rehearsal too. */
+function withStoreOf(namesrv: SiteMember, controller: SiteMember): SiteMember {
+  if (controller.labels.store !== namesrv.labels.store) return controller;
+  controller.prepared.reconfigure({
+    config: { ...controller.prepared.config, controllerStorePath: namesrv.storeFolder! },
+  });
+  return { ...controller, storeFolder: namesrv.storeFolder };
 }
 
 function portKeysOf({ file }: DeployedServer) {
@@ -286,7 +301,9 @@ function defaultFolder({ role, file }: DeployedServer, begins: Target): string {
 
 /** Returns the cluster-wide placeholder values for a plan's instructions, with the user's own addresses. */
 function labelsOfSite(servers: readonly DeployedServer[]): Record<string, string> {
-  const controllers = servers.flatMap(({ controllerAddress }) => controllerAddress ?? []);
+  const all = servers.filter(({ controllerAddress }) => controllerAddress !== null);
+  const remaining = finalControllers(all, ({ file }) => file.text('controllerDLegerSelfId'));
+  const controllers = remaining.map(({ controllerAddress }) => controllerAddress!);
   return {
     namesrvs: servers
       .filter(({ role }) => role === 'namesrv')
@@ -294,8 +311,7 @@ function labelsOfSite(servers: readonly DeployedServer[]): Record<string, string
       .join(';'),
     controllers: controllers.join(';'),
     controller: controllers[0] ?? '',
-    peers: servers
-      .filter(({ controllerAddress }) => controllerAddress !== null)
+    peers: remaining
       .map(({ controllerAddress, file }, i) => `${file.text('controllerDLegerSelfId') || `n${i}`}-${controllerAddress}`)
       .join(';'),
   };

@@ -1,8 +1,8 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { isLoopback, isWildcard, normalizedAddress } from '../../../../model/deployment/host.ts';
-import { haPort } from '../../../../model/deployment/ports.ts';
+import { isLoopback, isWildcard } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { replicationAddressesOf, brokerReplicatingAt } from '../../../../model/deployment/addresses.ts';
 
 const keys = ['brokerIP1', 'brokerIP2'] as const;
 
@@ -58,14 +58,13 @@ function asOne(found: readonly Diagnostic[]): Diagnostic[] {
 /** Reports a fixed-role slave whose haMasterAddress matches no master of its group. */
 function fixedMaster({ replicas }: ConfiguredGroup) {
   const masters = replicas.filter((broker) => broker.text('brokerRole') !== 'SLAVE');
-  const known = masters.flatMap((master) => {
-    const host = (master.given('brokerIP2') ?? master.given('brokerIP1'))?.value;
-    return host === undefined ? [] : [normalizedAddress(`${host}:${haPort(master)}`)];
-  });
+  const known = masters
+    .filter((master) => master.given('brokerIP2') ?? master.given('brokerIP1'))
+    .flatMap(replicationAddressesOf);
   const slaves = replicas.filter((broker) => broker.text('brokerRole') === 'SLAVE' && !inControllerMode(broker));
   return slaves.flatMap((slave) => {
     const configured = slave.given('haMasterAddress')?.value.trim() ?? '';
-    if (configured.length < 6 || known.length === 0 || known.includes(normalizedAddress(configured))) return [];
+    if (configured.length < 6 || known.length === 0 || brokerReplicatingAt(configured, masters)) return [];
     return [
       diagnosticAt(
         'ha-master',

@@ -14,7 +14,7 @@ const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep
     rollbackBefore: [],
     rollbackDowntime: { begins: null, ends: null },
     rollbackAfter: [],
-    verb: 'stop' as const,
+
     names: '',
     rollbackTitle: '',
     noReturn: null,
@@ -34,6 +34,9 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   ownServer: null,
   hasOneGroup: true,
   mistakes: [],
+  procedure: 'works',
+  trials: [],
+  exposure: { knownLosses: [], asynchronousGroups: [] },
   valueKinds: new Map(),
   overview: [['Steps']],
   conclusion: { kind: 'go ahead', text: '', changes: [] },

@@ -51,3 +51,9 @@ function lossTexts(issues: readonly KnownIssue[], rocketmq: string | null): stri
   const example = rare.length === 1 ? '.' : t`, which the runbook lists under "Verification". For example:`;
   return [...easy, `${ways}${example} ${titleWithEvidence(rare[0]!)}`];
 }
+
+/** The known issues that can affect the cluster after the upgrade, whether or not it has them already. */
+export function finalIssuesOf(files: UserFiles): KnownIssue[] {
+  if (files.to.rocketmq === null) return [];
+  return [...new Set(issueHitsOf(comparedDeploymentsOf(files).after).map(({ issue }) => issue))];
+}

@@ -2,10 +2,9 @@
 // already has the issue.
 import { t } from '../../../../base/text/language.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
-import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import { type SiteMember, groupsOf } from '../../../../lab/upgrade/site.ts';
 import { isFixedMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
-import { workaroundText } from '../../../../model/known-issues/known-issue.ts';
 import { issueHitsOf } from '../../../doctor/releases/known-issues.ts';
 import { comparedDeploymentsOf, type UserFiles } from '../planned-deployments.ts';
 
@@ -17,8 +16,12 @@ export function busySlaveNotes(files: UserFiles): string[] {
   const slaves = new Set(hit.files.filter((file) => !isFixedMaster(file)).map(({ path }) => path));
   const first = busyStopsOf(files).find(({ member }) => slaves.has(files.serverOf(member)?.file.path ?? ''));
   if (first === undefined) return [];
+  const remedy =
+    groupsOf(files.members).length > 1
+      ? t`To rule that out, forbid writes to the group before that step, and let the slave catch up.`
+      : t`That avoids downtime for the only group. If you prefer downtime to this risk, stop your producers before that step.`;
   return [
-    t`Step ${first.step.number} is the first to stop a slave while its group accepts writes. ${titleWithEvidence(hit.issue)} ${workaroundText(hit.issue)}`,
+    t`Step ${first.step.number} is the first to stop a slave while its group accepts writes. ${titleWithEvidence(hit.issue)} ${remedy}`,
   ];
 }
 

@@ -6,11 +6,9 @@ import { isUpgraded } from '../../plan/steps-on.ts';
 import { sourceLines } from '../../platforms/source-texts.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import type { UserFiles } from '../planned-deployments.ts';
+import { namesDataKey, dataPathsOf } from '../../../../model/deployment/data-paths.ts';
 
 const namedMax = 8;
-
-/** The settings that say where a server keeps data. By default, the stores are in `user.home`. */
-const dataKey = /\b(\w*[sS]tore(File)?[pP]ath\w*|kvConfigPath|authConfigPath|storeCheckpoint|abortFile)\b|user\.home/;
 
 interface Line {
   readonly place: string;
@@ -50,7 +48,7 @@ export function oldReleaseDecisions(files: UserFiles): string[] {
     ),
   );
   const dataFolders = members.flatMap((member) => dataFolderNames(member, serverOf(member))).filter(namesRelease);
-  const holdsData = ({ text }: Line) => dataKey.test(text) || dataFolders.some((folder) => text.includes(folder));
+  const holdsData = ({ text }: Line) => namesDataKey(text) || dataFolders.some((folder) => text.includes(folder));
   const lines = [...inStartFiles, ...inSettings];
   const kept = lines.filter(holdsData);
   const others = lines.filter((line) => !holdsData(line));
@@ -65,8 +63,8 @@ export function oldReleaseDecisions(files: UserFiles): string[] {
 /** The texts by which a start file can refer to a server's data: its paths, and the volumes that hold them. */
 function dataFolderNames({ labels }: SiteMember, server: DeployedServer | null): string[] {
   if (server === null) return [];
-  const configured = server.file.facts.pairs.flatMap(({ key, value }) => (dataKey.test(key) ? value.split(',') : []));
-  const folders = [...configured, labels.store ?? []].flat().map((folder) => folder.trim());
+
+  const folders = [...dataPathsOf(server.file), labels.store ?? []].flat().map((folder) => folder.trim());
   const mounts = server.container?.workload.mounts ?? [];
   const volumes = folders.flatMap((folder) => persistentLocationOf(folder, mounts)?.mount ?? []);
   // A relative source was made absolute, so its line has only its end.

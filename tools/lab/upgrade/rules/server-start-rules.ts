@@ -1,0 +1,53 @@
+// The rules for the start of a NameServer or a controller.
+import { isOn } from '../../../base/input/settings-file.ts';
+import { t } from '../../../base/text/language.ts';
+import { raftIdOf, type SiteMember } from '../site.ts';
+import type { OrderRule } from './order-rule.ts';
+
+export const serverStartRules: readonly OrderRule[] = [
+  {
+    id: 'controller-needs-release',
+    about: 'A 4.x NameServer starts with enableControllerInNamesrv.',
+    check(member, { state }) {
+      const { settings, target } = state.of(member);
+      if (member.role !== 'namesrv' || target.release !== 'old' || !isOn(settings.enableControllerInNamesrv))
+        return null;
+      return {
+        harm: t`${member.name} starts on 4.x, which ignores enableControllerInNamesrv, so it runs no controller.`,
+        remedy: t`Add "upgrade" before this step.`,
+      };
+    },
+  },
+  {
+    id: 'duplicate-controller',
+    about: 'A controller starts with an address or a Raft id that belongs to another.',
+    consequences: ['controller-majority', 'controller-records'],
+    check(member, { state }) {
+      if (state.runs(member) || !state.isController(member)) return null;
+      const id = raftIdOf(member);
+      const isSame = (other: SiteMember) =>
+        other !== member &&
+        (other.controllerAddress === member.controllerAddress || (id !== '' && raftIdOf(other) === id));
+      const running = state.runningControllers.find(isSame);
+      if (running !== undefined)
+        return {
+          harm: t`${member.name} starts while ${running.name} still runs as the same controller.`,
+          remedy: retirement(running),
+        };
+      const successor = state.site.finalControllers.find((other) => isSame(other) && other.joins);
+      const peers = String(state.of(member).settings.controllerDLegerPeers);
+      const isListed = peers === '{peers}' || peers.includes(`${id}-${successor?.labels.controllerAddress}`);
+      if (successor === undefined || !isListed) return null;
+      return {
+        harm: t`${member.name} starts as the controller ${id}, although its peer list gives that id to ${successor.name}.`,
+        remedy: retirement(member),
+      };
+    },
+  },
+];
+
+function retirement({ role, name }: SiteMember): string {
+  return role === 'namesrv'
+    ? t`Unset enableControllerInNamesrv on ${name} and restart it, before the other controller starts.`
+    : t`Stop ${name} for good before the other controller starts.`;
+}

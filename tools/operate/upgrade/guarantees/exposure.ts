@@ -1,0 +1,83 @@
+// What the cluster can lose after the upgrade, according to its settings and the known issues of its release.
+import { isGrave } from '../../../model/known-issues/known-issue.ts';
+import { translated, translatedCount, t } from '../../../base/text/language.ts';
+import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
+import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { upgradePrefix } from '../../doctor/accepted.ts';
+import { runsAtEnd } from '../plan/steps-on.ts';
+import type { UserFiles } from '../runbook/planned-deployments.ts';
+import type { Settlement } from './acceptance.ts';
+
+export interface KnownLoss {
+  readonly id: string;
+  readonly title: string;
+  /** It needs no coincidence. */
+  readonly isGrave: boolean;
+  /** The cluster does not have it before the upgrade. */
+  readonly isAdded: boolean;
+  readonly isAccepted: boolean;
+}
+
+/** These fields appear in the JSON output. */
+export interface Exposure {
+  /** Null if the new release is unknown, and its issues therefore are too. */
+  readonly knownLosses: readonly KnownLoss[] | null;
+  /** The groups whose master acknowledges a message before a slave has it. */
+  readonly asynchronousGroups: readonly string[];
+}
+
+export function exposureOf(
+  { members, script, to }: UserFiles,
+  { remaining, added }: Record<'remaining' | 'added', readonly KnownIssue[]>,
+  { accepted }: Settlement,
+): Exposure {
+  const knownLosses = remaining
+    .filter(({ harm }) => harm === 'lost')
+    .map((issue) => ({
+      id: issue.id,
+      title: translated(issue.title),
+      isGrave: isGrave(issue),
+      isAdded: added.includes(issue),
+      isAccepted: accepted.some(({ name }) => name === issue.id),
+    }));
+  const states = script.at(-1)?.states;
+  const running = members.filter(
+    (member) => member.role === 'broker' && states !== undefined && runsAtEnd(script, member),
+  );
+  const asynchronousGroups = [...Map.groupBy(running, ({ group }) => group!)].flatMap(([group, replicas]) => {
+    const finals = replicas.map((replica) => states!.after(replica));
+    return isSynchronous({ replicas: finals.map(({ settings }) => settings), target: finals[0]!.target }) ? [] : group;
+  });
+  const isListed = to.rocketmq !== null && (knownLosses.length > 0 || listedReleases().includes(to.rocketmq));
+  return { knownLosses: isListed ? knownLosses : null, asynchronousGroups };
+}
+
+const groupsNamedMax = 8;
+
+/** The answer in a few sentences. The losses that need no coincidence are named. */
+export function exposureSentences({ knownLosses, asynchronousGroups }: Exposure): string[] {
+  const groups =
+    asynchronousGroups.length > groupsNamedMax
+      ? translatedCount(asynchronousGroups.length, 'group')
+      : asynchronousGroups.join(', ');
+  const bySettings =
+    groups === '' ? [] : [t`The last messages of a lost master, because no slave confirms the sends to ${groups}.`];
+  if (knownLosses === null) return [...bySettings, t`The known issues of this release are not recorded.`];
+  const grave = knownLosses
+    .filter(({ isGrave }) => isGrave)
+    .map(({ id, title, isAdded, isAccepted }) => {
+      const status = isAccepted ? t`accepted` : isAdded ? t`new, and not accepted` : t`as before the upgrade`;
+      return `${title} (${upgradePrefix}${id}: ${status})`;
+    });
+  const rare = knownLosses.filter(({ isGrave }) => !isGrave);
+  const added = rare.filter(({ isAdded }) => isAdded).length;
+  const ofRare =
+    rare.length === 0
+      ? []
+      : [
+          t`Known issues that lose messages under rare conditions: ${rare.length}, of which this upgrade adds ${added}.`,
+        ];
+  const all = [...bySettings, ...grave, ...ofRare];
+  return all.length > 0 ? all : [t`No loss is known, which does not prove that there is none.`];
+}

@@ -1,0 +1,28 @@
+import { parseAddress } from '../../../../reference-impl/base/address.ts';
+import type { NameableServer } from '../../../lab/upgrade/format/server-names.ts';
+import type { StepSelector } from '../../../lab/upgrade/selectors.ts';
+import { standaloneFileOf, standaloneNameOf } from '../site/joining.ts';
+import type { DeployedServer } from '../site/server.ts';
+
+/** The servers that a plan can name: those of the files, and the process that each embedded controller can become. */
+export function nameableServersOf(servers: readonly DeployedServer[]): NameableServer[] {
+  const embedding = servers.filter(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress !== null);
+  const kindOf = (server: DeployedServer): StepSelector => {
+    if (server.role === 'namesrv') return 'NameServers';
+    if (server.role === 'broker') return server.joins ? 'joining brokers' : 'replicas';
+    if (embedding.some((namesrv) => standaloneFileOf(namesrv, servers) === server)) return 'its controller';
+    return server.joins ? 'joining controllers' : 'controllers';
+  };
+  const hostsOf = ({ machine, address, file, joins }: DeployedServer) =>
+    joins ? [] : [...new Set([file.facts.host, machine, parseAddress(address).host].filter((host) => host !== null))];
+  const given = servers.map((server) => ({
+    name: server.name,
+    kind: kindOf(server),
+    group: server.group,
+    hosts: hostsOf(server),
+  }));
+  const generated = embedding
+    .filter((namesrv) => standaloneFileOf(namesrv, servers) === undefined)
+    .map((namesrv) => ({ name: standaloneNameOf(namesrv), kind: 'its controller', group: null, hosts: [] }) as const);
+  return [...given, ...generated];
+}
