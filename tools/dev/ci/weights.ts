@@ -7,6 +7,7 @@ export const weights = { cluster: 1, core: 2, machine: Number.POSITIVE_INFINITY 
 export const heavyFiles: Readonly<Record<string, number>> = {
   // This file runs a dozen JVMs at a time.
   '**/runbook/checks/checks.apache.test.ts': weights.machine,
+  '**/pasted/two-groups.apache.test.ts': weights.machine,
   // This file measures pauses, which are reported as unknown on an overloaded machine.
   'tools/cli/conformance/conformance-program.apache.test.ts': weights.machine,
   '**/*.apache.test.ts': weights.core,

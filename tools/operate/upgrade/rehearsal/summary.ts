@@ -86,6 +86,7 @@ export function rehearsalResult(closing: Closing): CommandResult {
     next: nextStep(closing),
     files: {
       [t`Runbook`]: path.join(folder, 'runbook.html'),
+      [t`Maintenance window`]: path.join(folder, 'window.html'),
       ...(parts !== null && conclusion.kind !== 'go ahead' && { [t`Server logs`]: path.join(folder, 'server-logs') }),
     },
   };

@@ -5,10 +5,10 @@ import type { PlanEvent } from '../../../lab/upgrade/plan-result.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { displayText } from '../runbook/pages/display-text.ts';
 import type { SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
-import { stageTitle } from '../runbook/runbook.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 import { stepLine } from './summary.ts';
+import { stageTitle } from '../runbook/runbook-steps.ts';
 
 export function stepText(
   { number, hand }: Pick<ScriptStep, 'number' | 'hand'>,

@@ -6,10 +6,10 @@ import {
   distinct,
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import { mergedChanges } from '../../../lab/upgrade/instructions/key-changes.ts';
-import { commandLine, mqadminPrefixLength } from './instruction-text.ts';
-import type { Runbook, RunbookStep } from './runbook.ts';
+import type { Runbook } from './runbook.ts';
 import { runsOf } from '../../../base/runs.ts';
 import { editsFiles } from '../../../lab/upgrade/effects.ts';
+import type { RunbookStep } from './runbook-steps.ts';
 
 /** One step, or consecutive steps that only change the files of the same servers. Steps keep their numbers for `follow`. */
 export interface RunbookEntry extends RunbookStep {
@@ -37,7 +37,7 @@ function isPlainEdit({ effects, hand, after, rollbackAfter, rollbackDowntime, no
 }
 
 function single(step: RunbookStep): RunbookEntry {
-  return { ...step, lastNumber: step.number, hand: fromOneHost(step.hand), rollback: fromOneHost(step.rollback) };
+  return { ...step, lastNumber: step.number };
 }
 
 function merged(run: readonly RunbookStep[]): RunbookEntry {
@@ -76,16 +76,4 @@ export function byHost(hand: readonly Instruction[]): Instruction[] {
     });
     return { host, parts };
   });
-}
-
-/** Puts the `mqadmin` queries of several hosts into one instruction, so that their results appear side by side. */
-function fromOneHost(hand: readonly Instruction[]): readonly Instruction[] {
-  const prefixes = hand.map(({ parts: [text, query, ...rest] }) =>
-    text?.kind === 'text' && query?.kind === 'command' && query.readOnly && query.argv[0] === 'sh' && rest.length === 0
-      ? commandLine(query).slice(0, mqadminPrefixLength(query))
-      : '',
-  );
-  if (new Set(prefixes).size !== 1 || prefixes[0] === '') return hand;
-  const column = (i: number) => distinct(hand.map(({ parts }) => parts[i]!));
-  return [{ host: hand[0]!.host, parts: [...column(0), ...column(1)] }];
 }

@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { measuredOutages } from '../rehearsal/measured-outages.ts';
 import { runbookFor, runbookForFiles } from '../testing/cases.fixture.ts';
-import { unshared } from '../testing/shared-procedures.fixture.ts';
 import { pauseSummary } from './outages.ts';
 import type { Runbook } from './runbook.ts';
 import { renderMarkdown } from './pages/runbook-markdown.ts';
@@ -99,10 +98,7 @@ test('a rollback announces its downtime, which lasts until the slave is back', a
     'Start broker-a-s',
     'Allow writes to broker-a: ends',
   ]);
-  assert.match(
-    renderMarkdown(unshared(runbook)),
-    /Allow writes to broker-a \(undoes step \d+\)\n- \*\*Only if:\*\* online/,
-  );
+  assert.match(renderMarkdown(runbook), /Allow writes to broker-a \(undoes step \d+\)\n- \*\*Only if:\*\* online/);
 });
 
 test('the rollback of a rolling upgrade stops a broker only if its group is complete, and warns of the failover', async () => {

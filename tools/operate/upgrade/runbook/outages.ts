@@ -59,6 +59,16 @@ function periodsIn(
   return periods;
 }
 
+/** Whether all of this many groups are in an outage at the same step. */
+export function overlapEverywhere(outages: readonly Outage[], groups: number): boolean {
+  const changes = outages.flatMap(({ stops, resumes }) => [
+    { number: stops, change: 1 },
+    { number: resumes ?? Number.MAX_SAFE_INTEGER, change: -1 },
+  ]);
+  let closed = 0;
+  return changes.toSorted((a, b) => a.number - b.number).some(({ change }) => (closed += change) === groups);
+}
+
 /** The downtime of the whole upgrade in one or two sentences. @param outages at least one */
 export function outageSummary(outages: readonly Outage[]): string {
   const [longest] = outages.filter(({ resumes }) => resumes !== null).toSorted((a, b) => b.seconds[1] - a.seconds[1]);

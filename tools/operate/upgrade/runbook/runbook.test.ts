@@ -4,8 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
 import { templateOf } from '../../../lab/upgrade/verbs/verbs.ts';
-import { unshared } from '../testing/shared-procedures.fixture.ts';
-import { stepCheckBuilderFor, hasCheck } from './checks/checks.ts';
+import { hasCheck, checksOf, subjectFinderFor } from './checks/checks.ts';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
 import { instructionLines } from './instruction-text.ts';
@@ -85,7 +84,7 @@ test('a step has its precondition, downtime, host, commands and expectation, in 
 
 test('a rollback is suggested only while it is possible, and its entries are named after what they do', async () => {
   const { runbook } = await runbookFor(aligned);
-  const [forward, back] = renderMarkdown(unshared(runbook)).split('Open this only to roll back') as [string, string];
+  const [forward, back] = renderMarkdown(runbook).split('Open this only to roll back') as [string, string];
   assert.match(forward, /Roll back if you cannot fix the cause/);
   assert.doesNotMatch(back, /Roll back if/);
   const start = runbook.steps.find(({ title }) => title.startsWith('Start '))!;
@@ -148,7 +147,7 @@ test('every mqadmin command in a plan or check exists and is given valid options
     typeof part === 'string' || 'use' in part || 'shell' in part ? [] : 'run' in part ? part.run : part.read,
   );
   const { files } = await runbookFor(aligned);
-  const checks = stepCheckBuilderFor(files)(files.script[0]!, conditionSchema.options);
+  const checks = checksOf(subjectFinderFor(files)(files.script[0]!, 'before'), conditionSchema.options);
   const ofChecks = checks.flatMap(({ commands }) => commands.map(({ argv }) => ['mqadmin', ...argv.slice(2)]));
   // Switchlab's mqadmin lacks brokerConsumeStats. checks.apache.test.ts runs it with Apache's.
   const calls = [...ofPlans, ...ofChecks].filter(

@@ -14,7 +14,6 @@ import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { RehearsalResult } from '../rehearsal/rehearsal.ts';
 import { guaranteeSchema } from '../guarantees/guarantees.ts';
 import type { Outage } from './outages.ts';
-import { stageTitle } from './runbook.ts';
 import type { RunbookSections } from './around-steps.ts';
 import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/instructions/instruction.ts';
 import { commandLine, instructionText } from './instruction-text.ts';
@@ -24,6 +23,7 @@ import { type RollbackTask, type ScriptRollback, taskTriggers } from '../../../l
 import { enteringControllerMode } from '../../../lab/upgrade/leaving-controller-mode.ts';
 import type { PlanAction } from '../../../lab/upgrade/action.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { stageTitle } from './runbook-steps.ts';
 
 export const stepsFileName = 'steps.json';
 

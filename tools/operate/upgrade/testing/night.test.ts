@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
-import type { RunbookStep } from '../runbook/runbook.ts';
 import { partBlocks } from '../runbook/pages/task-blocks.ts';
 import { commandsAmong, runbookForFiles } from './cases.fixture.ts';
 import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
-import { unshared, withRowsFilledIn } from './shared-procedures.fixture.ts';
+import { renderHtmlFiles } from '../runbook/pages/runbook-html.ts';
+import type { RunbookStep } from '../runbook/runbook-steps.ts';
 
 const night = () => runbookForFiles(nightSite(), { plan: 'cluster-to-controller-mode' });
 
@@ -18,7 +18,7 @@ test('four brokers get a short runbook, with at most 12 blocks and no edit by ha
     .split('\n## Rollback')
     .map((part) => part.split('\n').length);
   assert.ok(lengths[0]! < 580 && lengths[1]! < 510, `upgrade and rollback have ${lengths.join(' and ')} lines`);
-  const downtimes = withRowsFilledIn(page).match(/Downtime begins[^]*?Downtime ends/g)!;
+  const downtimes = page.match(/Downtime begins[^]*?Downtime ends/g)!;
   for (const downtime of downtimes.slice(0, 2)) assert.ok(codeBlocksIn(downtime).length <= 12, downtime);
   assert.doesNotMatch(downtimes.join(''), /```diff|By hand/);
   assert.equal(page.match(/Unpack the 5\.3\.3/g)!.length, 1);
@@ -26,7 +26,7 @@ test('four brokers get a short runbook, with at most 12 blocks and no edit by ha
 
 test('every check and command of a step is in its entry, and in that of its rollback', async () => {
   const { runbook } = await night();
-  const entries = renderMarkdown(unshared(runbook)).split('\n#### ');
+  const entries = renderMarkdown(runbook).split('\n#### ');
   const assertShown = (title: RegExp, number: number, checks: RunbookStep['before'], hand: RunbookStep['hand']) => {
     const entry = entries.find((text) => {
       const [, first, last = first] = title.exec(text) ?? [];
@@ -34,8 +34,9 @@ test('every check and command of a step is in its entry, and in that of its roll
     });
     const parts = [...checks.flatMap(({ commands }) => commands), ...hand.flatMap((one) => one.parts)];
     for (const text of [
-      ...checks.map(({ expected, definition }) => definition?.name ?? expected),
+      ...checks.map(({ expected }) => expected),
       ...commandsAmong(parts),
+      ...parts.flatMap((part) => (part.kind === 'shell' ? part.line : [])),
     ])
       assert.ok(entry?.includes(text), `step ${number}: ${text}`);
   };
@@ -54,14 +55,38 @@ test('a change never shares a block with the query or the condition before it', 
   );
 });
 
-test('equal groups share one procedure, whose rows give the exact hosts and commands of each', async () => {
-  const { runbook } = await night();
-  const work = (page: string) =>
-    page.slice(page.indexOf('## Maintenance window')).match(/^```\w[^]*?^```|\*\*On .*?\*\*/gm);
-  const page = renderMarkdown(runbook);
-  assert.equal(page.match(/^#### Step \d+\. Forbid writes/gm)!.length, 1);
-  assert.deepEqual(work(withRowsFilledIn(page)), work(renderMarkdown(unshared(runbook))));
-  assert.match(page, /^# .*\n\n\|Steps\|Servers\|Change\|Sends\|/);
-  for (const { definition } of runbook.steps.flatMap(({ after }) => after))
-    assert.ok(page.includes(`**${definition!.name}:** ${definition!.expected} If not: ${definition!.remedy}`));
+test('each group has its own filled-in commands and tick boxes, on a page that begins with the window', async () => {
+  const pages = renderHtmlFiles((await night()).runbook);
+  const window = pages.get('window.html')!;
+  assert.equal(/<h2 id="(\w+)"/.exec(window)![1], 'maintenance');
+  assert.doesNotMatch([...pages.values()].join(''), /\{\{/);
+  assert.doesNotMatch(pages.get('runbook.html')!, /id="step-/);
+  assert.deepEqual(window.match(/(?<=Step \d+\. Forbid writes to )[\w-]+/g), ['a0-broker', 'b0-broker']);
+  const boxes = window.match(/(?<=<input type="checkbox" id=")[^"]+/g)!;
+  assert.equal(new Set(boxes).size, boxes.length);
+});
+
+test('every check but that of an exit is one command that prints its result', async () => {
+  const { steps } = (await night()).runbook;
+  const checks = steps.flatMap(({ before, after, rollbackBefore, rollbackAfter }) =>
+    [before, after, rollbackBefore, rollbackAfter].flat(),
+  );
+  const unaided = checks.filter(({ printsResult }) => !printsResult);
+  // Stopped replicas are known to be aligned from the check before their stop.
+  assert.deepEqual(new Set(unaided.map(({ name }) => name)), new Set(['stopped', 'aligned']));
+  assert.deepEqual(
+    unaided.flatMap(({ commands }) => commands),
+    [],
+  );
+});
+
+test('a group closes only after producers have had time to return to the previous one, in both directions', async () => {
+  const { steps } = (await night()).runbook;
+  const waiting = (checks: (step: RunbookStep) => RunbookStep['before']) =>
+    steps.filter((step) => checks(step).some(({ name }) => name === 'routes refreshed')).map(({ names }) => names);
+  assert.deepEqual(
+    waiting(({ before }) => before),
+    ['b0-broker'],
+  );
+  assert.equal(waiting(({ rollbackBefore }) => rollbackBefore).length, 1);
 });

@@ -8,7 +8,6 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeFiles } from './containers.fixture.ts';
 import { dryRun } from './dry-run.fixture.ts';
 import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
-import { withRowsFilledIn } from './shared-procedures.fixture.ts';
 
 const skip = process.platform !== 'linux' && 'these commands are for Linux hosts';
 
@@ -31,7 +30,7 @@ for (const host of ['a0', 'a1'])
     writeFiles(folder.path, { ...files, [withCrLf]: files[withCrLf]!.replaceAll('\n', '\r\n') });
     const { written } = await dryRun([folder.path], { configure: ['slaveReadEnable=true'] });
     const [page, cwd] = [
-      withRowsFilledIn(`${String(written.get('runbook.md'))}<details>${String(written.get('rollback.md'))}</details>`),
+      `${String(written.get('runbook.md'))}${String(written.get('window.md'))}<details>${String(written.get('rollback.md'))}</details>`,
       path.join(folder.path, host),
     ];
     const paste = async (from: string, to: string) => {

@@ -7,12 +7,11 @@ import { SetupError } from '../../../base/errors.ts';
 import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
 import { casesFolder, commandsAmong, runbookFor, runbookForFiles } from './cases.fixture.ts';
 import { type DryRun, dryRun, dryRunOf } from './dry-run.fixture.ts';
-import { withRowsFilledIn } from './shared-procedures.fixture.ts';
 import { filesOfSite, type GeneratedSite, generatedSites } from './generated-sites.fixture.ts';
 
 const liveAlternative = /doctor (-- )?--live \S+ --save /;
 const pageOf = ({ written }: DryRun) =>
-  withRowsFilledIn(['runbook.md', 'rollback.md'].map((name) => written.get(name)).join('\n'));
+  ['runbook.md', 'window.md', 'rollback.md'].map((name) => written.get(name)).join('\n');
 const decisionsIn = (page: string) => /## Open decisions([^]*?)\n## /.exec(page)?.[1] ?? '';
 
 /** Everything that an operator would paste: commands, and the lines that a diff adds. */

@@ -1,39 +1,79 @@
-// Checks that the runbook adds before a stop. The plan omits them because a rehearsal knows these facts, but an operator must look them up.
-
+// Checks that the runbook adds before a step. The plan omits them because a rehearsal knows these facts, but an operator must look them up.
 import { t } from '../../../../base/text/language.ts';
-import type { Masters, ScriptStep } from '../../../../lab/upgrade/script.ts';
-import { roleModeOf } from '../../../../lab/upgrade/site.ts';
-import type { OperatorCheck, StepCheckBuilder } from './checks.ts';
 import { changesProcess } from '../../../../lab/upgrade/effects.ts';
+import type { Masters, ScriptStep } from '../../../../lab/upgrade/script-step.ts';
+import { roleModeOf } from '../../../../lab/upgrade/site.ts';
+import { stepsOn } from '../../plan/steps-on.ts';
+import { tested } from './check-row.ts';
+import { CheckSubject, addressOf } from './check-subject.ts';
+import { type OperatorCheck, checkOf } from './checks.ts';
+import { stillAlignedRow } from './log-checks.ts';
+import { awkString, sleep } from './output-test.ts';
 
-export function checksBeforeStop(
-  step: ScriptStep,
-  script: readonly ScriptStep[],
-  masters: Masters,
-  build: StepCheckBuilder,
-): OperatorCheck[] {
-  if (step.effects.process !== 'stops' || step.members[0]!.role !== 'broker') return [];
-  return [...notMaster(step, script, masters, build), ...lastComparison(step, script, build)];
+/** @param subject in the state before the step */
+export function checksBeforeStop(subject: CheckSubject, masters: Masters): OperatorCheck[] {
+  if (subject.step.effects.process !== 'stops' || subject.first.role !== 'broker') return [];
+  return [...notMaster(subject, masters), ...lastComparison(subject)];
 }
 
 /**
  * Checks that the server to be stopped is not the master. A rolling upgrade restarts the master last, and the real
  * cluster may have elected a different master than the rehearsal did.
  */
-function notMaster(step: ScriptStep, script: readonly ScriptStep[], masters: Masters, build: StepCheckBuilder) {
-  const [member, ...others] = step.members;
-  const [master, mode] = [masters.get(member!.group!), roleModeOf(member!.settings ?? {})];
-  if (others.length > 0 || mode === 'fixed' || master === undefined || master === member) return [];
-  const next = script.find(({ number, effects }) => number > step.number && changesProcess(effects));
+function notMaster(subject: CheckSubject, masters: Masters): OperatorCheck[] {
+  const { first: member, members, step, files } = subject;
+  const master = masters.get(member.group!);
+  const mode = roleModeOf(member.settings ?? {});
+  if (members.length > 1 || mode === 'fixed' || master === undefined || master === member) return [];
+  const next = files.script.find(({ number, effects }) => number > step.number && changesProcess(effects));
   if (next?.effects.process !== 'starts') return [];
-  const expected = t`${member!.name} is not the ${mode === 'dledger' ? 'leader' : 'master'}, which has BID 0. If it is, swap it with ${master.name} in the remaining steps, and in their rollback.`;
-  return [{ ...build(step, ['online'])[0]!, expected, definition: undefined }];
+  const expected = t`${member.name} is not the ${mode === 'dledger' ? 'leader' : 'master'}, which has BID 0. If it is, swap it with ${master.name} in the remaining steps, and in their rollback.`;
+  const row = { expected, commands: [subject.clusterList], remedy: t`Swap the two brokers, as the step says.` };
+  const test = { rules: `$4 == ${awkString(addressOf(member))} && $3 > 0 { slave++ }`, passes: 'slave' };
+  return [checkOf('not the master', subject.isListedByAddress(member) ? tested(row, test) : row, subject)];
 }
 
 /** Stopped brokers report no offsets, so the stop before a step that needs equal logs is the last chance to compare. */
-function lastComparison(step: ScriptStep, script: readonly ScriptStep[], build: StepCheckBuilder) {
-  const next = script[step.number];
+function lastComparison(subject: CheckSubject): OperatorCheck[] {
+  const { step, files, first } = subject;
+  const next = files.script[step.number];
   if (next === undefined || next.effects.process === 'stops' || !next.before.includes('aligned')) return [];
-  const expected = t`commitLogMaxOffset of ${step.members.map(({ name }) => name).join(', ')} is still the value that the other replicas had when they stopped. If it has grown, start them again, and wait until the offsets are equal.`;
-  return [{ ...build(step, ['aligned'])[0]!, expected, definition: undefined }];
+  const comparesLogs = ({ number, effects, before, after }: ScriptStep) =>
+    number <= step.number && [effects.condition, ...before, ...after].includes('aligned');
+  const hasSavedOffset =
+    subject.groups.length === 1 &&
+    subject.replicas(first.group!).some((replica) => stepsOn(files.script, replica).some(comparesLogs));
+  const row = stillAlignedRow(subject);
+  return [checkOf('still aligned', hasSavedOffset ? row : { ...row, test: undefined }, subject)];
+}
+
+/**
+ * A producer returns to a reopened group only when it refreshes its routes. If the next group closes before that, its sends fail.
+ * Returns the check of each step that has to wait for that.
+ * @param changes the groups that each step closes and opens, in the order in which the steps or their rollbacks run
+ */
+export function routeWaits(
+  changes: readonly {
+    readonly number: number;
+    readonly closes: readonly string[];
+    readonly opens: readonly string[];
+  }[],
+): Map<number, OperatorCheck> {
+  const waits = new Map<number, OperatorCheck>();
+  let reopened: readonly string[] = [];
+  for (const { number, closes, opens } of changes) {
+    const others = reopened.filter((group) => !closes.includes(group));
+    if (closes.length > 0 && others.length > 0) {
+      const expected = t`${others.join(', ')} has accepted writes for 30 s, so that producers know it again.`;
+      waits.set(number, {
+        name: 'routes refreshed',
+        expected,
+        commands: [],
+        test: { sources: [sleep(30)] },
+        remedy: '',
+      });
+    }
+    if (closes.length + opens.length > 0) reopened = opens;
+  }
+  return waits;
 }

@@ -11,6 +11,8 @@ export type RunbookBlock =
       readonly label?: string;
       readonly tone?: 'verdict' | 'warning' | 'aside';
     }
+  /** Leads to another page of the runbook. */
+  | { readonly kind: 'link'; readonly file: string; readonly text: string }
   | { readonly kind: 'list'; readonly items: readonly string[] }
   /** The first row has the headings. The cells are already printable. */
   | { readonly kind: 'table'; readonly rows: readonly (readonly string[])[] }

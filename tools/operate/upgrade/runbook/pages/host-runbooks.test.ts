@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { hostRunbooks, hostsIn } from './host-runbooks.ts';
-import type { Runbook, RunbookStep } from '../runbook.ts';
+import type { Runbook } from '../runbook.ts';
 import { instructionText } from '../instruction-text.ts';
 import { textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { RunbookStep } from '../runbook-steps.ts';
 
 const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep => {
   const hand = hosts.map((host) => ({ host, parts: [textPart(`Do ${number}.`)] }));
@@ -37,7 +38,7 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   procedure: 'works',
   trials: [],
   exposure: { knownLosses: [], asynchronousGroups: [] },
-  valueKinds: new Map(),
+  stopsAllGroups: false,
   overview: [['Steps']],
   conclusion: { kind: 'go ahead', text: '', changes: [] },
   dangers: [],

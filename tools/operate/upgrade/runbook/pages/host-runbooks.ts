@@ -1,8 +1,9 @@
 import { t } from '../../../../base/text/language.ts';
 import { type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { Outage } from '../outages.ts';
-import type { Runbook, RunbookStep } from '../runbook.ts';
+import type { Runbook } from '../runbook.ts';
 import type { TaskSection } from '../../platforms/platform.ts';
+import type { RunbookStep } from '../runbook-steps.ts';
 
 /** Returns the hosts that have steps, in step order; empty if all steps run in one place. */
 export function hostsIn({ steps }: Runbook): string[] {
@@ -96,7 +97,7 @@ function stepOfHost(all: readonly RunbookStep[], host: string, previous: number,
   const rollbackWaitsFor = later?.map(([other, number]) => t`Step ${number} is undone on ${other}.`) ?? [
     t`All steps from ${step.number + 1} on are undone on the other hosts.`,
   ];
-  return { ...step, pass: undefined, hand: hand!, rollback: rollback!, waitsFor, rollbackWaitsFor };
+  return { ...step, hand: hand!, rollback: rollback!, waitsFor, rollbackWaitsFor };
 }
 
 /**

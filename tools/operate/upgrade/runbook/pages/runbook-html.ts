@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { escape } from '../../../../base/text/html.ts';
 import { currentLanguage, t } from '../../../../base/text/language.ts';
 import type { RunbookBlock } from './blocks.ts';
-import { runbookLayoutOf } from './layout.ts';
+import { runbookLayoutOf, mainLayoutOf, windowLayoutOf, verificationLink } from './layout.ts';
 import type { Runbook } from '../runbook.ts';
 import { displayText } from './display-text.ts';
 
@@ -61,13 +61,27 @@ addEventListener('beforeprint', () => {
 });
 addEventListener('afterprint', () => { for (const one of folded) one.open = false; });`;
 
-/** Renders the runbook as one self-contained HTML file. */
+/** Renders the whole runbook as one self-contained HTML file. */
 export function renderRunbookHtml(runbook: Runbook): string {
+  return pageOf(runbook, 'whole', runbookLayoutOf(runbook));
+}
+
+/** The runbook and its maintenance window, by file name. */
+export function renderHtmlFiles(runbook: Runbook): Map<string, string> {
+  return new Map([
+    ['runbook.html', pageOf(runbook, 'main', mainLayoutOf(runbook, 'window.html'))],
+    [
+      'window.html',
+      pageOf(runbook, 'window', windowLayoutOf(runbook, [verificationLink('runbook.html#verification')])),
+    ],
+  ]);
+}
+
+function pageOf(runbook: Runbook, name: string, blocks: readonly RunbookBlock[]): string {
   const title = escape(displayText(runbook.title));
-  const blocks = runbookLayoutOf(runbook);
   // Saved checkboxes are keyed by a hash of the instructions, so that a different runbook at the same path starts
   // unchecked.
-  const instructions = [runbook.title, runbook.preparation, runbook.steps.map(({ hand }) => hand)];
+  const instructions = [name, runbook.title, runbook.preparation, runbook.steps.map(({ hand }) => hand)];
   const identity = hash('sha256', JSON.stringify(instructions)).slice(0, 16);
   const links = blocks.flatMap((block) =>
     block.kind === 'heading' && block.level === 2 ? [`<a href="#${block.id}">${escape(block.text)}</a>`] : [],
@@ -93,6 +107,8 @@ function blockHtml(block: RunbookBlock): string {
       const { text, label, tone } = block;
       return `<p${tone === undefined ? '' : ` class="${tone}"`}>${label === undefined ? '' : `<b>${label}:</b> `}${escape(text)}</p>`;
     }
+    case 'link':
+      return `<p class="verdict"><a href="${block.file}">${escape(block.text)}</a></p>`;
     case 'list':
       return `<ul>${block.items.map((item) => `<li>${escape(item)}</li>`).join('')}</ul>`;
     case 'table': {

@@ -1,6 +1,6 @@
 import { t } from '../../../../base/text/language.ts';
 import { type RunbookBlock, paragraph } from './blocks.ts';
-import { runbookLayoutOf } from './layout.ts';
+import { runbookLayoutOf, mainLayoutOf, windowLayoutOf, verificationLink } from './layout.ts';
 import type { Runbook } from '../runbook.ts';
 import { displayText } from './display-text.ts';
 
@@ -8,18 +8,24 @@ export function renderMarkdown(runbook: Runbook): string {
   return pageOf(runbook.title, runbookLayoutOf(runbook));
 }
 
-/** The runbook and its appendices by file name. A plain file cannot fold them away. */
+/** The runbook, its maintenance window and their appendices, by file name. A plain file cannot fold an appendix away. */
 export function renderMarkdownFiles(runbook: Runbook): Map<string, string> {
-  const blocks = runbookLayoutOf(runbook);
-  const main = blocks.map((block) =>
-    block.kind === 'appendix' ? paragraph(`${block.summary}: ${block.name}.md`) : block,
-  );
-  const origin = paragraph(t`This belongs to runbook.md, which has the warnings and explains the checks.`);
-  const appendices = blocks.filter((block) => block.kind === 'appendix');
-  return new Map([
-    ['runbook.md', pageOf(runbook.title, main)],
-    ...appendices.map(({ name, summary, blocks: own }) => [`${name}.md`, pageOf(summary, [origin, ...own])] as const),
+  const pages = new Map([
+    ['runbook.md', mainLayoutOf(runbook, 'window.md')],
+    ['window.md', windowLayoutOf(runbook, [verificationLink('runbook.md')])],
   ]);
+  const files = new Map<string, string>();
+  for (const [file, blocks] of pages) {
+    const linked = blocks.map(
+      (block): RunbookBlock =>
+        block.kind === 'appendix' ? { kind: 'link', file: `${block.name}.md`, text: block.summary } : block,
+    );
+    files.set(file, pageOf(runbook.title, linked));
+    const origin = paragraph(t`This belongs to ${file}, which has the warnings.`);
+    for (const appendix of blocks.filter((block) => block.kind === 'appendix'))
+      files.set(`${appendix.name}.md`, pageOf(appendix.summary, [origin, ...appendix.blocks]));
+  }
+  return files;
 }
 
 function pageOf(title: string, blocks: readonly RunbookBlock[]): string {
@@ -42,6 +48,8 @@ function paragraphsOf(block: RunbookBlock): string[] {
       if (label !== undefined) return [`- **${label}:** ${asText(text)}`];
       return [tone === 'verdict' || tone === 'warning' ? `**${asText(text)}**` : asText(text)];
     }
+    case 'link':
+      return [`[${asText(block.text)}](${block.file})`];
     case 'list':
       return [block.items.map((item) => `- ${asText(item)}`).join('\n')];
     case 'table': {

@@ -1,144 +1,95 @@
 // Lays out the numbered steps and their rollback.
-
 import { runsOf } from '../../../../base/runs.ts';
 import { t } from '../../../../base/text/language.ts';
 import { distinct } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { inTaskOrder } from '../../../../lab/upgrade/rollback-task.ts';
-import { type RunbookBlock, heading, paragraph, step } from './blocks.ts';
 import { type RunbookEntry, entriesOf } from '../entries.ts';
-import { stepRange } from '../outages.ts';
-import type { PrintedCheck, PrintedTask, Runbook } from '../runbook.ts';
-import { type ValueKinds, shapeOf, sharedProcedure } from './shared-procedure.ts';
-import { partBlocks, taskBlocks } from './task-blocks.ts';
-
-/** Lays out an entry as if it came `shift` steps earlier, so that a later pass can be compared with the first. */
-type EntryLayout = (entry: RunbookEntry, shift: number) => RunbookBlock[];
+import type { PrintedCheck, PrintedTask } from '../runbook-steps.ts';
+import type { Runbook } from '../runbook.ts';
+import { paragraph, type RunbookBlock, step, heading } from './blocks.ts';
+import { taskBlocks, partBlocks } from './task-blocks.ts';
 
 const notice = (text: string | null | false) => (text ? [paragraph(text, { tone: 'warning' })] : []);
 
 export function forwardBlocks(runbook: Runbook): RunbookBlock[] {
-  const [stopping, dark, resuming] = (['stops', 'readsStop', 'resumes'] as const).map((key) =>
-    Map.groupBy(runbook.outages, (outage) => outage[key]),
-  );
-  const layout: EntryLayout = (own, shift) => {
-    const { number, lastNumber, title, noReturn, harm, rehearsed, pauses = [] } = own;
-    const [stopped, unread, resumed] = [stopping, dark, resuming].map(
-      (at) =>
-        at!
-          .get(number)
-          ?.map(({ group }) => group)
-          .join(', ') ?? '',
-    );
-    const inner = [
-      ...precondition(own.waitsFor ?? [], own.before),
-      ...notice(stopped! && t`Downtime begins: writes to ${stopped} stop with this step.`),
+  const groupsAt = (moment: 'stops' | 'readsStop' | 'resumes') => {
+    const byStep = Map.groupBy(runbook.outages, (outage) => outage[moment]);
+    return (number: number) =>
+      byStep
+        .get(number)
+        ?.map(({ group }) => group)
+        .join(', ') ?? '';
+  };
+  const writesStopAt = groupsAt('stops');
+  const readsStopAt = groupsAt('readsStop');
+  const writesResumeAt = groupsAt('resumes');
+  const layout = (entry: RunbookEntry): RunbookBlock => {
+    const { number, lastNumber, title, noReturn, harm, rehearsed, pauses = [] } = entry;
+    const writesStop = writesStopAt(number);
+    const readsStop = readsStopAt(number);
+    const writesResume = writesResumeAt(number);
+    const numbered =
+      number === lastNumber ? t`Step ${number}. ${title}` : t`Steps ${number} to ${lastNumber}. ${title}`;
+    return step(`step-${number}`, numbered, [
+      ...precondition(entry.waitsFor ?? [], entry.before),
+      ...notice(writesStop && t`Downtime begins: writes to ${writesStop} stop with this step.`),
       ...notice(
-        stopped === '' &&
+        writesStop === '' &&
           pauses.length > 0 &&
           t`Writes to ${pauses.join(', ')} can pause, usually for less than a minute.`,
       ),
-      ...notice(unread! && t`Reads from ${unread} stop with this step.`),
+      ...notice(readsStop && t`Reads from ${readsStop} stop with this step.`),
       ...(noReturn === null ? [] : [paragraph(noReturn, { label: t`No rollback from here on`, tone: 'warning' })]),
       ...(harm === null ? [] : [paragraph(harm, { label: t`Data loss`, tone: 'warning' })]),
-      ...taskBlocks(`step-${number}`, own.hand),
-      ...checkBlocks(t`Expect`, [], own.after),
-      ...notice(resumed! && t`Downtime ends: ${resumed} accepts writes again after this step.`),
+      ...taskBlocks(`step-${number}`, entry.hand),
+      ...checkBlocks(t`Expect`, entry.after),
+      ...notice(writesResume && t`Downtime ends: ${writesResume} accepts writes again after this step.`),
       ...(rehearsed === null
         ? []
         : [paragraph(rehearsed, { label: t`In the lab, which did not run these commands`, tone: 'aside' })]),
-    ];
-    const numbered =
-      number === lastNumber
-        ? t`Step ${number - shift}. ${title}`
-        : t`Steps ${number - shift} to ${lastNumber - shift}. ${title}`;
-    return [step(`step-${number}`, numbered, inner)];
+    ]);
   };
-  return passBlocks(entriesOf(runbook), layout, runbook.valueKinds);
+  return byStage(entriesOf(runbook)).flatMap((entries) => [heading(entries[0]!.stage)].concat(entries.map(layout)));
 }
 
 export function rollbackBlocks(runbook: Runbook): RunbookBlock[] {
   const reversible = entriesOf(runbook)
-    .filter((own) => own.rollback.length > 0)
+    .filter(({ rollback }) => rollback.length > 0)
     .reverse();
-  const layout: EntryLayout = (own, shift) =>
-    inTaskOrder(own.rollbackTasks ?? [], null).map((task, i) =>
-      task === null
-        ? rollbackEntry(own, shift)
-        : taskEntry(`undo-${own.number}-task-${i + 1}`, own.number - shift, task),
+  const layout = (entry: RunbookEntry) =>
+    inTaskOrder(entry.rollbackTasks ?? [], null).map((task, i) =>
+      task === null ? rollbackEntry(entry) : taskEntry(`undo-${entry.number}-task-${i + 1}`, entry.number, task),
     );
-  return passBlocks(reversible, layout, runbook.valueKinds, (stage) => t`Undo: ${stage}`);
-}
-
-/** Consecutive passes of one shape share a procedure, which has the step numbers of the earliest. */
-function passBlocks(
-  entries: readonly RunbookEntry[],
-  layout: EntryLayout,
-  kinds: ValueKinds,
-  titleOf = (stage: string) => stage,
-): RunbookBlock[] {
-  const passes = runsOf(
-    entries,
-    ([first], { pass, stage }) => first!.pass === pass && (pass !== undefined || first!.stage === stage),
-  ).map((own) => {
-    const [{ pass, stage, stageTitle = stage }] = own as [RunbookEntry];
-    const label = stepRange(
-      Math.min(...own.map(({ number }) => number)),
-      Math.max(...own.map(({ lastNumber }) => lastNumber)),
-    );
-    const blocks = own.flatMap((entry) => layout(entry, 0));
-    return {
-      own,
-      pass,
-      stage,
-      stageTitle,
-      label,
-      blocks,
-      shape: pass === undefined ? null : stageTitle + shapeOf({ label, blocks }, kinds),
-    };
-  });
-  return runsOf(passes, ([first], { shape }) => shape !== null && shape === first!.shape).flatMap((same) => {
-    const earliest = Math.min(...same.map(({ pass = 0 }) => pass));
-    const shifted = ({ label, own, pass }: (typeof same)[number]) => ({
-      label,
-      blocks: own.flatMap((entry) => layout(entry, pass! - earliest)),
-    });
-    const shared = same.length > 1 ? sharedProcedure(same.map(shifted), kinds, t`Steps`) : null;
-    if (shared !== null) return [heading(titleOf(same[0]!.stageTitle))].concat(shared);
-    return same.flatMap(({ stage, blocks }) => [heading(titleOf(stage))].concat(blocks));
-  });
-}
-
-const precondition = (waitsFor: readonly string[], checks: readonly PrintedCheck[]) =>
-  checkBlocks(t`Only if`, waitsFor, checks);
-
-function checkBlocks(label: string, sentences: readonly string[], checks: readonly PrintedCheck[]): RunbookBlock[] {
-  const names = distinct(
-    checks.flatMap(({ definition, detail }) =>
-      definition === undefined ? [] : definition.name + (detail ? ` (${detail})` : ''),
-    ),
+  return byStage(reversible).flatMap((entries) =>
+    [heading(t`Undo: ${entries[0]!.stage}`)].concat(entries.flatMap(layout)),
   );
-  const texts = [
-    ...sentences,
-    ...(names.length === 0 ? [] : [`${names.join(', ')}.`]),
-    ...checks.flatMap(({ definition, expected }) => (definition === undefined ? expected : [])),
-  ];
-  return [
-    ...(texts.length === 0 ? [] : [paragraph(texts.join(' '), { label })]),
-    ...partBlocks(distinct(checks.flatMap(({ commands }) => commands))),
-  ];
 }
 
-function rollbackEntry(own: RunbookEntry, shift: number): RunbookBlock {
-  const { number, lastNumber, rollbackTitle, rollbackDowntime: downtime, rollbackWaitsFor = [] } = own;
+const byStage = (entries: readonly RunbookEntry[]) => runsOf(entries, ([first], { stage }) => first!.stage === stage);
+
+function precondition(waitsFor: readonly string[], checks: readonly PrintedCheck[]): RunbookBlock[] {
+  const label = t`Only if`;
+  return [...(waitsFor.length === 0 ? [] : [paragraph(waitsFor.join(' '), { label })]), ...checkBlocks(label, checks)];
+}
+
+function checkBlocks(label: string, checks: readonly PrintedCheck[]): RunbookBlock[] {
+  return distinct(checks).flatMap(({ expected, host, commands }) => {
+    const where = host === null || commands.length === 0 ? '' : t` Check on ${host}:`;
+    return [paragraph(expected + where, { label })].concat(partBlocks(commands));
+  });
+}
+
+function rollbackEntry(entry: RunbookEntry): RunbookBlock {
+  const { number, lastNumber, rollbackTitle, rollbackDowntime: downtime, rollbackWaitsFor = [] } = entry;
   const title =
     number === lastNumber
-      ? t`${rollbackTitle} (undoes step ${number - shift})`
-      : t`${rollbackTitle} (undoes steps ${number - shift} to ${lastNumber - shift})`;
+      ? t`${rollbackTitle} (undoes step ${number})`
+      : t`${rollbackTitle} (undoes steps ${number} to ${lastNumber})`;
   return step(`undo-${number}`, title, [
+    ...precondition(rollbackWaitsFor, entry.rollbackBefore),
     ...notice(downtime.begins),
-    ...precondition(rollbackWaitsFor, own.rollbackBefore),
-    ...taskBlocks(`undo-${number}`, own.rollback),
-    ...checkBlocks(t`Expect`, [], own.rollbackAfter),
+    ...taskBlocks(`undo-${number}`, entry.rollback),
+    ...checkBlocks(t`Expect`, entry.rollbackAfter),
     ...notice(downtime.ends),
   ]);
 }
@@ -148,6 +99,6 @@ function taskEntry(id: string, number: number, { title, notices, before, hand, a
     ...notices.flatMap(notice),
     ...precondition([], before),
     ...taskBlocks(id, hand),
-    ...checkBlocks(t`Expect`, [], after),
+    ...checkBlocks(t`Expect`, after),
   ]);
 }

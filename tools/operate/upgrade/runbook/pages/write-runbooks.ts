@@ -3,16 +3,17 @@ import path from 'node:path';
 import { hostRunbooks, hostsIn } from './host-runbooks.ts';
 import { renderMarkdown, renderMarkdownFiles } from './runbook-markdown.ts';
 import type { Runbook } from '../runbook.ts';
-import { renderRunbookHtml } from './runbook-html.ts';
+import { renderRunbookHtml, renderHtmlFiles } from './runbook-html.ts';
 
 /** Writes the runbook, and one per host in `hosts`, each as Markdown and HTML. */
 export function writeRunbooks(runbook: Runbook, folder: string): void {
-  for (const [name, text] of renderMarkdownFiles(runbook)) writeFileSync(path.join(folder, name), text);
-  writeFileSync(path.join(folder, 'runbook.html'), renderRunbookHtml(runbook));
+  for (const [name, text] of [...renderMarkdownFiles(runbook), ...renderHtmlFiles(runbook)])
+    writeFileSync(path.join(folder, name), text);
   const hosts = hostsIn(runbook);
-  const own = path.join(folder, 'hosts');
-  if (hosts.length > 0) mkdirSync(own, { recursive: true });
-  for (const [host, ofHost] of hostRunbooks(runbook)) write(ofHost, path.join(own, host.replaceAll(/[^\w.-]+/g, '-')));
+  const hostsFolder = path.join(folder, 'hosts');
+  if (hosts.length > 0) mkdirSync(hostsFolder, { recursive: true });
+  for (const [host, ofHost] of hostRunbooks(runbook))
+    write(ofHost, path.join(hostsFolder, host.replaceAll(/[^\w.-]+/g, '-')));
 }
 
 function write(runbook: Runbook, file: string): void {

@@ -17,7 +17,7 @@ import { type ScriptStep, scriptOf } from '../../../../lab/upgrade/script.ts';
 import { operationsOf, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
-import { stepCheckBuilderFor } from '../checks/checks.ts';
+import { subjectFinderFor, checksOf } from '../checks/checks.ts';
 
 export const checkedReleases: readonly string[] = ['4.9.7', '5.3.3', '5.5.1'];
 
@@ -50,7 +50,7 @@ const claimsOfInstructions: Readonly<Record<string, readonly string[]>> = {
 export async function printedChecks(): Promise<PrintedCheck[]> {
   const checks: PrintedCheck[] = [];
   for (const plan of planNames().map(readPlan))
-    for (const [from, to] of pairsFor(plan)) checks.push(...(await checksOf(plan, from, to)));
+    for (const [from, to] of pairsFor(plan)) checks.push(...(await checksOfPlan(plan, from, to)));
   return distinct(checks);
 }
 
@@ -67,7 +67,7 @@ function pairsFor(plan: UpgradePlan): (readonly [from: string, to: string])[] {
   return pairs;
 }
 
-async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<PrintedCheck[]> {
+async function checksOfPlan(plan: UpgradePlan, from: string, to: string): Promise<PrintedCheck[]> {
   await using folder = await temporaryFolder();
   const hasThree = plan.start.controllersJoin;
   await using prepared = await prepareClusterSite({
@@ -90,7 +90,7 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
     Object.assign(member, { labels, operations: { ...operationsOf(member), mqadmin } });
   }
   const script = scriptOf(plan, site, new Map(site.groups(false).map((group) => [group, site.replicas(group)[0]!])));
-  const checker = stepCheckBuilderFor({ members, script });
+  const subjectOf = subjectFinderFor({ members, script });
 
   /** Returns a server's release and mode after the first `done` steps. */
   const stateOf = (member: SiteMember, done: number) => {
@@ -129,7 +129,11 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
   };
 
   const ofConditions = (step: ScriptStep, conditions: readonly Condition[], done: number) =>
-    conditions.flatMap((one) => checker(step, [one])[0]!.commands.flatMap((own) => kindsOf(one, own, step, done)));
+    conditions.flatMap((one) =>
+      checksOf(subjectOf(step, done < step.number ? 'before' : 'after'), [one]).flatMap(({ commands }) =>
+        commands.flatMap((query) => kindsOf(one, query, step, done)),
+      ),
+    );
   const ofInstructions = (step: ScriptStep, hand: readonly Instruction[], done: number) =>
     hand
       .flatMap(({ parts }) => parts)

@@ -1,0 +1,149 @@
+import { isOn } from '../../../../base/input/settings-file.ts';
+import { t } from '../../../../base/text/language.ts';
+import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script-step.ts';
+import { type SiteMember, isConfiguredMaster, operationsOf } from '../../../../lab/upgrade/site.ts';
+import type { MemberState } from '../../../../lab/upgrade/state/member-state.ts';
+import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
+import { announcedHost } from '../../../../model/deployment/host.ts';
+import type { Upgrade } from '../../plan/fit.ts';
+import type { PlannedFiles } from '../../plan/new-files.ts';
+import { isUpgraded } from '../../plan/steps-on.ts';
+import { platformIn } from '../../platforms/platform.ts';
+
+/** Maximum number of groups that a cluster-wide step queries, so that the runbook does not grow quadratically. */
+const groupsMax = 4;
+
+/** The cluster that a runbook is for. A cluster of the lab has no files. */
+export type CheckedFiles = Pick<PlannedFiles, 'members' | 'script'> &
+  Partial<PlannedFiles & Pick<Upgrade, 'from' | 'to'>>;
+
+/** Before or after a step. Its rollback leads from the second to the first. */
+export type Moment = 'before' | 'after';
+
+export const addressOf = ({ labels, address }: SiteMember): string => labels.address ?? address;
+
+/** The servers that a step's condition concerns, in their state at one moment, and the commands that query them. */
+export class CheckSubject {
+  readonly files: CheckedFiles;
+  readonly members: readonly SiteMember[];
+  /** The step's groups, or the first few. */
+  readonly groups: readonly string[];
+  readonly step: ScriptStep;
+  readonly moment: Moment;
+  readonly #byGroup: ReadonlyMap<string | null, readonly SiteMember[]>;
+
+  constructor(
+    files: CheckedFiles,
+    byGroup: ReadonlyMap<string | null, readonly SiteMember[]>,
+    step: ScriptStep,
+    moment: Moment,
+  ) {
+    this.files = files;
+    this.members = step.members;
+    this.groups = step.groups.slice(0, groupsMax);
+    this.step = step;
+    this.moment = moment;
+    this.#byGroup = byGroup;
+  }
+
+  get first(): SiteMember {
+    return this.members[0]!;
+  }
+
+  get names(): string {
+    return this.members.map(({ labels, name }) => labels.name ?? name).join(', ');
+  }
+
+  get hasManyGroups(): boolean {
+    return this.step.groups.length > groupsMax;
+  }
+
+  get groupNames(): string {
+    return this.hasManyGroups ? t`each group` : this.groups.join(', ');
+  }
+
+  /** The general remedy, with the log folders of the servers. */
+  get readLog(): string {
+    const folders = new Set(this.members.map((member) => `${platformIn(member)?.userHome ?? '~'}/logs/rocketmqlogs`));
+    return t`Read the server's log in ${[...folders].join(t` or `)}.`;
+  }
+
+  stateOf(member: SiteMember): MemberState {
+    return this.step.states[this.moment](member);
+  }
+
+  runs(member: SiteMember): boolean {
+    return this.stateOf(member).process !== null;
+  }
+
+  replicas(group: string): readonly SiteMember[] {
+    return this.#byGroup.get(group) ?? [];
+  }
+
+  running(group: string): SiteMember[] {
+    return this.replicas(group).filter((replica) => this.runs(replica));
+  }
+
+  /** The running NameServers and standalone controllers. */
+  get runningServers(): SiteMember[] {
+    return (this.#byGroup.get(null) ?? []).filter((member) => this.runs(member));
+  }
+
+  /** Undefined if the group elects its master, because the real cluster may have elected another than the plan expects. */
+  fixedMaster(group: string): SiteMember | undefined {
+    return this.running(group).find((replica) => isConfiguredMaster(this.stateOf(replica).settings));
+  }
+
+  /** Whether the NameServers and controllers list a broker under the address that the runbook has for it. */
+  isListedByAddress(broker: SiteMember): boolean {
+    const file = this.files.serverOf?.(broker)?.file;
+    return file === undefined || (announcedHost(file) !== null && !file.isUnresolved('brokerIP1'));
+  }
+
+  /** The addresses of the running controllers. */
+  get controllers(): string[] {
+    const isController = (member: SiteMember) =>
+      member.role === 'controller' || isOn(this.stateOf(member).process?.settings.enableControllerInNamesrv);
+    const running = this.runningServers.filter(isController);
+    const addresses = running.flatMap(
+      (member) =>
+        member.labels.controllerAddress ??
+        (member.role === 'controller' ? addressOf(member) : member.controllerAddress) ??
+        [],
+    );
+    return addresses.length > 0 ? addresses : (this.first.labels.controllers ?? '').split(';');
+  }
+
+  /** @param from the server on whose host the query runs */
+  ask(args: readonly string[], from: SiteMember = this.first): CommandPart {
+    return { ...operationsOf(from).mqadmin(args, isUpgraded(this.files.script, from)), readOnly: true };
+  }
+
+  status(broker: SiteMember, from: SiteMember = this.first): CommandPart {
+    return this.ask(['brokerStatus', '-b', addressOf(broker)], from);
+  }
+
+  metadata(address: string): CommandPart {
+    return this.ask(['getControllerMetaData', '-a', address]);
+  }
+
+  syncStateSet(group: string): CommandPart {
+    return this.ask(['getSyncStateSet', '-a', this.controllers[0]!, '-b', group]);
+  }
+
+  /** A NameServer that the step has started is asked itself, because brokers need time to register with it. */
+  get clusterList(): CommandPart {
+    const hasStarted =
+      this.first.role === 'namesrv' && this.runs(this.first) && effectsOf(this.step.action).process === 'starts';
+    return this.ask(['clusterList', '-n', hasStarted ? addressOf(this.first) : (this.first.labels.namesrvs ?? '')]);
+  }
+
+  /**
+   * Asks a replica for its own offsets. `consumerProgress` cannot replace this: it asks only masters, and prints a backlog
+   * of 0 when a request fails, as every request of a 5.x mqadmin to a 4.x broker does.
+   */
+  consumerOffsets(broker: SiteMember): CommandPart {
+    return this.ask(['brokerConsumeStats', '-b', addressOf(broker)]);
+  }
+}

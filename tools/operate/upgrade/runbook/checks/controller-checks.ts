@@ -1,0 +1,96 @@
+// The checks of the controllers and their records.
+import { isOn } from '../../../../base/input/settings-file.ts';
+import { t, translated } from '../../../../base/text/language.ts';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import { changedStoreRemedy } from '../../../../model/cluster/changed-store.ts';
+import { type CheckRows, tested, replicationRemedy } from './check-row.ts';
+import { addressOf, CheckSubject } from './check-subject.ts';
+import { awkString } from './output-test.ts';
+
+const electionRemedy = () => t`Check controllerAddr, and that the controllers have a leader. Read broker.log.`;
+const hasLeader = '$1 == "#ControllerLeaderAddress" && $2 ~ /:/';
+
+export const controllerChecks: CheckRows = {
+  elected: (subject) =>
+    brokersByGroup(subject).map(([group, brokers]) => {
+      const addresses = brokers.map(addressOf);
+      const row = {
+        expected: t`MasterAddr is ${addresses.join(t` or `)}.`,
+        commands: [subject.syncStateSet(group)],
+        remedy: t`Start no other broker of the group. ${electionRemedy()} If its address is listed under two broker ids, it has run on two stores. ${translated(changedStoreRemedy)}`,
+      };
+      const rules = '$1 == "#MasterAddr" { master = $2 }';
+      if (brokers.every((broker) => subject.isListedByAddress(broker)))
+        return tested(row, {
+          rules,
+          passes: addresses.map((address) => `master == ${awkString(address)}`).join(' || '),
+          shows: 'master',
+        });
+      // A live master must be one of these brokers if no other runs.
+      const isAlone = subject.running(group).every((replica) => brokers.includes(replica));
+      const alive = '/alive=true/ && master ~ /:/ && index($0, master) { alive++ }';
+      return isAlone ? tested(row, { rules: `${rules} ${alive}`, passes: 'alive', shows: 'master' }) : row;
+    }),
+  'master elected': (subject) =>
+    subject.groups.map((group) => {
+      const row = {
+        expected: t`The controllers report a master of ${group}.`,
+        commands: [subject.syncStateSet(group)],
+        remedy: electionRemedy(),
+      };
+      return tested(row, { rules: '$1 == "#MasterAddr" { master = $2 }', passes: 'master ~ /:/', shows: 'master' });
+    }),
+  'in the SyncStateSet': (subject) =>
+    brokersByGroup(subject).map(([group, brokers]) => {
+      const addresses = brokers.map(addressOf);
+      const row = {
+        expected: t`${addresses.join(', ')} is listed as InSyncReplica (not NotInSyncReplica), with alive=true.`,
+        commands: [subject.syncStateSet(group)],
+        remedy: replicationRemedy(),
+      };
+      const inSync = '/^InSyncReplica/ && /alive=true/';
+      if (!brokers.every((broker) => subject.isListedByAddress(broker))) {
+        const electable = subject
+          .running(group)
+          .filter((replica) => !isOn(subject.stateOf(replica).settings.asyncLearner));
+        return tested(row, { rules: `${inSync} { n++ }`, passes: `n >= ${electable.length}` });
+      }
+      // The address is in quotes, which \047 stands for.
+      const isWanted = addresses
+        .map((address) => String.raw`index($0, "\047" ${awkString(address)} "\047")`)
+        .join(' || ');
+      return tested(row, { rules: `${inSync} && (${isWanted}) { n++ }`, passes: `n >= ${addresses.length}` });
+    }),
+  led: (subject) => {
+    const row = {
+      expected: t`Each running controller reports the same leader.`,
+      commands: subject.controllers.map((address) => subject.metadata(address)),
+      remedy: t`A majority of the controllers must be running and able to reach each other. ${subject.readLog}`,
+    };
+    const rules = `${hasLeader} { if (n++ && $2 != leader) differ++; leader = $2 }`;
+    const stopped = (subject.first.labels.controllers ?? '')
+      .split(';')
+      .filter((address) => address !== '' && !subject.controllers.includes(address));
+    const isRunning = stopped.map((address) => ` && leader != ${awkString(address)}`).join('');
+    return [tested(row, { rules, passes: `n == ${row.commands.length} && !differ${isRunning}`, shows: 'leader' })];
+  },
+  // The response for an unknown group is empty, so another query shows that the controller answers at all.
+  'group unknown': (subject) =>
+    subject.groups.map((group) => ({
+      expected: t`The controllers know no replica of ${group}.`,
+      commands: [subject.syncStateSet(group)],
+      test: {
+        sources: [subject.metadata(subject.controllers[0]!), subject.syncStateSet(group)],
+        rules: `${hasLeader} { led++ } /InSyncReplica|SubCommandException/ { wrong++ }`,
+        passes: 'led && !wrong',
+        readsErrors: true,
+      },
+    })),
+};
+
+function brokersByGroup({ members, groups }: CheckSubject): [group: string, brokers: readonly SiteMember[]][] {
+  return groups.map((group) => {
+    const brokers = members.filter((member) => member.group === group);
+    return [group, brokers.length > 0 ? brokers : members];
+  });
+}

@@ -1,0 +1,158 @@
+// The checks that compare commit logs and consumer offsets.
+import { t } from '../../../../base/text/language.ts';
+import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
+import { scheduleTopic } from '../../../../model/cluster/pending-messages.ts';
+import { type CheckRows, replicationRemedy, tested, type CheckRow } from './check-row.ts';
+import { CheckSubject } from './check-subject.ts';
+import { awkString, sleep } from './output-test.ts';
+
+const logEnd = '$1 == "commitLogMaxOffset"';
+const sameEnds = `${logEnd} { if (n++ && $3 != offset) differ++; offset = $3 }`;
+/** Reads the highest offset from the first `leaders` responses, and counts the later ones that are lower. */
+const reachedEnds = (leaders: number) =>
+  leaders === 1
+    ? `${logEnd} { if (++n == 1) goal = $3; else if ($3 < goal) behind++ }`
+    : `${logEnd} { if (++n <= ${leaders}) { if ($3 > goal) goal = $3 } else if ($3 < goal) behind++ }`;
+
+/** The awk expression for the file in which `aligned` leaves its offset, because stopped replicas report none. */
+const offsetFile = (group: string) =>
+  `(ENVIRON["HOME"] ${awkString(`/.switchlab-aligned-${group.replaceAll(/[^\w.-]/g, '_')}`)})`;
+
+export const logChecks: CheckRows = {
+  aligned: (subject) =>
+    subject.groups.map((group) => {
+      const commands = subject.running(group).map((replica) => subject.status(replica, subject.replicas(group)[0]));
+      if (commands.length === 0)
+        return {
+          expected: t`All replicas of ${group} had the same commitLogMaxOffset when they were stopped, and nothing was sent after you checked that.`,
+        };
+      const row = {
+        expected: t`All replicas of ${group} have the same commitLogMaxOffset.`,
+        commands,
+        remedy: replicationRemedy(),
+      };
+      const passes = `n == ${commands.length} && !differ`;
+      return tested(row, {
+        rules: sameEnds,
+        atEnd: `if (${passes}) print offset > ${offsetFile(group)}`,
+        passes,
+        shows: 'offset',
+      });
+    }),
+  'caught up': (subject) =>
+    subject.groups.map((group) => {
+      const { leaders, followers } = roundsOf(group, subject);
+      const row = {
+        expected: t`Each running slave of ${group} has what the master had a moment earlier.`,
+        commands: [...leaders, ...followers].map((replica) => subject.status(replica)),
+        remedy: replicationRemedy(),
+      };
+      return tested(row, { rules: reachedEnds(leaders.length), passes: `n == ${row.commands.length} && !behind` });
+    }),
+  'not written': (subject) =>
+    subject.members.map((member) => {
+      const status = subject.status(member);
+      return {
+        expected: t`The commitLogMaxOffset of ${member.name} does not change for a minute.`,
+        commands: [status],
+        test: { sources: [status, sleep(60), status], rules: sameEnds, passes: 'n == 2 && !differ' },
+        remedy: t`Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.`,
+      };
+    }),
+  // The figure is also 0 until the master has sent its confirm offset, which an idle one does every 5 s.
+  'queues built': (subject) =>
+    subject.members.map((member) => {
+      const others = subject
+        .running(member.group ?? '')
+        .filter((replica) => replica !== member)
+        .map((replica) => subject.status(replica));
+      const status = subject.status(member);
+      const rules = `${reachedEnds(others.length)} $1 == "dispatchBehindBytes" && n > ${others.length} && $3 > 0 { behind++ }`;
+      return {
+        expected: t`${member.name} reaches the commitLogMaxOffset that the master showed a moment earlier, and its dispatchBehindBytes is 0 in two runs, 10 s apart.`,
+        commands: [...others, status],
+        test: {
+          sources: [...others, status, sleep(10), status],
+          rules,
+          passes: `n == ${others.length + 2} && !behind`,
+        },
+        remedy: t`Keep waiting while dispatchBehindBytes shrinks. Otherwise read store.log.`,
+      };
+    }),
+  'nothing pending': (subject) =>
+    subject.groups.flatMap((group) => subject.running(group).map((replica) => pendingRow(replica, subject))),
+  drained: (subject) =>
+    subject.groups.map((group) => {
+      const row = {
+        expected: t`Every replica of ${group} prints "Diff Total: 0". The total does not include broadcasting consumers, or a topic that a consumer group has never read on this broker or no longer subscribes to.`,
+        commands: subject.running(group).map((replica) => subject.consumerOffsets(replica)),
+        remedy: t`Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.`,
+      };
+      return tested(row, { rules: '/^Diff Total: 0$/ { n++ }', passes: `n == ${row.commands.length}` });
+    }),
+  'offsets copied': (subject) =>
+    subject.groups.map((group) => {
+      const rounds = roundsOf(group, subject);
+      const leaders = rounds.leaders.map((replica) => subject.consumerOffsets(replica));
+      const followers = rounds.followers.map((replica) => subject.consumerOffsets(replica));
+      const note = 'if (!(queue in goal)) queues++; if ($6 >= goal[queue]) goal[queue] = $6';
+      const compare = 'if (queue in goal && $6 >= goal[queue]) copied++';
+      return {
+        expected: t`Each running slave of ${group} has the consumer offsets that the master had a minute earlier.`,
+        commands: [...leaders, ...followers],
+        test: {
+          sources: [...leaders, sleep(60), ...followers],
+          rules: `/^#Topic/ { n++ } $6 ~ /^[0-9]+$/ { queue = $1 " " $2 " " $4; if (n <= ${leaders.length}) { ${note} } else ${compare} }`,
+          passes: `n == ${leaders.length + followers.length} && copied == queues * ${followers.length}`,
+        },
+      };
+    }),
+};
+
+/** The replicas that can be the master, which are asked first, and those that must have caught up with it. */
+function roundsOf(group: string, subject: CheckSubject): Record<'leaders' | 'followers', SiteMember[]> {
+  const running = subject.running(group);
+  const master = running.length === 1 ? running[0] : subject.fixedMaster(group);
+  if (master === undefined) return { leaders: running, followers: running };
+  return { leaders: [master], followers: running.filter((replica) => replica !== master) };
+}
+
+/** A 5.x `topicStatus` fails on 4.x brokers, so the queues of the delay levels are listed in the store. */
+function pendingRow(replica: SiteMember, subject: CheckSubject): CheckRow {
+  const status = subject.status(replica, replica);
+  const { host, hostPath } = operationsOf(replica);
+  const { store } = replica.labels;
+  const quietSeconds = (2 * Number(subject.stateOf(replica).settings.transactionCheckInterval ?? 60_000)) / 1000;
+  const remedy = t`Keep waiting, and keep transactional producers running. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. Do not continue: they would be lost with the store.`;
+  if (hostPath !== undefined || store === undefined) {
+    const expected = t`On the master of ${replica.group} (BID 0), both numbers of every scheduleMessageOffset row are equal, and for each folder N in consumequeue/${scheduleTopic} of its store there is a row scheduleMessageOffset_N+1: a delay level has none before its first delivery. Its commitLogMaxOffset stays the same for twice transactionCheckInterval, because each check writes the open transactions again.`;
+    return { expected, commands: [status], remedy };
+  }
+  const folders = command(host, ['find', `${store}/consumequeue`, '-maxdepth', '2'], { readOnly: true });
+  const levels = `/\\/${scheduleTopic}\\/[0-9]+$/ { sub(/.*\\//, ""); levels["scheduleMessageOffset_" ($0 + 1)] } /consumequeue$/ { listed++ }`;
+  const rows = '$1 ~ /^scheduleMessageOffset_/ { rows[$1]; split($3, pair, ","); if (pair[1] != pair[2]) pending++ }';
+  return {
+    expected: t`${replica.name} holds back no message. Only the check of the master (BID 0) has to pass.`,
+    commands: [status],
+    test: {
+      sources: [folders, status, sleep(Math.ceil(quietSeconds)), status],
+      rules: `${levels} ${rows} ${sameEnds}`,
+      atEnd: 'for (level in levels) if (!(level in rows)) pending++',
+      passes: 'listed && n == 2 && !differ && !pending',
+    },
+    remedy,
+  };
+}
+
+/** Compares the replicas that still run with the offset that the last `aligned` check of their group has saved. */
+export function stillAlignedRow(subject: CheckSubject): CheckRow {
+  const group = subject.first.group!;
+  const row = {
+    expected: t`The commitLogMaxOffset of ${subject.names} is still the one that the other replicas had when they stopped.`,
+    commands: subject.members.map((member) => subject.status(member, subject.replicas(group)[0])),
+    remedy: t`If it has grown, start the other replicas again, and repeat the check "aligned".`,
+  };
+  const passes = `n == ${row.commands.length} && !differ && offset == saved`;
+  return tested(row, { rules: sameEnds, atEnd: `getline saved < ${offsetFile(group)}`, passes, shows: 'offset' });
+}

@@ -1,0 +1,108 @@
+// The checks of processes and routes.
+import { t } from '../../../../base/text/language.ts';
+import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import { platformIn } from '../../platforms/platform.ts';
+import { hasProxy } from '../warnings/unprotected-proxies.ts';
+import { type CheckRows, tested, type CheckRow } from './check-row.ts';
+import { CheckSubject, addressOf } from './check-subject.ts';
+import { sleep, type OutputTest, awkString } from './output-test.ts';
+
+export const serverChecks: CheckRows = {
+  serves: (subject) =>
+    subject.members.map((member) => {
+      const row = { expected: t`${member.name} responds.`, commands: [probeOf(member, subject)] };
+      return tested(row, member.role === 'broker' ? releaseTest(member, subject) : responseTest);
+    }),
+  'another serves': (subject) => {
+    const { first, members, names } = subject;
+    const peers = first.group === null ? subject.runningServers : subject.running(first.group);
+    const others = peers.filter((peer) => peer.role === first.role && !members.includes(peer));
+    const expected = t`Another server of the same kind as ${names} responds to mqadmin without an error.`;
+    return [tested({ expected, commands: others.map((other) => probeOf(other, subject)) }, responseTest)];
+  },
+  stopped: (subject) => [stopRow(subject)],
+  'does not serve': ({ names }) => [{ expected: t`${names} has exited, or its log ends with an error.` }],
+  online: (subject) => {
+    const { groups } = subject.step;
+    const brokers = groups.flatMap((group) => subject.running(group)).length;
+    const row = {
+      expected: t`The NameServers list the master and every running slave of ${subject.groupNames}.`,
+      commands: [subject.clusterList],
+      remedy: t`${subject.readLog} If a broker is missing from the list, check its namesrvAddr.`,
+    };
+    const rules = `${rowsOfGroups(subject)}$5 ~ /^V/ { brokers++; if ($3 == 0) masters++ }`;
+    return [tested(row, { rules, passes: `brokers >= ${brokers} && masters >= ${groups.length}` })];
+  },
+  acknowledged: (subject) => {
+    const row = {
+      expected: t`Messages arrive in ${subject.groupNames}.`,
+      commands: [subject.clusterList],
+      remedy: t`Producers need up to 30 s to return to a group, and this check cannot pass while none is sending. Read their logs.`,
+    };
+    const rules = `${rowsOfGroups(subject)}$3 == 0 && $6 + 0 > 0 { busy++ }`;
+    return [tested(row, { rules, passes: `busy >= ${subject.hasManyGroups ? 1 : subject.groups.length}` })];
+  },
+  // Each broker has a topic that is named after its group.
+  'writes forbidden': (subject) =>
+    subject.groups.map((group) => {
+      const row = {
+        expected: t`The route of ${group} has no writable queue.`,
+        commands: [subject.ask(['topicRoute', '-n', subject.first.labels.namesrvs ?? '', '-t', group])],
+        remedy: t`Repeat the command that forbids writes, and read its output.`,
+      };
+      return tested(row, { rules: '/"perm": *[0145]/ { closed++ }', passes: 'closed' });
+    }),
+  'routes refreshed': () => [{ expected: t`Writes have been forbidden for 30 s.`, test: { sources: [sleep(30)] } }],
+};
+
+const responseTest = {
+  rules: '/^(#Cluster Name|#ControllerGroup|brokerVersionDesc)/ { responds++ }',
+  passes: 'responds',
+};
+
+function probeOf(member: SiteMember, subject: CheckSubject): CommandPart {
+  if (member.role === 'broker') return subject.status(member);
+  return member.role === 'controller'
+    ? subject.metadata(addressOf(member))
+    : subject.ask(['clusterList', '-n', addressOf(member)]);
+}
+
+/** Fails if the broker reports the release that it should not run. A build need not report the exact number of its own. */
+function releaseTest(broker: SiteMember, subject: CheckSubject): Omit<OutputTest, 'sources'> {
+  const { from, to } = subject.files;
+  const { target } = subject.stateOf(broker);
+  const other = (target === to ? from : to)?.rocketmq;
+  const isKnown = other != null && other !== target.rocketmq;
+  return {
+    rules: '$1 == "brokerVersionDesc" { release = $3 }',
+    passes: `release != ""${isKnown ? ` && release != "V${other.replaceAll('.', '_')}"` : ''}`,
+    shows: 'release',
+  };
+}
+
+/** The beginning of an awk pattern for the rows of `clusterList` that belong to the step's groups. */
+function rowsOfGroups({ hasManyGroups, groups }: CheckSubject): string {
+  if (hasManyGroups) return '';
+  const any = groups.map((group) => `$2 == ${awkString(group)}`).join(' || ');
+  return groups.length === 1 ? `${any} && ` : `(${any}) && `;
+}
+
+/** No query can decide this: a server closes its ports before it exits. The stop command itself waits for the exit. */
+function stopRow({ names, first, members, files }: CheckSubject): CheckRow {
+  const exited = t`The process or container of ${names} has exited.`;
+  const limit = platformIn(first)?.stopLimit;
+  if (limit === undefined)
+    return {
+      expected: exited,
+      remedy: t`Keep waiting as long as the server still writes to its log file. Do not use kill -9.`,
+    };
+  // With `--enable-proxy`, the shutdown hook is that of ProxyStartup, which logs no last line.
+  const withProxy = members.some((member) => hasProxy(files.serverOf?.(member) ?? null));
+  const sign = withProxy ? t`removes the file abort from the store` : t`logs "Shutdown hook over" in broker.log`;
+  const clean = first.role === 'broker' ? t` A clean shutdown ${sign}.` : '';
+  return {
+    expected: t`${exited} It is killed if it takes more than ${limit.seconds} s (${limit.setting}).${clean}`,
+    remedy: t`Keep waiting if that limit has not passed. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.`,
+  };
+}

@@ -1,0 +1,223 @@
+import { t } from '../../../base/text/language.ts';
+import type { PlanAction } from '../../../lab/upgrade/action.ts';
+import { type OperatorCheck, subjectFinderFor, type SubjectFinder, checksOf } from './checks/checks.ts';
+import {
+  type Instruction,
+  type InstructionPart,
+  type CommandPart,
+  textPart,
+  distinct,
+} from '../../../lab/upgrade/instructions/instruction.ts';
+import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
+import { type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
+import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/plan-result.ts';
+import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
+import { withholdGuessesOf, type WithholdGuesses } from '../platforms/withhold-guesses.ts';
+import { checksBeforeStop, routeWaits } from './checks/stop-checks.ts';
+import { displayText } from './pages/display-text.ts';
+import { secondsText } from '../../../base/text/units.ts';
+import type { RollbackTask } from '../../../lab/upgrade/rollback-task.ts';
+import { skipText } from './task-triggers.ts';
+import type { Effects } from '../../../lab/upgrade/effects.ts';
+import { verbs, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import type { CheckedFiles, Moment } from './checks/check-subject.ts';
+import { mqadminIndex } from './checks/mqadmin-outcome.ts';
+import { testLine } from './checks/output-test.ts';
+import { folderHint } from './instruction-text.ts';
+
+/** A check as the operator reads it. */
+export interface PrintedCheck extends Pick<OperatorCheck, 'name' | 'expected' | 'remedy'> {
+  /** Where to run it; null for the operator's own terminal. */
+  readonly host: string | null;
+  /** The command that prints PASS or FAIL, or else the queries to read. Work by hand if it depends on an open decision. */
+  readonly commands: readonly InstructionPart[];
+  readonly printsResult: boolean;
+}
+
+export interface RunbookStep {
+  readonly number: number;
+  /** The title of the step's stage, with its group. */
+  readonly stage: string;
+
+  readonly effects: Effects;
+
+  /** The groups whose writes pause briefly. */
+  readonly pauses?: readonly string[];
+  /** The names of its servers. */
+  readonly names: string;
+  readonly title: string;
+  readonly before: readonly PrintedCheck[];
+  readonly hand: readonly Instruction[];
+  readonly after: readonly PrintedCheck[];
+  readonly rollbackTitle: string;
+  readonly rollbackBefore: readonly PrintedCheck[];
+  readonly rollbackDowntime: RollbackDowntime;
+  readonly rollback: readonly Instruction[];
+  readonly rollbackAfter: readonly PrintedCheck[];
+  readonly rollbackTasks?: readonly PrintedTask[];
+  /** Only in a per-host runbook: what other hosts must have done before the step, and before its rollback. */
+  readonly waitsFor?: readonly string[];
+  readonly rollbackWaitsFor?: readonly string[];
+  readonly noReturn: string | null;
+  readonly harm: string | null;
+  /** Why the rehearsal ended at this step, or null. */
+  readonly rehearsed: string | null;
+}
+
+export interface PrintedTask extends Pick<RollbackTask, 'title' | 'place' | 'hand'> {
+  /** When the task is not needed, and the downtime that it begins. */
+  readonly notices: readonly string[];
+  readonly before: readonly PrintedCheck[];
+  readonly after: readonly PrintedCheck[];
+}
+
+/** @param results those of the rehearsal; empty after a dry run */
+export function runbookStepsOf(files: CheckedFiles, masters: Masters, results: PlanResult['steps']): RunbookStep[] {
+  const byNumber = new Map(results.map((result) => [result.step.number, result]));
+  const changes = files.script.map(({ number, closes = [], opens = [] }) => ({ number, closes, opens }));
+  const context: StepsContext = {
+    subjectOf: subjectFinderFor(files),
+    withhold: withholdGuessesOf(files),
+    masters,
+    routeWaits: routeWaits(changes),
+    rollbackRouteWaits: routeWaits(
+      changes.toReversed().map(({ number, closes, opens }) => ({ number, closes: opens, opens: closes })),
+    ),
+  };
+  return files.script.map((step) => stepOf(step, context, byNumber.get(step.number)));
+}
+
+export function stageTitle({ stage, members }: ScriptStep): string {
+  const groups = new Set(members.map(({ group }) => group));
+  const [group] = groups;
+  return groups.size === 1 && group ? `${stage} (${displayText(group)})` : stage;
+}
+
+interface StepsContext {
+  readonly subjectOf: SubjectFinder;
+  readonly withhold: WithholdGuesses;
+  readonly masters: Masters;
+  readonly routeWaits: ReadonlyMap<number, OperatorCheck>;
+  readonly rollbackRouteWaits: ReadonlyMap<number, OperatorCheck>;
+}
+
+/** A step, its rollback, or a task of that. */
+type Work = Pick<ScriptStep, 'action' | 'hand' | 'before' | 'after'>;
+type PrintedWork = Pick<RunbookStep, 'before' | 'hand' | 'after'>;
+
+function stepOf(step: ScriptStep, context: StepsContext, result: PlanStepResult | undefined): RunbookStep {
+  const { number, action, members, rollback, noReturn, harm } = step;
+  const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
+  const titleOf = ({ verb }: PlanAction) =>
+    `${verbs[verb].title?.() ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
+  const beforeStop = checksBeforeStop(context.subjectOf(step, 'before'), context.masters);
+  const forward = printedWork(
+    step,
+    step,
+    ['before', 'after'],
+    context,
+    [context.routeWaits.get(number) ?? [], beforeStop].flat(),
+  );
+  const back =
+    rollback &&
+    printedWork(rollback, step, ['after', 'before'], context, [context.rollbackRouteWaits.get(number) ?? []].flat());
+  return {
+    ...forward,
+    number,
+    stage: stageTitle(step),
+    effects: step.effects,
+    pauses: step.pauses,
+    names,
+    title: titleOf(action),
+    rollbackTitle: rollback === null ? '' : titleOf(rollback.action),
+    rollbackBefore: back?.before ?? [],
+    rollbackDowntime: rollbackDowntimeOf(step),
+    rollback: back?.hand ?? [],
+    rollbackAfter: back?.after ?? [],
+    rollbackTasks: rollback?.tasks.map((task) => printedTask(task, step, context)),
+    noReturn,
+    harm: harm === null ? null : t`${harm.what} This is safe only if ${conditionMeanings()[harm.unless]}.`,
+    rehearsed: result === undefined ? null : failureText(result),
+  };
+}
+
+function failureText({ outcome, ms, reason }: PlanStepResult): string | null {
+  if (outcome === 'held') return null;
+  const end = outcome === 'failed' ? t`failed after` : t`not done, stopped after`;
+  return `${end} ${secondsText(ms)}${reason === null ? '' : `: ${reason}`}`;
+}
+
+function printedTask(task: RollbackTask, step: ScriptStep, context: StepsContext): PrintedTask {
+  const { title, place, onlyIf, master, members } = task;
+  const notices = [
+    ...(onlyIf === null ? [] : [skipText(onlyIf, master.labels.name ?? master.name)]),
+    ...(effectsOf(task.action).writes === 'suspends'
+      ? [t`Downtime begins: writes to ${master.group} stop with this entry.`]
+      : []),
+  ];
+  // A task before the rollback of a step sees the state after that step.
+  const moment = place === 'before' ? 'after' : 'before';
+  return { title, place, notices, ...printedWork(task, { ...step, members }, [moment, moment], context, []) };
+}
+
+/** @param more further preconditions */
+function printedWork(
+  { action, hand, before, after }: Work,
+  step: ScriptStep,
+  [begin, end]: readonly [Moment, Moment],
+  { subjectOf, withhold }: StepsContext,
+  more: readonly OperatorCheck[],
+): PrintedWork {
+  const checks = (moment: Moment, conditions: readonly Condition[]) =>
+    checksOf(subjectOf({ ...step, action }, moment), conditions);
+  const printed = (check: OperatorCheck) => printedCheck(check, withhold);
+  const { condition } = effectsOf(action);
+  const ofWait = condition === undefined ? [] : checks(begin, [condition]);
+  const awaited = ofWait.map(printed);
+  const others = checks(
+    end,
+    after.filter((later) => later !== condition),
+  ).map(printed);
+  const replaced = new Set(ofWait.flatMap(({ commands }) => commands.map(subcommandOf)));
+  const queries = hand.flatMap(({ parts }) => parts.filter(isQuery));
+  const replacesQueries = queries.length > 0 && queries.every((query) => replaced.has(subcommandOf(query)));
+  return {
+    before: [...checks(begin, before), ...more].map(printed),
+    hand: replacesQueries ? withoutQueries(hand) : hand,
+    after: [...awaited, ...others],
+  };
+}
+
+const isQuery = (part: InstructionPart): part is CommandPart => part.kind === 'command' && part.readOnly === true;
+const subcommandOf = (query: CommandPart) => query.argv[mqadminIndex(query) + 1];
+
+/** The check that follows replaces the queries of a wait. Its prose is kept once. */
+function withoutQueries(hand: readonly Instruction[]): Instruction[] {
+  const parts = hand.flatMap((instruction) => instruction.parts.filter((part) => !isQuery(part)));
+  const prose = parts.map((part) =>
+    part.kind === 'text' ? textPart(part.text.replace(/:$/, '.').replace(/：$/, '。')) : part,
+  );
+  return parts.every(({ kind }) => kind === 'text')
+    ? [{ host: hand[0]?.host ?? null, parts: distinct(prose) }]
+    : [...hand];
+}
+
+function printedCheck(
+  { name, expected, remedy, commands, test }: OperatorCheck,
+  withhold: WithholdGuesses,
+): PrintedCheck {
+  const sources = test?.sources ?? commands;
+  const host = sources.find((source) => source.host !== null)?.host ?? null;
+  const isGuessed = withhold(sources).some(({ kind }) => kind === 'manual');
+  if (test === null || isGuessed)
+    return { name, expected, remedy, host, commands: withhold(commands), printsResult: false };
+  const hints = distinct(sources.flatMap((source) => folderHint(source) ?? [])).map(textPart);
+  return {
+    name,
+    expected,
+    remedy,
+    host,
+    commands: [...hints, { kind: 'shell', line: testLine(name, test) }],
+    printsResult: true,
+  };
+}
