@@ -3,13 +3,13 @@
 apache:
   clusterRow: 150
   programRow: 60
-  startCluster: 40
-  startServers: 10
-  stopBroker: 10
-  wait: 3
-  checkMessages: 25
-  killTrial: 60
-  disconnectionTrial: 160
+  startCluster: 15
+  startServers: 5
+  stopBroker: 7
+  wait: 5
+  checkMessages: 15
+  killTrial: 20
+  disconnectionTrial: 75
 own:
   clusterRow: 60
   programRow: 25 # not measured: Apache's time, scaled like clusterRow

@@ -43,8 +43,6 @@
   "修正文件中已有的错误。"
 "Writes did not resume after a trial election. Check that the remaining replicas satisfy minInSyncReplicas and inSyncReplicas, read the server logs, and rehearse again.":
   "选举试验后写入没有恢复。请确认剩余副本满足 minInSyncReplicas 和 inSyncReplicas，查看服务端日志，然后重新演练。"
-"Prepare for each known issue that failed a check, and for any loss in the trial failover.":
-  "为导致检查失败的每个已知问题，以及主备切换试验中的消息丢失做好准备。"
 "A check failed through the known issue {0}.":
   "已知问题 {0} 导致一项检查失败。"
 "Settle the \"Open decisions\" in the runbook ({0}).{1}":
@@ -57,12 +55,8 @@
   "避免主备切换试验中出现的消息丢失，或接受它。"
 "Rehearse all steps on Apache RocketMQ.":
   "在 Apache RocketMQ 上演练全部步骤。"
-"Go ahead: the rehearsal passed, and nothing is left to fix or decide.":
-  "可以执行：演练已通过，没有需要修正或决定的事项。"
 "Go ahead, although the trial failover lost acknowledged messages. The notes list what you accepted.":
   "可以执行，但故障切换试验丢失了已确认的消息。已接受的内容见注意事项。"
-"Go ahead: the rehearsal passed. The decisions and risks that you accepted still apply; the notes list them.":
-  "可以执行：演练已通过。已接受的决定和风险仍然存在，详见注意事项。"
 "Not ready yet. Before you go ahead:":
   "尚不能执行。请先完成以下事项："
 "Recovery would erase the commit log from the first message that lacks the expected property.":
@@ -1669,8 +1663,6 @@
   "{0} 的切换试验：{1}"
 "It is unknown what a disconnected master of {0} loses, because that trial did not finish: {1}":
   "尚不清楚 {0} 的 Master 断网时会丢失什么，因为该试验没有完成：{1}"
-"With the final settings of {0}, a disconnected master lost {1} of {2} acknowledged messages.":
-  "在 {0} 的最终配置下，Master 断网后，{2} 条已确认的消息中丢失了 {1} 条。"
 "The result is inconclusive, because no send reached the master.":
   "没有发送到达 Master，因此无法得出结论。"
 "No message was acknowledged while the slaves were frozen, so no acknowledged message was lost.":
@@ -2145,8 +2137,6 @@
   "没有丢失已确认的消息。"
 "The steps lost no acknowledged message.":
   "各步骤本身没有丢失已确认的消息。"
-"Do not upgrade this way: afterwards a failover of {0} loses acknowledged messages, which the old settings did not allow. During the upgrade itself:":
-  "不要这样升级：升级后 {0} 主备切换时会丢失已确认的消息，而原配置不允许丢失。升级过程本身的结果："
 "All {0} steps succeeded.":
   "全部 {0} 步均成功。"
 "Deliberate data loss: {0}":
@@ -2285,10 +2275,6 @@
   "如果 Slave 落后，只要差距在缩小就继续等待。如果差距不缩小，请查看 Slave 的 store.log，并确认它能访问 Master 的 HA 端口。"
 "Check controllerAddr, and that the controllers have a leader. Read broker.log.":
   "检查 controllerAddr，并确认 Controller 有 Leader。查看 broker.log。"
-"{0} responds, and its log has a new \"boot success\" line.{1}":
-  "{0} 有响应，且日志中有新的 \"boot success\" 行。{1}"
-" brokerVersionDesc shows the {0} release.":
-  "brokerVersionDesc 显示{0}版本。"
 "The process or container of {0} has exited.":
   "{0} 的进程或容器已退出。"
 "Keep waiting as long as the server still writes to its log file. Do not use kill -9.":
@@ -2299,22 +2285,14 @@
   "{0}如果超过 {1} 秒（{2}），它会被强制杀掉。{3}"
 "Keep waiting if that limit has not passed. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.":
   "如果尚未到达该时限，请继续等待。如果它被强制杀掉，请用同一版本启动它以恢复数据，然后调大时限并重做本步骤。"
-"In {0}, mqadmin clusterList shows every broker that should be running. Each master has BID 0.":
-  "mqadmin clusterList 显示{0} 中所有应在运行的 Broker。每个 Master 的 BID 为 0。"
 "{0} If a broker is missing from the list, check its namesrvAddr.":
   "{0}如果列表中缺少某个 Broker，请检查它的 namesrvAddr。"
 "Another server of the same kind as {0} responds to mqadmin without an error.":
   "与 {0} 同类的另一个服务能正常响应 mqadmin。"
-"The route of {0} has \"perm\":4.":
-  "{0} 的路由中有 \"perm\":4。"
 "Repeat the command that forbids writes, and read its output.":
   "重新执行禁止写入的命令，并查看其输出。"
-"commitLogMaxOffset has not changed for a minute.":
-  "commitLogMaxOffset 已有一分钟没有变化。"
 "Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.":
   "仍有写入：可能来自持有旧路由的生产者、探测程序、消费重试或定时消息。请停止它，或者回滚。请勿继续。"
-"If producers are sending, InTPS is above 0 for {0}. The producers' logs show no new errors.":
-  "如果生产者在发送，{0} 的 InTPS 大于 0。生产者的日志中没有新的错误。"
 "On the master of {0} (BID 0), both numbers of every scheduleMessageOffset row are equal, and for each folder N in consumequeue/{1} of its store there is a row scheduleMessageOffset_N+1: a delay level has none before its first delivery. Its commitLogMaxOffset stays the same for twice transactionCheckInterval, because each check writes the open transactions again.":
   "在 {0} 的 Master（BID 0）上，每个 scheduleMessageOffset 行的两个数字相等，并且其存储目录的 consumequeue/{1} 下每个目录 N 都有对应的 scheduleMessageOffset_N+1 行：延迟级别在首次投递前没有这一行。其 commitLogMaxOffset 在两倍 transactionCheckInterval 的时间内保持不变，因为每次回查都会重写未决事务。"
 "Keep waiting, and keep transactional producers running. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. Do not continue: they would be lost with the store.":
@@ -2327,22 +2305,12 @@
   "{0} 的所有副本在停止时 commitLogMaxOffset 相同，且你核对之后没有再发送过消息。"
 "All replicas of {0} have the same commitLogMaxOffset.":
   "{0} 的所有副本的 commitLogMaxOffset 相同。"
-"In {0}, each running slave reaches the commitLogMaxOffset that the master showed a moment earlier.":
-  "{0} 中每个运行中的 Slave 都达到 Master 片刻之前显示的 commitLogMaxOffset。"
-"In {0}, each running slave lists the rows that the master listed a minute earlier, with a Consumer Offset that is at least as high.":
-  "{0} 中每个运行中的 Slave 都列出 Master 一分钟前列出的各行，且 Consumer Offset 不低于当时的值。"
-"In {0}, the configuration file of each slave on 5.x has slaveReadEnable=true.":
-  "{0} 中每个 5.x Slave 的配置文件都有 slaveReadEnable=true。"
 "MasterAddr is {0}.":
   "MasterAddr 是 {0}。"
 "Start no other broker of the group. {0} If its address is listed under two broker ids, it has run on two stores. {1}":
   "不要启动该副本组的其他 Broker。{0}如果它的地址出现在两个 Broker id 下，说明它曾在两个存储目录上运行。{1}"
-"The MasterAddr of {0} is an address, not null.":
-  "{0} 的 MasterAddr 是一个地址，而不是 null。"
 "{0} is listed as InSyncReplica (not NotInSyncReplica), with alive=true.":
   "{0} 被列为 InSyncReplica（而不是 NotInSyncReplica），且 alive=true。"
-"Each running controller reports the same ControllerLeaderAddress. It is the address of a running controller, not null.":
-  "每个运行中的 Controller 都报告相同的 ControllerLeaderAddress，且它是某个运行中 Controller 的地址，而不是 null。"
 "A majority of the controllers must be running and able to reach each other. {0}":
   "必须有多数 Controller 在运行且能互相访问。{0}"
 "{0} lists every account of plain_acl.yml as a user, including those that you added.":
@@ -2353,8 +2321,6 @@
   "{0} 的配置中没有 asyncLearner=true。"
 "{0} has exited, or its log ends with an error.":
   "{0} 已退出，或其日志以错误结尾。"
-"mqadmin getSyncStateSet prints no replica of {0}, and no error.":
-  "mqadmin getSyncStateSet 没有输出 {0} 的任何副本，也没有报错。"
 "config/topics.json and config/subscriptionGroup.json in the store of {0} have all topics and consumer groups.":
   "{0} 的存储目录中，config/topics.json 和 config/subscriptionGroup.json 包含所有 Topic 和消费者组。"
 "The folder commitlog in the store of {0} is empty.":
@@ -2733,8 +2699,6 @@
   "{0}只有满足以下条件才安全：{1}。"
 "{0} is not the {1}, which has BID 0. If it is, swap it with {2} in the remaining steps, and in their rollback.":
   "{0} 不是 {1}（BID 为 0 的那个）。如果是，请在其余步骤及其回滚中把它与 {2} 对调。"
-"commitLogMaxOffset of {0} is still the value that the other replicas had when they stopped. If it has grown, start them again, and wait until the offsets are equal.":
-  "{0} 的 commitLogMaxOffset 仍等于其他副本停止时的值。如果它增长了，请重新启动那些副本，并等到位点相同。"
 "On your admin host":
   "在运维主机上"
 "On {0}":
@@ -3005,8 +2969,6 @@
   "从 5.3.3 起，Broker 忽略 plain_acl.yml，aclEnable 不再生效。因此每个 Broker 在升级时开启 authenticationEnabled 和 authorizationEnabled，并根据其账号创建用户。先升级 NameServer 和 Controller。"
 "Upgrade a cluster in controller mode":
   "升级 Controller 模式的集群"
-"The servers are upgraded one at a time: NameServers, controllers, slaves, masters. When a master stops, another replica takes over before it is restarted.":
-  "逐个升级服务：NameServer、Controller、Slave、Master。Master 停止后，先由另一个副本接替，再重启它。"
 "Upgrade each slave":
   "逐个升级 Slave"
 "Upgrade each master":
@@ -3025,8 +2987,6 @@
   "不要使用 kill -9。被强制杀掉的 Master 重启后，其 CommitLog 可能比 Slave 的短，而进度超过 Master 的 Slave 会停止复制。Master 停止期间，顺序消费者（MessageListenerOrderly）收不到 {group} 的消息，因为只有 Master 才能授予队列锁。"
 "Upgrade a master/slave cluster and keep its roles":
   "升级主备集群，角色保持不变"
-"The servers are upgraded one at a time: NameServers, slaves, masters. The cluster has no controllers before or after the upgrade.":
-  "逐个升级服务：NameServer、Slave、Master。升级前后集群都没有 Controller。"
 "Move master/slave groups to controller mode, with slaves fully caught up":
   "把主备副本组迁移到 Controller 模式（Slave 已完全追上）"
 "Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again in controller mode with their existing data. The other groups take the traffic meanwhile.":
@@ -3115,8 +3075,6 @@
   "每个副本组"
 "group {0}":
   "副本组 {0}"
-"groups {0}":
-  "副本组 {0}"
 "No file was given for the {0} {1}: it runs with default settings here. If it has a file, add --{2} <file>.":
   "没有提供 {0} {1} 的文件，因此它在这里以默认配置运行。如果有文件，请加上 --{2} <file>。"
 "No file was given for the {0}s {1}: they run with default settings here. If they have files, add --{2} <file>.":
@@ -3161,10 +3119,6 @@
   "清除所有勾选？"
 "This browser does not let the page save its ticks.":
   "此浏览器不允许页面保存勾选状态。"
-"This plan leaves the {0} on {1}.":
-  "本方案让 {0} 保持在 {1}。"
-"This plan assumes that the {0} already run {1}. Their upgrade is not rehearsed.":
-  "本方案假定 {0} 已运行 {1}，没有演练它们的升级。"
 "All {0} steps are done.":
   "全部 {0} 步均已完成。"
 "{0} has no master: {1} is running on a different store than before. It has broker id {2} now, and the SyncStateSet has its former id {3}":
@@ -3305,8 +3259,6 @@
   "{0} 的本机副本"
 "Every send then waits for the disk, which lowers throughput. Keep that, or rehearse again with --configure flushDiskType=ASYNC_FLUSH.":
   "此后每次发送都要等待刷盘，吞吐量会下降。可以保留，或加上 --configure flushDiskType=ASYNC_FLUSH 重新演练。"
-" {0} has a known issue: {1} If the trial with a disconnected master shows it, the rehearsal fails, whatever you accept.":
-  "{0} 有一个已知问题：{1}如果断开 Master 的试验触发了它，无论接受了什么，演练都会失败。"
 "Wait until {0}.":
   "等待，直到{0}。"
 "Wait {0} seconds.":
@@ -3343,8 +3295,6 @@
   "没有 Slave 能接替 {0}，在它恢复之前 {1} 没有 Master。"
 "Add \"wait: in the SyncStateSet\" before this step.":
   "请在本步骤之前添加 \"wait: in the SyncStateSet\"。"
-"Start the controllers with their data first, or stop the slaves first.":
-  "请先带着原有数据启动 Controller，或先停止 Slave。"
 "{0} is stopped at this point, so the command fails.":
   "{0} 此时已停止，命令会失败。"
 "Move this step before its stop, or after its start.":
@@ -3379,8 +3329,6 @@
   "{0} 和 {1} 都作为 {2} 的 Master 运行，它们的日志会分叉。"
 "Set enableControllerMode before they start, or keep brokerRole and brokerId.":
   "请在启动之前设置 enableControllerMode，或保留 brokerRole 和 brokerId。"
-"{0} does not start with brokerRole=SLAVE and brokerId=0.":
-  "同时设置 brokerRole=SLAVE 和 brokerId=0 时，{0} 无法启动。"
 "{0} finds no controller leader, so it gets no role.":
   "{0} 找不到 Controller Leader，因此得不到角色。"
 "Set controllerAddr to '{controllers}' before this step.":
@@ -3419,8 +3367,6 @@
   "请在该组停止之前依次添加 \"forbid writes: replicas\"、\"wait: nothing pending\" 和 \"wait: drained\"。"
 "The procedure is stuck here: it needs \"{0}\", but {1}.":
   "流程会卡在这里：它需要 \"{0}\"，但{1}。"
-"Move this step, or add the step that is missing before it.":
-  "请移动本步骤，或在它之前补上缺少的步骤。"
 "{0} is running":
   "{0} 正在运行"
 "too few controllers run":
@@ -3475,18 +3421,6 @@
   "等待 {group} 的每个 Slave 达到 Master 稍早显示的 commitLogMaxOffset："
 "added by rehearse":
   "由 rehearse 添加"
-"brokerVersionDesc: {0} release":
-  "brokerVersionDesc：{0}版本"
-"The process or container has exited. After the limit that the step names, it is killed. A clean shutdown of a broker logs \"Shutdown hook over\" in broker.log, or with a Proxy removes the file abort from the store.":
-  "进程或容器已退出。超过步骤中给出的时限，它会被强制结束。Broker 正常关闭时会在 broker.log 中记录 \"Shutdown hook over\"；带 Proxy 时则会删除存储中的 abort 文件。"
-"Keep waiting while it writes to its log, and do not use kill -9. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.":
-  "只要它还在写日志就继续等待，不要使用 kill -9。如果它被强制结束，请用同一版本启动它以恢复数据，然后调大时限并重复本步骤。"
-"the server":
-  "该服务"
-"the given address":
-  "给出的地址"
-"the group":
-  "该组"
 "Checks":
   "检查项"
 "Paths are those of the files that you rehearsed with: edit the ones that your servers use. follow (docs/follow.md) gives each exact command, and checks each step.":
@@ -3495,18 +3429,6 @@
   "演练数据"
 "Known issues, their workarounds, and the figures of the rehearsal":
   "已知问题、规避方法和演练数据"
-"Row":
-  "行"
-"A step names its checks, and has their commands. Wait up to {0} minutes for each.{1}":
-  "每个步骤会列出检查项的名称和所需命令。每项最多等待 {0} 分钟。{1}"
-"{0} If not: {1}":
-  "{0}否则：{1}"
-"This belongs to runbook.md, which has the warnings and explains the checks.":
-  "本文件是 runbook.md 的一部分，警告和检查项的说明见该文件。"
-"Do the next task for each row, with its values:":
-  "对每一行，代入该行的值执行下一项任务："
-"Finish this section for one row after the other, with its values:":
-  "逐行代入该行的值执行本节，完成一行再开始下一行："
 "Undo: {0}":
   "撤销：{0}"
 "Repeat the last command until java runs from {0}/.":
@@ -3649,3 +3571,221 @@
   "请执行上面的最后几项，follow 无法观察到它们。"
 "Continue with this command:":
   "用此命令继续："
+"To rule that out, forbid writes to the group before that step, and let the slave catch up.":
+  "要排除这种风险，请在该步骤之前禁止写入该组，并等 Slave 追上。"
+"That avoids downtime for the only group. If you prefer downtime to this risk, stop your producers before that step.":
+  "这样唯一的 Broker 组就不必停写。如果宁可停写也不愿承担这一风险，请在该步骤之前停止生产者。"
+"The steps, their checks and their rollback":
+  "各步骤及其检查和回滚"
+"If a check fails":
+  "检查未通过时"
+"What can the resulting cluster lose?":
+  "升级后的集群可能丢失什么？"
+"These periods overlap, so for a while the whole cluster refuses writes.":
+  "这些时段相互重叠，因此整个集群会有一段时间拒绝写入。"
+"The command of a check prints PASS or FAIL. After FAIL, repeat it for up to {0} minutes, and then see \"If a check fails\".{1}":
+  "检查命令会输出 PASS 或 FAIL。输出 FAIL 时请重试，最多 {0} 分钟，之后参见“检查未通过时”。{1}"
+"After the last step: Verification":
+  "最后一步之后：验证"
+"This belongs to {0}, which has the warnings.":
+  "本文件是 {0} 的附录，相关警告见该文件。"
+" Check on {0}:":
+  " 在 {0} 上检查："
+"The controllers report a master of {0}.":
+  "Controller 报告 {0} 有 Master。"
+"Each running controller reports the same leader.":
+  "每个运行中的 Controller 都报告同一个 Leader。"
+"The controllers know no replica of {0}.":
+  "Controller 中没有 {0} 的任何副本。"
+"The configuration of {0} has slaveReadEnable=true.":
+  "{0} 的配置中有 slaveReadEnable=true。"
+"Set it, and restart the slave.":
+  "请加上该配置，并重启 Slave。"
+"Each running slave of {0} has what the master had a moment earlier.":
+  "{0} 中每个运行中的 Slave 都已有 Master 稍早拥有的消息。"
+"The commitLogMaxOffset of {0} does not change for a minute.":
+  "{0} 的 commitLogMaxOffset 一分钟内没有变化。"
+"Each running slave of {0} has the consumer offsets that the master had a minute earlier.":
+  "{0} 中每个运行中的 Slave 都已有 Master 一分钟前的消费位点。"
+"{0} holds back no message. Only the check of the master (BID 0) has to pass.":
+  "{0} 没有暂存任何消息。只需 Master（BID 0）的检查通过。"
+"The commitLogMaxOffset of {0} is still the one that the other replicas had when they stopped.":
+  "{0} 的 commitLogMaxOffset 仍与其他副本停止时相同。"
+"If it has grown, start the other replicas again, and repeat the check \"aligned\".":
+  "如果它增长了，请重新启动其他副本，并重做“aligned”检查。"
+"{0} responds.":
+  "{0} 有响应。"
+"The NameServers list the master and every running slave of {0}.":
+  "NameServer 列出了 {0} 的 Master 和每个运行中的 Slave。"
+"Messages arrive in {0}.":
+  "有消息写入 {0}。"
+"Producers need up to 30 s to return to a group, and this check cannot pass while none is sending. Read their logs.":
+  "生产者最多需要 30 秒才会重新向该组发送；没有生产者发送时，此项检查无法通过。请查看生产者的日志。"
+"The route of {0} has no writable queue.":
+  "{0} 的路由中没有可写队列。"
+"Swap the two brokers, as the step says.":
+  "请按该步骤的说明对调这两个 Broker。"
+"{0} has accepted writes for 30 s, so that producers know it again.":
+  "{0} 已恢复写入 30 秒，生产者已重新发现它。"
+"Not rehearsed yet. The order of its steps breaks no rule.":
+  "尚未演练。步骤顺序没有违反任何规则。"
+"Unknown: a part of it was not rehearsed, or not checked.":
+  "未知：有一部分没有演练，或没有检查。"
+"Yes.":
+  "可行。"
+"No.":
+  "不可行。"
+"No: the order of its steps can do harm.":
+  "不可行：步骤顺序可能造成损害。"
+"Does this procedure work? {0}":
+  "这套流程可行吗？{0}"
+"Do not go ahead: the steps passed, but the resulting cluster failed a trial failover.":
+  "请勿执行：各步骤已通过，但升级后的集群未通过故障切换试验。"
+"Accept each known issue that failed a check, and prepare for any loss in the trial failover.":
+  "请接受每个导致检查失败的已知问题，并为故障切换试验中的丢失做好准备。"
+"Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: {0}.":
+  "可以执行：流程可行。升级后的集群可能丢失已确认的消息，你已接受这一风险：{0}。"
+"Go ahead: the procedure works. The decisions and risks that you accepted still apply; the notes list them.":
+  "可以执行：流程可行。你接受的决定和风险仍然存在，详见注意事项。"
+"Go ahead: the procedure works.":
+  "可以执行：流程可行。"
+"Producers skipped {0} for up to {1}, during step {2}. No send failed or waited, so that is no outage. A producer of ordered messages chooses among fewer queues meanwhile, so messages with one key can be consumed out of order.":
+  "在第 {2} 步期间，生产者跳过了 {0}，最长 {1}。没有发送失败或等待，因此这不算停写。顺序消息的生产者在此期间可选的队列变少，同一个键的消息可能被乱序消费。"
+"Choose another release or other settings, or accept a known issue with its entry above, and rehearse again.":
+  "请改用其他版本或配置，或者用上面的条目接受已知问题，然后重新演练。"
+"Choose another release or other settings, and rehearse again.":
+  "请改用其他版本或配置，然后重新演练。"
+"After the upgrade, a failover of {0} loses acknowledged messages, which the old settings did not allow.":
+  "升级后，{0} 的故障切换会丢失已确认的消息，而原来的配置不允许丢失。"
+"the {0}":
+  "{0}"
+"This plan leaves {0} on {1}.":
+  "此方案让 {0} 继续运行 {1}。"
+"This plan assumes that {0} already run {1}. Their upgrade is not rehearsed.":
+  "此方案假定 {0} 已运行 {1}，不演练它们的升级。"
+" {0} has a known issue: {1} Accept it as {2}.":
+  "{0} 有一个已知问题：{1}可以用 {2} 接受它。"
+"The last messages of a lost master, because no slave confirms the sends to {0}.":
+  "Master 丢失时其最后写入的消息，因为发往 {0} 的消息不等待 Slave 确认。"
+"The known issues of this release are not recorded.":
+  "没有该版本已知问题的记录。"
+"accepted":
+  "已接受"
+"new, and not accepted":
+  "新增，尚未接受"
+"as before the upgrade":
+  "与升级前相同"
+"Known issues that lose messages under rare conditions: {0}, of which this upgrade adds {1}.":
+  "在罕见条件下会丢失消息的已知问题有 {0} 个，其中 {1} 个由本次升级引入。"
+"No loss is known, which does not prove that there is none.":
+  "没有已知的丢失，但这不能证明不会丢失。"
+"With the final settings of {0}, a disconnected master lost no acknowledged message.":
+  "在 {0} 的最终配置下，Master 断网没有丢失已确认的消息。"
+"nothing":
+  "零条消息"
+"what it sent for {0} ({1})":
+  "{0} 内发送的消息（{1}）"
+"The brokers' logs show the known issue {0}.":
+  "Broker 日志表明这是已知问题 {0}。"
+"No known issue explains that, so it cannot be accepted.":
+  "没有已知问题能解释这一点，因此不能接受它。"
+"These settings allow that.":
+  "这些配置允许这种丢失。"
+"With the final settings of {0}, a disconnected master lost messages. A producer that kept its old route lost {1}, and one that followed the routes lost {2}. {3}":
+  "在 {0} 的最终配置下，Master 断网导致消息丢失。沿用旧路由的生产者丢失了{1}，跟随路由变化的生产者丢失了{2}。{3}"
+"After the last step, {0} requires more replicas than it has, and acknowledges no message.":
+  "最后一步之后，{0} 要求的副本数多于实际数量，不会确认任何消息。"
+"Set inSyncReplicas and minInSyncReplicas to at most {0}.":
+  "请把 inSyncReplicas 和 minInSyncReplicas 设为不超过 {0}。"
+"After the last step, {0} cannot fail over, because learners are never elected.":
+  "最后一步之后，{0} 无法故障切换，因为 Learner 不会当选。"
+"Keep two replicas without asyncLearner.":
+  "请保留两个未设置 asyncLearner 的副本。"
+"The producers stop here, and no later step starts them.":
+  "生产者在此停止，之后没有步骤再启动它们。"
+"Add \"load: on\" at the end.":
+  "请在最后添加 \"load: on\"。"
+"Handle one group at a time, in a block \"for: each group\".":
+  "请在 \"for: each group\" 块中逐组处理。"
+"Finish one group at a time: {0} must accept writes again before this step.":
+  "请逐组完成：{0} 必须在本步骤之前恢复写入。"
+"No group accepts writes after this step, so every send fails.":
+  "本步骤之后没有任何组接受写入，所有发送都会失败。"
+"{0} If the whole cluster is meant to be down, stop the producers first, with \"load: off\".":
+  "{0}如果本来就要停掉整个集群，请先用 \"load: off\" 停止生产者。"
+"Only {0} of {1} controllers run after this step. Without a majority, no group can fail over.":
+  "本步骤之后，{1} 个 Controller 中只有 {0} 个在运行。没有多数派，任何组都无法故障切换。"
+"Stop one controller at a time, and start it before the next one stops, in a block \"for: each controller\".":
+  "请在 \"for: each controller\" 块中逐个停止 Controller，并在停止下一个之前启动它。"
+"Start the controller of {0} before this step, so that only one is down at a time.":
+  "请在本步骤之前启动 {0} 的 Controller，保证同一时间只停一个。"
+"After this step, a majority of the controllers lacks the record of each group's master and epoch. No group can fail over, and a broker that restarts can become master with a shorter log.":
+  "本步骤之后，多数 Controller 没有各组的 Master 和 epoch 记录。任何组都无法故障切换，重启的 Broker 可能带着较短的 CommitLog 成为 Master。"
+"Keep the controllers' stores. To rebuild one, empty only that one while the others run.":
+  "请保留 Controller 的存储。如需重建其中一个，请在其他 Controller 运行时只清空这一个。"
+"Start a controller that has the data first, and then the new ones, one at a time.":
+  "请先启动有数据的 Controller，再逐个启动新的 Controller。"
+"Before this step, set controllerStorePath to the folder that has the controller's data.":
+  "请在本步骤之前，把 controllerStorePath 设为存有该 Controller 数据的目录。"
+"{0} loses its majority with this step, so it has no master while producers still send to it.":
+  "{0} 在本步骤失去多数派，生产者仍在向它发送，而它没有 Master。"
+"Restart one replica at a time, in a block \"for: each slave\". If the group is meant to be down, forbid writes before this step.":
+  "请在 \"for: each slave\" 块中逐个重启副本。如果本来就要停掉该组，请在本步骤之前禁止写入。"
+"Start a slave, and wait until it is in the SyncStateSet, before the master stops. If the group is meant to be down, forbid writes before this step.":
+  "请在停止 Master 之前启动一个 Slave，并等它加入 SyncStateSet。如果本来就要停掉该组，请在本步骤之前禁止写入。"
+"Start a majority of the controllers, with their data, before this step.":
+  "请在本步骤之前启动多数 Controller，并保留其数据。"
+"{0} starts on 4.x, which ignores enableControllerInNamesrv, so it runs no controller.":
+  "{0} 以 4.x 启动，该版本忽略 enableControllerInNamesrv，因此不会运行 Controller。"
+"{0} starts while {1} still runs as the same controller.":
+  "{0} 启动时，{1} 仍在以同一个 Controller 的身份运行。"
+"{0} starts as the controller {1}, although its peer list gives that id to {2}.":
+  "{0} 以 Controller {1} 的身份启动，但它的成员列表把这个 id 分给了 {2}。"
+"Unset enableControllerInNamesrv on {0} and restart it, before the other controller starts.":
+  "请在另一个 Controller 启动之前，删除 {0} 的 enableControllerInNamesrv 并重启它。"
+"Stop {0} for good before the other controller starts.":
+  "请在另一个 Controller 启动之前永久停止 {0}。"
+"{0} does not start with brokerRole=SLAVE and brokerId={1}.":
+  "{0} 在 brokerRole=SLAVE 且 brokerId={1} 时无法启动。"
+"The controllers no longer know {0}, so they count its epochs from 1 again. {1} still has the old ones, and can truncate its log.":
+  "Controller 已不认识 {0}，会从 1 重新计算它的 epoch。{1} 仍有旧的 epoch，可能截断自己的 CommitLog。"
+"Keep the controllers' stores. If they must start afresh, add \"set leftovers aside: replicas\" before this step.":
+  "请保留 Controller 的存储。如果必须从头开始，请在本步骤之前添加 \"set leftovers aside: replicas\"。"
+"{0} leaves {1}, so it no longer replicates that group, and consumers lose their offsets in it.":
+  "{0} 会离开 {1}，不再复制该组，消费者也会丢失在该组的位点。"
+"Keep brokerName.":
+  "请保留 brokerName。"
+"{0} registers with no NameServer, so clients cannot find it.":
+  "{0} 不向任何 NameServer 注册，客户端找不到它。"
+"Keep namesrvAddr.":
+  "请保留 namesrvAddr。"
+"{0} loses the offsets of its consumer groups, so they repeat or skip messages.":
+  "{0} 会丢失各消费者组的位点，消费者会重复或跳过消息。"
+"Keep config/consumerOffset.json.":
+  "请保留 config/consumerOffset.json。"
+"Start a replica that is no learner first.":
+  "请先启动一个不是 Learner 的副本。"
+"Start {0} before this step.":
+  "请在本步骤之前启动 {0}。"
+"Move this step before the stop of the master, or after its start.":
+  "请把本步骤移到停止 Master 之前，或启动 Master 之后。"
+"Add \"forbid writes: master\" before this step.":
+  "请在本步骤之前添加 \"forbid writes: master\"。"
+"Add \"allow writes: master\" before this step.":
+  "请在本步骤之前添加 \"allow writes: master\"。"
+"Restart its brokers with enableControllerMode before this step.":
+  "请在本步骤之前，用 enableControllerMode 重启该组的 Broker。"
+"Move this step before \"freeze\".":
+  "请把本步骤移到 \"freeze\" 之前。"
+"Move this step before the first broker stops.":
+  "请把本步骤移到停止第一个 Broker 之前。"
+"Migrate the broker group":
+  "迁移 Broker 组"
+"Producers return to {group} within 30 s. Close no other group before that.":
+  "生产者会在 30 秒内重新向 {group} 发送。在此之前不要关闭其他组。"
+"Restart the broker group":
+  "重启 Broker 组"
+"The servers are upgraded one at a time: NameServers, controllers, and then the slaves and the master of each group. When a master stops, another replica takes over before it is restarted. If there are other groups, they take the writes meanwhile.":
+  "逐个升级服务：先是 NameServer 和 Controller，再是每个组的 Slave 和 Master。Master 停止后，另一个副本会在它重启之前接管。如果还有其他组，写入在此期间由它们承担。"
+"The NameServers are upgraded one at a time. Then each group in turn refuses writes, upgrades its slaves and its master, and accepts writes again. The cluster has no controllers before or after the upgrade.":
+  "先逐个升级 NameServer。然后各组依次禁止写入，升级 Slave 和 Master，再恢复写入。集群在升级前后都没有 Controller。"

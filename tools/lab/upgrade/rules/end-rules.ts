@@ -6,6 +6,7 @@ import { undrained } from './store-rules.ts';
 import type { Effects } from '../effects.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
+import { replicasNeeded } from '../synchronous-replication.ts';
 
 /** A rule about the state after the last step. Its warning names the member's last step with the effects that caused it. */
 interface EndRule extends OrderRule {
@@ -78,9 +79,14 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'too-few-replicas',
     about: 'A master ends with settings that require more replicas than its group has running.',
+    consequences: ['no-writable-group'],
     isCause: ({ setKeys }) => Object.keys(setKeys ?? {}).some((key) => /inSyncReplicas$/i.test(key)),
-    check({ group }, { state }) {
+    check(member, { state }) {
+      const { group } = member;
       if (group === null || !state.lacksReplicas(group)) return null;
+      const { settings, target } = state.of(member);
+      if (replicasNeeded(settings, target, state.site.replicas(group).length) <= state.running(group).length)
+        return null;
       return {
         harm: t`After the last step, ${group} requires more replicas than it has, and acknowledges no message.`,
         remedy: t`Set inSyncReplicas and minInSyncReplicas to at most ${state.running(group).length}.`,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { changesAccounts, changesServerState } from './expected-state.ts';
+import { changesAccounts, changesServerState, type StoredStep } from './expected-state.ts';
 import { initialProgress } from './progress.ts';
 import { simulateUpgrade, runbookFor, clusterWithControllers } from './simulated-upgrade.fixture.ts';
 import { storedRunbook } from './stored.fixture.ts';
@@ -15,6 +15,7 @@ const runbooks: Readonly<Record<string, StepsFile>> = {
 };
 const times = (count: number, poll: () => string[]) => Array.from({ length: count }, poll).flat().join('\n');
 const shows = (printed: string, number: number) => new RegExp(`^Step ${number} of `, 'm').test(printed);
+const isSeenAtOnce = ({ condition }: StoredStep) => condition === 'elected' || condition === 'caught up';
 const checksIn = ({ steps }: StepsFile) =>
   steps.filter((step) => step.verb === 'check' || changesAccounts(step)).map(({ number }) => number);
 
@@ -37,10 +38,10 @@ for (const [name, runbook] of Object.entries(runbooks)) {
     assert.ok(checksIn(runbook).length >= 4);
     for (const step of runbook.steps) {
       const printed = times(4, poll);
-      if (step.condition === 'elected') assert.equal(tracker.progress.done, step.number);
+      if (isSeenAtOnce(step)) assert.equal(tracker.progress.done, step.number);
       else assert.ok(tracker.progress.done < step.number, `step ${step.number} was skipped`);
       cluster.runStep(step);
-      if (changesServerState(step) || step.condition === 'elected') continue;
+      if (changesServerState(step) || isSeenAtOnce(step)) continue;
       assert.ok(shows(printed, step.number) && !shows(printed, step.number + 1), printed);
       assert.ok(tracker.answer());
     }
@@ -54,7 +55,7 @@ for (const [name, runbook] of Object.entries(runbooks)) {
     let printed = '';
     for (const step of runbook.steps) {
       printed += `\n${times(4, poll)}`;
-      assert.ok(step.condition === 'elected' || shows(printed, step.number), `step ${step.number} was not shown`);
+      assert.ok(isSeenAtOnce(step) || shows(printed, step.number), `step ${step.number} was not shown`);
       cluster.runStep(step);
     }
     assert.deepEqual([tracker.isOver, tracker.isLeftToOperator], [false, true]);
@@ -66,7 +67,9 @@ test('manual steps that the cluster is already past are still shown and confirme
   const runbook = runbooks['fixed-roles-to-users']!;
   const manual = checksIn(runbook).slice(0, 3);
   const [first, last] = [manual[0]!, manual.at(-1)!];
-  // With `first - 1`, `follow` observes the stop; with 0, it starts after the stop.
+  // The next step forbids writes, and a wait follows it.
+  const stop = last + 3;
+  // With `first - 1`, `follow` observes the change; with 0, it starts after the change.
   for (const done of [first - 1, 0])
     for (const isInteractive of [true, false]) {
       const { cluster, poll, tracker } = simulateUpgrade(runbook, { ...initialProgress, done });
@@ -74,13 +77,10 @@ test('manual steps that the cluster is already past are still shown and confirme
       for (const step of runbook.steps.slice(0, last + 1)) cluster.runStep(step);
       for (const number of isInteractive ? manual : []) {
         const printed = times(3, poll);
-        assert.ok(shows(printed, number) && !shows(printed, last + 2), printed);
+        assert.ok(shows(printed, number) && !shows(printed, stop), printed);
         assert.ok(tracker.answer());
       }
       const printed = times(3, poll);
-      assert.ok(
-        shows(printed, last + 2) && (isInteractive || manual.every((number) => shows(printed, number))),
-        printed,
-      );
+      assert.ok(shows(printed, stop) && (isInteractive || manual.every((number) => shows(printed, number))), printed);
     }
 });

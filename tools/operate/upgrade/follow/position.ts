@@ -1,4 +1,12 @@
-import { changesServerState, replacesLog, starts, type StoredStep, stops, launches } from './expected-state.ts';
+import {
+  changesServerState,
+  replacesLog,
+  starts,
+  type StoredStep,
+  stops,
+  launches,
+  allowsWrites,
+} from './expected-state.ts';
 import type { Outline, Restart, Section, Track } from './outline.ts';
 import type { StoredPosition, UpgradeProgress } from './progress.ts';
 
@@ -88,9 +96,9 @@ export class Position {
     return this.outline.serversOf(step).filter((name) => !this.hasRun(step, name));
   }
 
-  /** Whether a section has changed the state of a server. */
+  /** Whether a section has changed the state of a server. Allowed writes do not count, because a restart can allow them too. */
   hasBegun(section: Section): boolean {
-    return section.some((step) => changesServerState(step) && this.hasRun(step));
+    return section.some((step) => changesServerState(step) && !allowsWrites(step) && this.hasRun(step));
   }
 
   isFinished(section: Section): boolean {

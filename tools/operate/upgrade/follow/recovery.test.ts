@@ -91,7 +91,7 @@ test('a second attempt starts the slave too if the controllers can elect only th
 });
 
 test('a log that grows although writes are forbidden is not blamed on a client', () => {
-  const { run, printed } = after(stepOf('forbid writes', master, staged).number, staged);
+  const { run, printed } = after(staged.script.findLast(({ effects }) => effects.writes === 'forbids')!.number, staged);
   for (let i = 0; i < 15; i++) {
     run.cluster.appendOwnMessage('broker-a');
     run.idle(1, true);

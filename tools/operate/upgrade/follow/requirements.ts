@@ -35,7 +35,9 @@ export function isOvertaken(position: Position, step: StoredStep): boolean {
 /** Whether the operator has gone on to a later step that changes a server. */
 export function isPassed(position: Position, step: StoredStep): boolean {
   const { outline } = position;
-  const all = outline.runbook.steps.filter((one) => changesServerState(one) && !allowsWrites(one));
+  const all = outline.runbook.steps.filter(
+    (one) => changesServerState(one) && (!allowsWrites(one) || position.isShown(one)),
+  );
   const [section, next] = [outline.sectionOf(step), all.find(({ number }) => number > step.number)];
   // If master and slave have swapped, the step that was shown next is in another section, which can be an earlier one.
   const isNext = (one: StoredStep) =>

@@ -4,7 +4,8 @@ import { sampleServers } from '../testing/samples.fixture.ts';
 import { type StepsFile, stepsFileSchema } from '../runbook/steps-file.ts';
 import { initialProgress } from './progress.ts';
 import { upgradeRecordMarkdown } from './record.ts';
-import { simulateUpgrade, stepNumberOf, runbookFor } from './simulated-upgrade.fixture.ts';
+import { simulateUpgrade, stepNumberOf, runbookFor, clusterWithControllers } from './simulated-upgrade.fixture.ts';
+import { siteFor } from './simulation/sites.fixture.ts';
 
 let runbook: StepsFile;
 
@@ -95,9 +96,9 @@ test('a server that times out is not assumed to have stopped', () => {
   first.typeUpTo(stepNumberOf(runbook, 'stop', 'broker-a-1') - 1);
   const { tracker, cluster, poll } = simulateUpgrade(runbook, first.tracker.progress, first.cluster);
   cluster.unreachable.set('broker-a-1', { kind: 'timeout' });
-  assert.match(poll().join('\n'), /^Cannot tell yet whether step 16 is done: broker-a-1 accepts connections/m);
+  assert.match(poll().join('\n'), /^Cannot tell yet whether step 18 is done: broker-a-1 accepts connections/m);
   cluster.unreachable.clear();
-  assert.match(poll().join('\n'), /^Step 16 of /);
+  assert.match(poll().join('\n'), /^Step 18 of /);
   assert.deepEqual(tracker.progress.events, []);
 });
 
@@ -111,7 +112,17 @@ test('the operator is told not to stop a master while no replica could take over
     new RegExp(`^Do not run step ${stop} yet: no other replica of broker-a is in the SyncStateSet`),
   );
   cluster.behind.clear();
-  assert.match(poll().join('\n'), new RegExp(`^Downtime begins: .* pause .*\nStep ${stop} of `));
+  assert.match(poll().join('\n'), new RegExp(`^Step ${stop} of `));
+});
+
+test('the restart of the master of the only group is announced as a pause', async () => {
+  const { runbook: ofOneGroup } = await siteFor('rolling-restart', { groups: 1, replicas: 2 });
+  const { cluster, poll, typeUpTo } = simulateUpgrade(ofOneGroup, initialProgress, clusterWithControllers(ofOneGroup));
+  typeUpTo(stepNumberOf(ofOneGroup, 'stop', 'broker-a-0') - 1);
+  cluster.behind.add('broker-a-1');
+  poll();
+  cluster.behind.clear();
+  assert.match(poll().join('\n'), /^Downtime begins: .* pause /);
 });
 
 test('a restarted slave blocks the next step until it is back in the SyncStateSet', () => {
@@ -166,4 +177,20 @@ test('the operator must verify the upgrade of a controller that reports no relea
   skipping.cluster.stop(second!);
   skipping.poll();
   assert.equal(skipping.tracker.progress.done, done);
+});
+
+test('a broker that accepts writes again after its restart, as a pod does, is no deviation', () => {
+  const { cluster, poll, tracker, typeUpTo } = simulateUpgrade(runbook);
+  const start = stepNumberOf(runbook, 'start', 'broker-a-1');
+  typeUpTo(start - 1);
+  cluster.behind.add('broker-a-1');
+  cluster.runStep(runbook.steps[start - 1]!);
+  cluster.runStep({
+    ...runbook.steps[stepNumberOf(runbook, 'allow writes', 'broker-a-1') - 1]!,
+    servers: ['broker-a-1'],
+  });
+  poll();
+  cluster.behind.clear();
+  assert.match([...poll(), ...poll()].join('\n'), new RegExp(`^Step ${start + 1} of `, 'm'));
+  assert.deepEqual(tracker.progress.events, []);
 });

@@ -162,7 +162,7 @@ test("mqadmin runs from the new release's image, in the network of the servers",
   const admin = async (files: Files) =>
     commandsAmong((await runbookForFiles(files)).preparation).find((line) => line.includes('mqadmin'))!;
   const network = async (more: string, ofBroker = '') => {
-    const compose = composeFiles['compose.yaml']!.replace('  broker-a-s:\n', `  broker-a-s:\n${ofBroker}`);
+    const compose = composeFiles['compose.yaml']!.replace(/^ {2}broker-a(-s)?:\n/gm, `$&${ofBroker}`);
     return /--network (\S+) apache\/rocketmq:5\.3\.3 sh mqadmin/.exec(
       await admin({ ...composeFiles, 'compose.yaml': compose + more }),
     )![1]!;

@@ -8,12 +8,13 @@ import { writeFiles } from '../testing/containers.fixture.ts';
 import { dryRun, dryRunOf } from '../testing/dry-run.fixture.ts';
 import { nightSite } from '../testing/night-site.fixture.ts';
 import { conclusionOf } from './conclusion.ts';
+import type { Runbook } from '../runbook/runbook.ts';
 
 const clean = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: null, settlement: settle([], []) };
 
 test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ahead', () => {
   assert.equal(conclusionOf(clean, 'passed').kind, 'go ahead');
-  assert.equal(conclusionOf(clean, 'failed').kind, 'do not');
+  for (const outcome of ['failed', 'weakened'] as const) assert.equal(conclusionOf(clean, outcome).kind, 'do not');
   for (const outcome of ['not run', 'unfinished', 'stalled', 'deviates', 'lossy'] as const)
     assert.equal(conclusionOf(clean, outcome).kind, 'after changes', outcome);
   for (const open of ['dangers', 'risks', 'fixFirst', 'decisions'])
@@ -25,11 +26,35 @@ test('a verdict begins with its conclusion, and follow gets the grave hazard of 
   const page = String((await dryRunOf(nightSite(), { to: '5.5.1' })).written.get('runbook.md'));
   const verdict = page.split(/^## /m)[1]!;
   assert.match(verdict, /^Verdict\n\*\*Not ready yet\. Before you go ahead:/);
-  assert.equal(verdict.match(/^\*\*.*\*\*$/gm)!.length, 1);
+  assert.deepEqual(verdict.match(/(?<=^\*\*)[^.?]*/gm), [
+    'Not ready yet',
+    'Does this procedure work',
+    'What can the resulting cluster lose',
+  ]);
   const { written, printed } = await dryRunOf(nightSite(), { to: '5.3.3', language: 'zh-CN' });
   assert.match(printed, /"conclusion": "after changes"/);
   const { warnings } = JSON.parse(String(written.get('steps.json'))) as { warnings: string[] };
   assert.match(warnings[0]!, /5\.3\.3.*只要有一个 Topic 设置了消息类型/);
+});
+
+test('what the cluster can lose comes first, and an accepted loss stays in the headline', async () => {
+  await using folder = await temporaryFolder();
+  const accept = `${folder.path}/accepted.yaml`;
+  writeFileSync(accept, '- { finding: upgrade/lone-master-acknowledges, reason: we can resend }');
+  const { printed } = await dryRunOf(nightSite(), { to: '5.5.1', accept, verbose: false });
+  assert.ok(printed.indexOf('What can the resulting cluster lose?') < printed.indexOf('[1/'));
+  const { procedure, exposure } = JSON.parse(printed.slice(printed.indexOf('\n{'))) as Pick<
+    Runbook,
+    'procedure' | 'exposure'
+  >;
+  assert.equal(procedure, 'unknown');
+  assert.deepEqual(
+    exposure.knownLosses!.flatMap(({ id, isAccepted }) => (isAccepted ? id : [])),
+    ['lone-master-acknowledges'],
+  );
+  const { kind, text } = conclusionOf({ ...clean, exposure }, 'passed');
+  assert.equal(kind, 'go ahead');
+  assert.match(text, /can lose acknowledged messages.*upgrade\/lone-master-acknowledges/);
 });
 
 test('the offered entries settle the decisions and risks, each only its own, and stay in the runbook', async () => {
@@ -49,7 +74,7 @@ test('the offered entries settle the decisions and risks, each only its own, and
   const all = await rehearsedWith(entries);
   assert.match(
     all.printed,
-    /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nDowntime in production.*\nNothing was rehearsed/,
+    /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nDoes this procedure work.*\nNothing was rehearsed/,
   );
   assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/risks-of-5\.5\.1 \(ticket 7\)/);
   const one = await rehearsedWith(

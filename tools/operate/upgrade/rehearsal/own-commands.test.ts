@@ -31,8 +31,8 @@ function outputsOf({ printed, written }: DryRun): Record<string, string> {
   const { hand } = steps[0]!;
   return {
     terminal: unindented(displayTextLines(printed.slice(0, printed.lastIndexOf('\n{')))),
-    markdown: String(written.get('runbook.md')),
-    html: String(written.get('runbook.html'))
+    markdown: String(written.get('window.md')),
+    html: String(written.get('window.html'))
       .replaceAll(/<[^>]*>/g, '')
       .replaceAll('&lt;', '<'),
     json: json.steps[0]!.hand.join(),

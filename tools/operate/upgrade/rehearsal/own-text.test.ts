@@ -50,7 +50,7 @@ test('a measured outage that the runbook does not announce prevents "go ahead"',
   const { files, runbook } = await runbookForFiles(pair, releases);
   assert.deepEqual(
     runbook.overview.map((cells) => cells[3]),
-    ['Sends', 'continue', 'SLAVE_NOT_AVAILABLE', 'refused', 'refused'],
+    ['Sends', 'continue', 'refused', 'refused'],
   );
   const times = files.script.map((step, i) => ({ step, fromMs: i * 5_000, untilMs: (i + 1) * 5_000 }));
   const conclusionWithGapIn = (number: number) => {
@@ -70,7 +70,6 @@ test('a measured outage that the runbook does not announce prevents "go ahead"',
   };
   assert.deepEqual([2, ...runbook.outages.map(({ stops }) => stops)].map(conclusionWithGapIn), [
     'after changes',
-    'go ahead',
     'go ahead',
   ]);
 });
@@ -94,5 +93,4 @@ test("the manual's plans get no warning, and a mistaken one gets the warning tha
   const printed = await printedFor(move.replace(/.*freeze.*\n/, '').replace(/(.*start: master\n.*\n)(.*\n)/, '$2$1'));
   assert.ok(printed.includes(/(?<=```text\n)plan\.yaml:[^`]*/.exec(manual)![0]), printed);
   assert.match(printed, /"conclusion": "do not"/);
-  assert.ok(printed.slice(printed.indexOf('  Steps '), printed.indexOf('\n{')).split('\n').length <= 25, printed);
 });

@@ -14,7 +14,7 @@ import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import type { Downtime } from '../../../lab/upgrade/load/load.ts';
 import { skippedGroupLines } from './measured-outages.ts';
 
-/** What the steps and the rollback have shown. The trials have no part in it. */
+/** What the steps and the rollback have shown. The trials cannot fail it. */
 export interface ProcedureVerdict {
   readonly hasFailed: boolean;
   readonly answer: string;
@@ -43,7 +43,11 @@ export function procedureVerdictOf(result: RehearsalResult): ProcedureVerdict {
       t`Pending messages from your stores were not delivered: ${missing.map(({ group }) => group).join(', ')}.`,
     broken.length > 0 && t`${translatedCount(broken.length, 'check', 'checks')} failed: see below.`,
   ].filter((text) => text !== false);
-  const unharmed = messageCheck === null ? [] : [t`The steps lost no acknowledged message.`];
+  const trials = [...(result.failover?.disconnected ?? []), ...(result.failover?.groups ?? [])];
+  const nothingLost = trials.every(({ lost }) => lost === 0)
+    ? t`No acknowledged message was lost.`
+    : t`The steps lost no acknowledged message.`;
+  const unharmed = messageCheck === null ? [] : [nothingLost];
   const answer = [...endOf(run, script.length), ...(losses.length > 0 ? losses : unharmed), ...outageOf(run)].join(' ');
   const failures = [
     ...broken.map(({ check, text }) => t`Failed check ${check}: ${text}`),

@@ -21,6 +21,8 @@ interface Extent {
   readonly failover?: boolean;
   readonly wayBack?: boolean;
   readonly hasControllers: boolean;
+  /** How often brokers register. A NameServer that has started has to wait for that. */
+  readonly registrationSeconds?: number;
 }
 
 /** The phases of a successful rehearsal in order, with their estimated durations. */
@@ -28,7 +30,8 @@ export function phasesOf(script: readonly ScriptStep[], extent: Extent, recorded
   const secondsOf = ({ members }: ScriptStep, action: PlanAction | undefined) => {
     const { process, waits }: Effects = action === undefined ? {} : effectsOf(action);
     if (process === 'stops') return recorded.stopBroker * members.filter(({ role }) => role === 'broker').length;
-    if (process === 'starts') return recorded.startServers;
+    if (process === 'starts')
+      return Math.max(recorded.startServers, members[0]!.role === 'namesrv' ? (extent.registrationSeconds ?? 0) : 0);
     return waits === 'until condition' ? recorded.wait : 0;
   };
   const goesBack = extent.wayBack && script.every(({ noReturn }) => noReturn === null);

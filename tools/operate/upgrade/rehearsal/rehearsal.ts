@@ -13,8 +13,8 @@ import type { PlanEvent, PlanResult } from '../../../lab/upgrade/plan-result.ts'
 import { ProductionLoad } from '../../../lab/upgrade/load/production-load.ts';
 import { demonstratesHarm, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { unbatchedTransactions, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
-import { type Masters, type ScriptStep, scriptOf } from '../../../lab/upgrade/script.ts';
-import { isRunning, processOf, type Site } from '../../../lab/upgrade/site.ts';
+import { type Masters, type ScriptStep, scriptOf, expectedMasters } from '../../../lab/upgrade/script.ts';
+import { isRunning, processOf } from '../../../lab/upgrade/site.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { SiteAudit } from '../../../lab/upgrade/site-audit.ts';
@@ -366,16 +366,4 @@ function resultIn(withUserPaths: (text: string) => string, run: PlanResult): Pla
     seen: result.seen.map(withUserPaths),
   }));
   return { ...run, steps };
-}
-
-function expectedMasters(site: Site): Masters {
-  return new Map(
-    site.groups(false).map((group) => {
-      const replicas = site.replicas(group).filter(({ joins }) => !joins);
-      const configured = replicas.find(({ prepared: { config } }) =>
-        String(config.brokerRole ?? 'ASYNC_MASTER').endsWith('_MASTER'),
-      );
-      return [group, configured ?? replicas[0]!] as const;
-    }),
-  );
 }

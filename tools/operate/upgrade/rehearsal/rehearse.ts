@@ -118,7 +118,15 @@ async function runRehearsal(
   });
   assertStoppedAlone(rehearsal.files);
   const hasControllers = rehearsal.files.members.some(({ controllerAddress }) => controllerAddress !== null);
-  const phases = phasesOf(rehearsal.script(), { ...settings, hasControllers }, readWorkDurations([from, to]));
+  const registrationSeconds =
+    Number(
+      rehearsal.files.members.find(({ role }) => role === 'broker')!.prepared.config.registerNameServerPeriod ?? 30_000,
+    ) / 1000;
+  const phases = phasesOf(
+    rehearsal.script(),
+    { ...settings, hasControllers, registrationSeconds },
+    readWorkDurations([from, to]),
+  );
   using progress: RehearsalProgress = new RehearsalProgress(phases, (text) => {
     // Each step has had its line already.
     if (verbose) say(text);

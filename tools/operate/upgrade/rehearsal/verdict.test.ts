@@ -7,6 +7,11 @@ import type { FailoverTrial } from '../guarantees/failover-trial.ts';
 import type { RehearsalResult } from './rehearsal.ts';
 import { rehearsalOutcomeOf, rehearsalVerdictOf } from './verdict.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
+import { verbs } from '../../../lab/upgrade/verbs/verbs.ts';
+import { type Disconnection, lossPeriodsOf } from '../guarantees/disconnection-trial.ts';
+import { disconnectionText } from '../guarantees/failover-text.ts';
+import { measuredOutages } from './measured-outages.ts';
+import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 
 function step(number: number, verb = 'stop', member = 'b0'): ScriptStep {
   const members = [{ name: member }];
@@ -14,6 +19,7 @@ function step(number: number, verb = 'stop', member = 'b0'): ScriptStep {
     number,
     stage: 'A stage',
     action: { verb, of: null },
+    effects: verbs[verb as PlanVerb].effects,
     members,
     groups: [],
     noReturn: null,
@@ -207,7 +213,7 @@ test('a loss in the trial failover fails the rehearsal only where the old settin
   expect(
     trial({}),
     1,
-    'Do not upgrade this way: afterwards a failover of g ',
+    'The steps lost no acknowledged message. Writes stopped as planned, for less than 0.5 s. After the upgrade, a failover of g ',
     /is missing 7\. The old settings allowed no/,
   );
   expect(trial({ wasSynchronous: false }), 0, 'The steps', /is missing 7\. The old settings allowed that too/);
@@ -224,11 +230,21 @@ test('the first line says what a disconnected master lost, and claims no safety 
       disconnected: [{ groups: ['g'], wasSynchronous: true, acknowledged: 9, lost: 0, stoppedMs: 12_000, ...own }],
     },
   });
-  expect(trial({}), 0, 'No acknowledged message was lost.', /^.*disconnected master lost 0 of 9 /);
+  expect(trial({}), 0, 'No acknowledged message was lost.', /^.*disconnected master lost no acknowledged message/);
   expect(trial({}), 0, 'No', /without an operator, and writes resumed after 12\.0 s/);
   expect(trial({ stoppedMs: null }), 0, 'No', /writes did not resume without the old master/);
-  expect(trial({ lost: 4 }), 1, 'Do not upgrade this way', /^.*disconnected master lost 4 of 9 /);
-  expect(trial({ lost: 4, wasSynchronous: false }), 0, 'The steps lost no', /^.*lost 4 of 9 /);
+  expect(
+    trial({ lost: 4 }),
+    1,
+    'The steps lost no',
+    /^.*old settings did not allow.*disconnected master lost messages/,
+  );
+  expect(
+    trial({ lost: 4, wasSynchronous: false }),
+    0,
+    'The steps lost no',
+    /^.*lost messages.*These settings allow that/,
+  );
   expect(trial({ lost: null, reason: 'No election.' }), 0, 'The steps lost no', /^.*It is unknown .*: No election\./);
 });
 
@@ -258,7 +274,8 @@ test('a rehearsal passes only if every trial has a result, and writes resumed af
 test('a violation that a known issue explains is named, and is no pass', () => {
   const result = { ...whole, shownIssues: ['slaves-recreate-all-topics'] };
   assert.equal(rehearsalOutcomeOf(result), 'deviates');
-  assert.match(rehearsalVerdictOf(result).lines.at(-1)!, /known issue slaves-recreate-all-topics/);
+  assert.equal(rehearsalOutcomeOf(result, result.shownIssues), 'passed');
+  assert.match(rehearsalVerdictOf(result).summary.at(-1)!, /known issue slaves-recreate-all-topics/);
 });
 
 test('a rehearsal without the trials, or without a rollback that is possible, is unfinished', () => {
@@ -276,7 +293,67 @@ test('writes that do not resume fail the rehearsal, unless the user stopped it',
 test('a violation in a trial fails the rehearsal, even if nothing was lost', () => {
   const violations = [{ check: 'replica-log', text: 'The logs differ.' }] as const;
   const disconnected = [{ groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 1, violations }];
-  expect({ failover: { ...whole.failover, disconnected } }, 1, '1 check failed', /disconnected: The logs differ/);
+  expect({ failover: { ...whole.failover, disconnected } }, 1, 'No', /disconnected: The logs differ/);
+});
+
+const knownLoss = {
+  groups: ['g'],
+  wasSynchronous: true,
+  acknowledged: 9,
+  lost: 4,
+  stoppedMs: 1,
+  losses: [{ producer: 'stale route', lost: 4, ms: 25_000 }],
+  knownIssues: ['lone'],
+  violations: [{ check: 'no-acknowledged-loss', text: '4 are missing' }],
+} as const;
+
+test('a loss in a trial leaves the procedure working, and passes only as the accepted issue that explains it', () => {
+  const judged = (trial: Partial<Disconnection>, accepted: readonly string[], more: Partial<RehearsalResult> = {}) => {
+    const disconnected = [{ ...knownLoss, ...trial } as Disconnection];
+    const evidence = {
+      checked: [],
+      unproved: [],
+      violations: knownLoss.violations.map((violation) => Object.assign({ rows: [] }, violation)),
+    };
+    const result = { ...whole, failover: { ...whole.failover, disconnected }, evidence, ...more };
+    return [rehearsalOutcomeOf(result, accepted), rehearsalVerdictOf(result, accepted).exitCode];
+  };
+  assert.deepEqual(judged({}, ['lone']), ['passed', 0]);
+  assert.deepEqual(judged({}, []), ['weakened', 1]);
+  assert.deepEqual(judged({}, ['another', 'trial-loss']), ['weakened', 1]);
+  assert.deepEqual(judged({ knownIssues: [] }, ['lone']), ['weakened', 1]);
+  assert.deepEqual(judged({ knownIssues: ['lone', 'another'] }, ['lone']), ['weakened', 1]);
+  const lostInSteps = { ...messageCheck, lost: [{ key: 'k' }] } as unknown as MessageCheck;
+  assert.deepEqual(judged({}, ['lone'], { messageCheck: lostInSteps }), ['failed', 1]);
+});
+
+test("a trial's loss is a period for each kind of producer", () => {
+  const sends = [
+    { producer: 'pinned', sentMs: 1_000, answeredMs: 1_005 },
+    { producer: 'pinned', sentMs: 25_990, answeredMs: 26_000 },
+    { producer: 'main', sentMs: 2_000, answeredMs: 2_100 },
+  ];
+  assert.deepEqual(lossPeriodsOf(sends), [
+    { producer: 'stale route', lost: 2, ms: 25_000 },
+    { producer: 'current route', lost: 1, ms: 100 },
+  ]);
+  assert.match(
+    disconnectionText(knownLoss),
+    /old route lost what it sent for 25\.0 s .* followed the routes lost nothing.*upgrade\/lone\./,
+  );
+});
+
+test('a group that producers only skipped is reported, but not as an outage', () => {
+  const downtimes = [{ group: 'g', ms: 20_000, sinceMs: 0, ended: true }];
+  const gaps = [{ group: 'g', ms: 20_000, steps: [{ number: 2, ms: 20_000 }], isSkipped: true }] as const;
+  const run = { ...executed, refusedOnPurpose: 0, downtimes, gaps };
+  expect(
+    { run },
+    0,
+    'No acknowledged message was lost. Writes were never interrupted.',
+    /skipped g for up to 20\.0 s.*out of order/,
+  );
+  assert.deepEqual(measuredOutages({ ...good, run }), []);
 });
 
 test('a rehearsal without evidence for a required check is unfinished', () => {

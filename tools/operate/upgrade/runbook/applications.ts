@@ -1,7 +1,8 @@
 import { t } from '../../../base/text/language.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import { roleModeOf } from '../../../lab/upgrade/site.ts';
+import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script-step.ts';
 
 const stoppedSlave = () =>
   t`While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.`;
@@ -14,9 +15,11 @@ export function applicationRequirements({ members, script }: PlannedFiles): Inst
   const namesrvs = members[0]?.labels.namesrvs ?? '';
   const list = namesrvs.includes(';') ? [t`Applications must list all NameServers: ${namesrvs}.`] : [];
   const isStopped = script.some((step) => step.effects.process === 'stops' && step.members.some(isBroker));
-  const waitsForStoppedSlave =
-    members.some(({ prepared: { config } }) => roleModeOf(config) === 'fixed' && config.brokerRole === 'SYNC_MASTER') &&
-    !script.some(({ effects }) => effects.writes === 'forbids');
+  const isSynchronousMaster = ({ settings = {} }: SiteMember) =>
+    roleModeOf(settings) === 'fixed' && settings.brokerRole === 'SYNC_MASTER';
+  const stopsAwaitedSlave = (step: ScriptStep) =>
+    step.effects.process === 'stops' && (step.closes ?? []).length > 0 && !step.members.some(isSynchronousMaster);
+  const waitsForStoppedSlave = members.some(isSynchronousMaster) && script.some(stopsAwaitedSlave);
   const again = [
     t`You do not need to upgrade client libraries. Applications must retry failed sends, because a client can take 30 s to refresh its routes after a master starts.`,
     ...(waitsForStoppedSlave ? [stoppedSlave()] : []),

@@ -4,9 +4,10 @@ import { applicationRequirements } from './applications.ts';
 import { composeFiles, kubernetesFiles } from '../testing/containers.fixture.ts';
 import { liveSettingsNotes } from '../site/live-settings.ts';
 import { portCheckInstructions } from './warnings/open-ports.ts';
-import { readPlan } from '../../../lab/upgrade/plan-file.ts';
+import { readPlan, parsePlan } from '../../../lab/upgrade/plan-file.ts';
 import { type Files, planForFiles, serversIn } from '../testing/planned.fixture.ts';
 import { instructionText } from './instruction-text.ts';
+import type { UpgradePlan } from '../../../lab/upgrade/plan.ts';
 
 const onTwoMachines: Files = {
   'namesrv-1.conf': 'listenPort=9876\n',
@@ -46,18 +47,20 @@ test('applications are told to list every NameServer, and to retry sends if brok
 });
 
 test('applications are warned of duplicates only where a synchronous master waits for a stopped slave', async () => {
-  const need = async (files: Files) =>
-    instructionText(applicationRequirements(await planForFiles(files, 'fixed-roles'))[0]!);
+  const undrained = parsePlan('x', 'steps: [{ for: each slave, steps: [restart] }]');
+  const need = async (files: Files, plan: string | UpgradePlan = undrained) =>
+    instructionText(applicationRequirements(await planForFiles(files, plan))[0]!);
   const master = onTwoMachines['broker-0.conf']!.replace('ASYNC_MASTER', 'SYNC_MASTER');
   assert.match(await need({ ...onTwoMachines, 'broker-0.conf': master }), /SLAVE_NOT_AVAILABLE .* duplicates/);
   assert.doesNotMatch(await need(onTwoMachines), /duplicates/);
+  assert.doesNotMatch(await need({ ...onTwoMachines, 'broker-0.conf': master }, 'fixed-roles'), /duplicates/);
 });
 
 test('a note warns that live setting changes are lost on restart when a broker cannot write its mounted file', async () => {
   const notes = async (files: Files, plan = 'master-slave-aligned') =>
     liveSettingsNotes(readPlan(plan), await serversIn(files)).join('\n');
   assert.match(await notes(composeFiles), /4\.9\.7 cannot write to it, .* From 5\.1\.0 on/);
-  assert.equal(await notes(composeFiles, 'fixed-roles'), '');
+  assert.equal(await notes(composeFiles, 'nameservers-one-by-one'), '');
   const compose = composeFiles['compose.yaml']!;
   const later = compose.replaceAll('4.9.7', '5.1.1');
   assert.equal(await notes({ ...composeFiles, 'compose.yaml': later }), '');

@@ -2,9 +2,18 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
+import type { PlanAction } from '../../../lab/upgrade/action.ts';
+import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 const step = (verb: string, of: string | null, groups: readonly string[], after: readonly string[] = []) =>
-  ({ hand: [], action: { verb, of }, groups, after, members: [{}] }) as unknown as ScriptStep;
+  ({
+    hand: [],
+    action: { verb, of },
+    effects: effectsOf({ verb, of } as PlanAction),
+    groups,
+    after,
+    members: [{}],
+  }) as unknown as ScriptStep;
 
 test('the estimate for running steps by hand adds time for each step and for prescribed waits', () => {
   const script = [

@@ -98,7 +98,10 @@ test('a rollback announces its downtime, which lasts until the slave is back', a
     'Start broker-a-s',
     'Allow writes to broker-a: ends',
   ]);
-  assert.match(renderMarkdown(runbook), /Allow writes to broker-a \(undoes step \d+\)\n- \*\*Only if:\*\* online/);
+  assert.match(
+    renderMarkdown(runbook),
+    /Allow writes to broker-a \(undoes step \d+\)\n- \*\*Only if:\*\* The NameServers list the master and every/,
+  );
 });
 
 test('the rollback of a rolling upgrade stops a broker only if its group is complete, and warns of the failover', async () => {
@@ -109,5 +112,8 @@ test('the rollback of a rolling upgrade stops a broker only if its group is comp
     /^If broker-a-0 is the master of broker-a, writes pause/,
   );
   const fixed = await runbookFor({ paths: ['statefulsets'] });
-  assert.deepEqual(fixed.files.script.at(-1)!.rollback!.before, ['online', 'caught up']);
+  assert.deepEqual(fixed.files.script.findLast(({ effects }) => effects.process === 'starts')!.rollback!.before, [
+    'online',
+    'caught up',
+  ]);
 });

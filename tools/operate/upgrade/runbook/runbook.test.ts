@@ -72,13 +72,13 @@ test('a step has its precondition, downtime, host, commands and expectation, in 
     runbookOf({ ...input, rehearsed: { steps: [held, failed], outcome: 'failed', lines: ['One step failed.'] } }),
   );
   assertOrder(page.slice(page.indexOf('#### Step 1.'), page.indexOf('#### Step 2.')), [
-    '**Only if:** online',
+    '**Only if:** The NameServers list the master',
     'Downtime begins: writes to broker-a stop',
     '- [ ] **On mq-a-0.example.com**',
     "```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4 | grep 'update broker config success'\n```",
-    '**Expect:** writes forbidden.',
+    '**Expect:** The route of broker-a has no writable queue.',
   ]);
-  assert.match(page, /writes forbidden:\*\* The route of the group has "perm":4\. If not: Repeat/);
+  assert.match(page, /writes forbidden:\*\* Repeat the command/);
   assertOrder(page, ['**Do not go ahead: the rehearsal failed.**', 'One step failed.', 'failed after 1.2 s: it grows']);
 });
 
@@ -170,11 +170,14 @@ test('every mqadmin command in a plan or check exists and is given valid options
   }
 });
 
-test('the conclusion is the boldest line of a dry run, and the page plays down the path of mqadmin', async () => {
+test('the conclusion and the two answers are the boldest lines of a dry run, and the page plays down the path of mqadmin', async () => {
   const paths = ['two-hosts-with-accounts', 'new-controllers'];
   const { runbook } = await runbookFor({ paths, plan: 'cluster-to-controller-mode', to: '5.3.1' });
   const page = renderRunbookHtml({ ...runbook, advice: 'Use another release.' });
-  assert.match(page.match(/(?<=class="verdict">).*/g)!.join('\n'), /^Not ready yet[^\n]*$/);
+  assert.match(
+    page.match(/(?<=class="verdict">).*/g)!.join('\n'),
+    /^Not ready yet.*\nDoes this procedure.*\nWhat can [^\n]*$/,
+  );
   assert.match(page, /<li>broker-a: writes stop at step 9 and resume at step 19\./);
   assert.match(page, /<pre><small>JAVA_HOME=[^<]*\/bin\/<\/small><b>mqadmin clusterList /);
   assert.match(page, /In the folder where the host has start-broker\.sh \(\S+ in your files\):/);

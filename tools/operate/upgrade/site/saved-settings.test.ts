@@ -30,7 +30,7 @@ async function read(files: Record<string, string>) {
 
 function assertPodSteps({ printed }: { printed: string }): void {
   const deleted = new Set(printed.match(/(?<=kubectl delete pod )(masters|slaves)-\d/g));
-  assert.deepEqual([...deleted], ['slaves-0', 'slaves-1', 'masters-0', 'masters-1']);
+  assert.deepEqual([...deleted], ['slaves-0', 'masters-0', 'slaves-1', 'masters-1']);
   assert.doesNotMatch(printed, /10\.8\.0\.\d:/, 'a recreated pod has another address');
 }
 

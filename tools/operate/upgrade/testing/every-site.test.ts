@@ -30,7 +30,7 @@ for (const paths of sites)
       paths.map((name) => path.join(projectRoot, name)),
       asked[paths[0]!] ?? elected,
     );
-    assert.match(String(written.get('runbook.md')), /Stop /);
+    assert.match(String(written.get('window.md')), /Stop /);
     assert.deepEqual(
       [...written.keys()].filter((name) => name.startsWith('site-')),
       [],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
+import { renderMarkdown, renderMarkdownFiles } from '../runbook/pages/runbook-markdown.ts';
 import { partBlocks } from '../runbook/pages/task-blocks.ts';
 import { commandsAmong, runbookForFiles } from './cases.fixture.ts';
 import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
@@ -10,16 +10,18 @@ import type { RunbookStep } from '../runbook/runbook-steps.ts';
 
 const night = () => runbookForFiles(nightSite(), { plan: 'cluster-to-controller-mode' });
 
-test('four brokers get a short runbook, with at most 12 blocks and no edit by hand in a downtime', async () => {
-  const page = renderMarkdown((await night()).runbook);
-  // The list of known issues is not part of the work, and grows with every finding.
-  const lengths = page
-    .replace(/### Known issues.*\n(- .*\n)+/, '')
-    .split('\n## Rollback')
-    .map((part) => part.split('\n').length);
-  assert.ok(lengths[0]! < 580 && lengths[1]! < 510, `upgrade and rollback have ${lengths.join(' and ')} lines`);
+test('four brokers get a short runbook, with at most 12 blocks besides the checks, and no edit by hand in a downtime', async () => {
+  const { runbook } = await night();
+  const page = renderMarkdown(runbook);
+  const files = renderMarkdownFiles(runbook);
+  const lengths = ['runbook.md', 'window.md', 'rollback.md'].map((name) => files.get(name)!.split('\n').length);
+  assert.ok(
+    lengths.every((length) => length < 510),
+    `the pages have ${lengths.join(', ')} lines`,
+  );
   const downtimes = page.match(/Downtime begins[^]*?Downtime ends/g)!;
-  for (const downtime of downtimes.slice(0, 2)) assert.ok(codeBlocksIn(downtime).length <= 12, downtime);
+  for (const downtime of downtimes.slice(0, 2))
+    assert.ok(codeBlocksIn(downtime).filter((block) => !block.includes('PASS')).length <= 12, downtime);
   assert.doesNotMatch(downtimes.join(''), /```diff|By hand/);
   assert.equal(page.match(/Unpack the 5\.3\.3/g)!.length, 1);
 });

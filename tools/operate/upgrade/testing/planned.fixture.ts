@@ -4,8 +4,7 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { type Masters, scriptOf } from '../../../lab/upgrade/script.ts';
-import { isConfiguredMaster } from '../../../lab/upgrade/site.ts';
+import { type Masters, scriptOf, expectedMasters } from '../../../lab/upgrade/script.ts';
 import { writeFiles } from './containers.fixture.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import { runningRelease } from '../site/running-release.ts';
@@ -23,8 +22,12 @@ export async function serversIn(files: Files): Promise<DeployedServer[]> {
   return sampleServers(['.'], { base: folder.path });
 }
 
-export async function planForFiles(files: Files, planName: string, to?: Target): ReturnType<typeof planForServers> {
-  return await planForServers(await serversIn(files), planName, to);
+export async function planForFiles(
+  files: Files,
+  plan: string | UpgradePlan,
+  to?: Target,
+): ReturnType<typeof planForServers> {
+  return await planForServers(await serversIn(files), plan, to);
 }
 
 export async function planForServers(
@@ -39,11 +42,6 @@ export async function planForServers(
   const places = { folder: path.join(folder.path, 'site'), evidenceFolder: folder.path };
   await using prepared = await prepareUserSite({ servers, plan, from, to, profile, ...places, overrides: {} });
   const { site, serverOf } = prepared;
-  const masters = new Map(
-    site.groups(false).map((group) => {
-      const replicas = site.replicas(group);
-      return [group, replicas.find(({ prepared }) => isConfiguredMaster(prepared.config)) ?? replicas[0]!] as const;
-    }),
-  );
+  const masters = expectedMasters(site);
   return { members: site.members, script: scriptOf(plan, site, masters), serverOf, from, to, masters };
 }

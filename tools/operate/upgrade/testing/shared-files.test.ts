@@ -68,7 +68,7 @@ test('different values for servers that share one configuration are reported as 
   const { files } = await runbookForFiles(oneSet, upgrade);
   assert.deepEqual(sharedSettingDangers(files), []);
   const script = files.script.map((step) =>
-    step.action.verb === 'set' ? { ...step, action: { verb: 'set', of: { brokerIP1: '{name}' } } as const } : step,
+    step.action.verb === 'set' ? { ...step, effects: { setKeys: { brokerIP1: '{name}' } } } : step,
   );
   assert.match(
     sharedSettingDangers({ ...files, script }).join(),

@@ -31,8 +31,5 @@ test('the staged plan switches each broker once, and ends in controller mode wit
   }
   const entry = script.find(({ action }) => action.verb === 'set' && 'enableControllerMode' in action.of)!;
   assert.deepEqual(entry.before, ['stopped', 'aligned']);
-  assert.deepEqual(
-    [runbook.dangers, runbook.outages.map(({ isUnconfirmed }) => isUnconfirmed)],
-    [[], [true, false, false]],
-  );
+  assert.deepEqual([runbook.dangers, runbook.outages.map(({ isUnconfirmed }) => isUnconfirmed)], [[], [false, false]]);
 });

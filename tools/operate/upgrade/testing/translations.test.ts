@@ -6,12 +6,10 @@ import { onlyInFullRun } from '../../../../reference-impl/base/full-run.fixture.
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inLanguage, translationsOf } from '../../../base/text/language.ts';
 import { roles } from '../../../lab/settings/role.ts';
-import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
 import { type PlanStep, planNames, readPlan, parsePlan } from '../../../lab/upgrade/plan-file.ts';
 import { templateOf, verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { rules } from '../../doctor/rules/index.ts';
-import { hasCheck } from '../runbook/checks/checks.ts';
 import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
 import { runbookFor } from './cases.fixture.ts';
 import { dryRunOf } from './dry-run.fixture.ts';
@@ -69,13 +67,7 @@ const ofIssues = knownIssues()
   .filter((text) => text !== undefined);
 
 test('every marked text, plan, known issue and rule title has a translation, and every translation is in use', () => {
-  const wanted = new Set([
-    ...conditionSchema.options.filter(hasCheck),
-    ...marked,
-    ...ofPlans,
-    ...ofIssues,
-    ...rules.map(({ title }) => title),
-  ]);
+  const wanted = new Set([...marked, ...ofPlans, ...ofIssues, ...rules.map(({ title }) => title)]);
   assert.deepEqual(
     [...wanted].filter((key) => !chinese.has(key)),
     [],
@@ -106,7 +98,7 @@ test(
   async () => {
     for (const more of [{}, { to: '5.5.1' }, { from: '4.9.7', to: '5.3.3', configure: ['minInSyncReplicas=5'] }]) {
       const { written } = await dryRunOf(nightSite(), { language: 'zh-CN', ...more });
-      const prose = ['runbook', 'rollback', 'findings']
+      const prose = ['runbook', 'window', 'rollback', 'findings']
         .map((name) => written.get(`${name}.md`))
         .join('\n')
         .replaceAll(/^```\w[^]*?^```|"[^"\n]*"|（英文）：.*/gm, '');

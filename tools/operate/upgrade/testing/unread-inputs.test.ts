@@ -105,7 +105,7 @@ test("an image under Apache's former name is replaced with the current one, with
   assert.ok(pastedIn(page).includes('docker pull apache/rocketmq:5.3.3'));
   assert.doesNotMatch(page, /rocketmqinc\/rocketmq:5/);
   assert.match(decisionsIn(page), /Can the user of apache\/rocketmq:5\.3\.3 write to the stores\?/);
-  assert.match(page, /## Verdict\n.*\n(- .*\n)+\nNothing was rehearsed/);
+  assert.match(page, /## Verdict\n.*\n(- .*\n)+\n.*\n\nNothing was rehearsed/);
 });
 
 test('--image is refused for an image that no server runs, and a release that the files contradict is a decision', async () => {

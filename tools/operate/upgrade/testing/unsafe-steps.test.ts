@@ -84,7 +84,7 @@ test("commands that use a Compose service name run in that service's network", a
   const text = renderMarkdown((await runbookFor({ paths: ['compose-own-image'] })).runbook);
   assert.deepEqual([...new Set(text.match(/(?<=--network )\S+/g))], ['shop_default']);
   assert.match(text, /These names resolve only in the network of the containers/);
-  assert.match(text, /stopped \(-t of the stop command: 120 s\)/);
+  assert.match(text, /more than 120 s \(-t of the stop command\)/);
 });
 
 test("new controllers use apache/rocketmq if the new version of the brokers' image is unknown", async () => {
@@ -100,7 +100,7 @@ test("a unit's short stop timeout is raised in the preparation", async () => {
     editsAmong(preparation),
     ['master', 'slave'].map((name) => `units-one-host/${name}.service:3 TimeoutStopSec=600`),
   );
-  assert.match(renderMarkdown(runbook), /stopped \(TimeoutStopSec: 600 s\)/);
+  assert.match(renderMarkdown(runbook), /more than 600 s \(TimeoutStopSec\)/);
   const limits = [
     'Type=simple',
     'TimeoutSec=45s',
@@ -112,7 +112,7 @@ test("a unit's short stop timeout is raised in the preparation", async () => {
 });
 
 test("bindAddress identifies a broker's host; without it, commands become work by hand", async () => {
-  const hosts = (text: string) => [...new Set(text.match(/(?<=brokerStatus -b ).*(?=:)/g))].toSorted();
+  const hosts = (text: string) => [...new Set(text.match(/(?<=brokerStatus -b ).*?(?=:\d)/g))].toSorted();
   assert.deepEqual(hosts(renderMarkdown((await runbookFor({ paths: ['units-one-host'] })).runbook)), ['10.0.0.5']);
   const { runbook } = await runbookForFiles(changed('units-one-host', /^bindAddress.*/gm, ''));
   assert.deepEqual(hosts(renderMarkdown(runbook)), ["'\\<host of master>", "'\\<host of slave>"]);
@@ -127,8 +127,8 @@ test('the runbook edits the installed unit, checks the running release, and warn
   );
   assert.match(JSON.stringify(partsOf('start', 'slave')), /java runs from \/opt\/mq-5\.3\.3\//);
   const stepOf = (title: string) => runbook.steps.find((step) => step.title === title)!;
-  assert.match(stepOf('Start slave').after[0]!.expected, /shows the new release/);
-  assert.match(stepOf('Stop slave').rollbackAfter[0]!.expected, /shows the old release/);
+  assert.match(JSON.stringify(stepOf('Start slave').after[0]!.commands), /release != ."V4_9_7/);
+  assert.match(JSON.stringify(stepOf('Stop slave').rollbackAfter[0]!.commands), /release != ."V5_3_3/);
   assert.match(
     runbook.decisions.join('\n'),
     /^Do not delete or replace \/opt\/mq .* uses \/opt\/mq\/slave\. \(upgrade\/old-folder-in-use\)$/m,

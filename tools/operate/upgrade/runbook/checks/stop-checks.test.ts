@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readPlan } from '../../../../lab/upgrade/plan-file.ts';
 import { generalRunbookNotes } from '../../rehearsal/notes.ts';
-import { casesFolder, commandsAmong, runbookFor } from '../../testing/cases.fixture.ts';
+import { casesFolder, runbookFor } from '../../testing/cases.fixture.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
 import { instructionText } from '../instruction-text.ts';
 import type { Runbook } from '../runbook.ts';
@@ -13,7 +13,7 @@ test('before a DLedger follower stops, the operator checks that it is not the le
   const { runbook } = await runbookFor({ paths: ['compose-release-variable'], plan: 'dledger-one-by-one' });
   const check = stepOf(runbook, 'Stop broker1').before.at(-1)!;
   assert.match(check.expected, /^broker1 is not the leader, .* swap it with broker0/);
-  assert.match(commandsAmong(check.commands).join(), /mqadmin clusterList/);
+  assert.match(JSON.stringify(check.commands), /mqadmin clusterList/);
   assert.doesNotMatch(JSON.stringify(stepOf(runbook, 'Stop broker0').before), /swap/);
 });
 
@@ -38,8 +38,8 @@ test("the master's offset is compared before it stops, since the next step needs
   const paths = ['two-hosts-with-accounts', 'new-controllers'];
   const { runbook } = await runbookFor({ paths, plan: 'cluster-to-controller-mode', to: '5.3.1' });
   const [check] = stepOf(runbook, 'Stop broker-a').before;
-  assert.match(check!.expected, /^commitLogMaxOffset of broker-a is still the value/);
-  assert.match(commandsAmong(check!.commands).join(), /^[^,]* brokerStatus -b 127\.0\.77\.1:29911$/);
+  assert.match(check!.expected, /^The commitLogMaxOffset of broker-a is still the one/);
+  assert.deepEqual(JSON.stringify(check!.commands).match(/(?<=brokerStatus -b )\S+/g), ['127.0.77.1:29911']);
 });
 
 test('a broker with a proxy is not expected to log the end of its shutdown', async () => {

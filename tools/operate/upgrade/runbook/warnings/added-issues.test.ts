@@ -26,7 +26,7 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     const verdictIn = (file: string) =>
       String(written.get(file))
         .split(/Verdict(?=\n|<\/h2)/)[1]!
-        .slice(0, 600);
+        .split('This runbook upgrades')[0]!;
     const json = JSON.parse(printed.slice(printed.lastIndexOf('\n{'))) as { advice: string; notes: string[] };
     const { warnings } = JSON.parse(String(written.get('steps.json'))) as { warnings: string[] };
     const beginnings = [

@@ -16,8 +16,8 @@ test('rollback warnings about data that the old release cannot read apply from t
   const start = upgrade.script.findLast(({ action }) => action.verb === 'start')!;
   const warnings = rollbackWarningsOf(upgrade);
   assert.deepEqual(
-    warnings.map(({ steps }) => steps),
-    [[start.number], [start.number], [start.number]],
+    warnings.map(({ steps }) => steps[0]),
+    [start.number, start.number, start.number],
   );
   assert.match(
     warnings.map(({ instruction }) => instructionText(instruction)).join('\n'),

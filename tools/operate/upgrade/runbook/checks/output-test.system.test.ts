@@ -1,0 +1,139 @@
+// Runs the command of each check in a shell, on the recorded output of Apache's mqadmin.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { execa } from 'execa';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { projectRoot } from '../../../../base/paths/project-root.ts';
+import { propertiesText } from '../../../../base/text/properties-text.ts';
+import { temporaryFolder } from '../../../../lab/machine/folders.ts';
+import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
+import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { planForFiles } from '../../testing/planned.fixture.ts';
+import { CheckSubject } from './check-subject.ts';
+import { subjectFinderFor, type OperatorCheck, checksOf, checkOf } from './checks.ts';
+import { stillAlignedRow } from './log-checks.ts';
+import { testLine } from './output-test.ts';
+
+const golden = JSON.parse(
+  readFileSync(path.join(projectRoot, 'golden/tools/mqadmin-pair-5.3.3.json'), 'utf8'),
+) as Record<'brokerStatus' | 'clusterList' | 'getControllerMetaData' | 'getSyncStateSet' | 'topicRoute', string>;
+const {
+  brokerStatus: status,
+  clusterList: list,
+  getControllerMetaData: metadata,
+  getSyncStateSet: record,
+  topicRoute: route,
+} = golden;
+const behind = status.replace('2602200', '999');
+const busy = list.replace('0.00(', '9.50(');
+const noMaster = record.replace(/(#MasterAddr\t).*/, '$1null');
+
+/** The recorded pair: its master has the port 20208. */
+async function pairSubject(): Promise<CheckSubject> {
+  const broker = (brokerId: number, listenPort: number) =>
+    propertiesText({
+      brokerName: 'broker-a',
+      brokerId,
+      brokerRole: brokerId === 0 ? 'SYNC_MASTER' : 'SLAVE',
+      brokerIP1: '127.0.0.1',
+      listenPort,
+      namesrvAddr: '127.0.0.1:9876',
+    });
+  const files = await planForFiles({ 'm.conf': broker(0, 20208), 's.conf': broker(1, 20204) }, 'fixed-roles');
+  return subjectFinderFor(files)(files.script.find(({ effects }) => effects.writes === 'forbids')!, 'before');
+}
+
+/** Whether the check passes if its commands print these outputs. */
+async function passes(
+  { name, test: outputTest }: OperatorCheck,
+  outputs: readonly string[],
+  home: string,
+): Promise<boolean> {
+  const sources = outputs.map((output) => command(null, ['printf', '%s\\n', ...output.split('\n')]));
+  const line = testLine(name, { ...outputTest!, sources });
+  const { stdout, exitCode } = await execa('sh', ['-c', line], { env: { HOME: home }, reject: false });
+  assert.match(stdout, new RegExp(`^${exitCode === 0 ? 'PASS' : 'FAIL'}: ${name}`), line);
+  return exitCode === 0;
+}
+
+const cases: readonly (readonly [Condition, passing: readonly string[], ...failing: (readonly string[])[]])[] = [
+  ['serves', [status.replace('V5_3_3', 'V4_9_7')], [status]],
+  [
+    'online',
+    [list],
+    [list.replace(/.*20204.*/, '')],
+    [list.replace(/ 0 {2}/, ' 2  ')],
+    [list.replaceAll('broker-a', 'broker-b')],
+  ],
+  ['acknowledged', [busy], [list]],
+  ['writes forbidden', [route.replace('"perm":6', '"perm":4')], [route]],
+  ['caught up', [behind, status], [status, behind], [status]],
+  ['aligned', [status, status], [behind, status], [status]],
+  ['not written', [status, status], [behind, status], [status]],
+  [
+    'queues built',
+    [status, status, status],
+    [status, behind, status],
+    [status, status, status.replace(/(dispatchBehindBytes\s+: )0/, '$17')],
+  ],
+  ['elected', [record], [noMaster], [record.replace('\t127.0.0.1:20208', '\t127.0.0.1:20204')]],
+  ['master elected', [record], [noMaster]],
+  [
+    'in the SyncStateSet',
+    [record],
+    [record.replaceAll('InSyncReplica', 'NotInSyncReplica')],
+    [record.replaceAll('20208', '202080')],
+    [record.replaceAll('=true', '=false')],
+  ],
+  ['led', [metadata], [metadata.replace(/(#ControllerLeaderAddress\t).*/, '$1null')]],
+  [
+    'group unknown',
+    [metadata],
+    [metadata, record],
+    [metadata, 'SubCommandException: GetSyncStateSetSubCommand command failed'],
+  ],
+  ['drained', ['Diff Total: 0', 'Diff Total: 0'], ['Diff Total: 0', 'Diff Total: 10']],
+  ['no learner', ['brokerId=0'], ['asyncLearner=false\n asyncLearner = TRUE\r']],
+  ['no DLedger data', ['/s\n/s/commitlog'], ['/s\n/s/dledger-n0/data']],
+  ['data in DLedger form', ['/s/dledger-n0/data/000'], ['/s/dledger-n0/data']],
+  [
+    'nothing pending',
+    ['/s/consumequeue\n/s/consumequeue/SCHEDULE_TOPIC_XXXX/2', `${status}\nscheduleMessageOffset_3 : 5,5`, status],
+    ['/s/consumequeue\n/s/consumequeue/SCHEDULE_TOPIC_XXXX/2', status, status],
+    ['/s/consumequeue', `${status}\nscheduleMessageOffset_3 : 4,5`, status],
+  ],
+  [
+    'offsets copied',
+    ['#Topic\nT G b 0 9 7 2', '#Topic\nT G b 0 9 8 1'],
+    ['#Topic\nT G b 0 9 7 2', '#Topic\nT G b 0 9 6 3'],
+    ['#Topic\nT G b 0 9 7 2', '#Topic'],
+  ],
+];
+
+test('each check passes on the output that it expects, and fails on any other and on none', async () => {
+  await using home = await temporaryFolder();
+  const subject = await pairSubject();
+  for (const [condition, passing, ...failing] of cases) {
+    const check = checksOf(subject, [condition])[0]!;
+    assert.equal(await passes(check, passing, home.path), true, condition);
+    for (const [i, outputs] of failing.entries())
+      assert.equal(await passes(check, outputs, home.path), false, `${condition} ${i}`);
+    const silent = testLine(condition, { ...check.test!, sources: [command(null, ['true'])] });
+    assert.equal(
+      (await execa('sh', ['-c', silent], { env: { HOME: home.path }, reject: false })).exitCode,
+      1,
+      condition,
+    );
+  }
+});
+
+test('the last comparison before a stop uses the offset at which the logs were aligned', async () => {
+  await using home = await temporaryFolder();
+  const subject = await pairSubject();
+  const stillAligned = checkOf('still aligned', stillAlignedRow(subject), subject);
+  assert.equal(await passes(stillAligned, [status], home.path), false);
+  await passes(checksOf(subject, ['aligned'])[0]!, [behind, behind], home.path);
+  assert.equal(await passes(stillAligned, [behind], home.path), true);
+  assert.equal(await passes(stillAligned, [status], home.path), false);
+});
