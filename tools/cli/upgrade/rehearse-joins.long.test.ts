@@ -83,7 +83,7 @@ async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
     texts.some((text) => instruction.values.every((value) => text.includes(value))),
     texts.join('\n'),
   );
-  assert.doesNotMatch(read('runbook.md'), /127\.0\.0\.1/);
+  assert.doesNotMatch(read('runbook.md') + read('window.md'), /127\.0\.0\.1/);
   assert.deepEqual(fileFingerprints(folder.path), before);
 }
 

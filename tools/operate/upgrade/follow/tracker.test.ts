@@ -182,9 +182,10 @@ test('the operator must verify the upgrade of a controller that reports no relea
 test('a broker that accepts writes again after its restart, as a pod does, is no deviation', () => {
   const { cluster, poll, tracker, typeUpTo } = simulateUpgrade(runbook);
   const start = stepNumberOf(runbook, 'start', 'broker-a-1');
-  typeUpTo(start - 1);
+  const stop = stepNumberOf(runbook, 'stop', 'broker-a-1');
+  typeUpTo(stop);
   cluster.behind.add('broker-a-1');
-  cluster.runStep(runbook.steps[start - 1]!);
+  for (const step of runbook.steps.slice(stop, start)) cluster.runStep(step);
   cluster.runStep({
     ...runbook.steps[stepNumberOf(runbook, 'allow writes', 'broker-a-1') - 1]!,
     servers: ['broker-a-1'],

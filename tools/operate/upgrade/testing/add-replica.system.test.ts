@@ -31,7 +31,7 @@ async function runbookWith(running: Settings, added = running): Promise<string> 
     });
   const options = { from: '5.3.3', to: '5.3.3', add: [path.join(folder.path, 'add')] };
   const { written } = await dryRun([path.join(folder.path, 'now')], options);
-  return ['runbook.md', 'rollback.md'].map((name) => written.get(name)).join('\n');
+  return ['runbook.md', 'window.md', 'rollback.md'].map((name) => written.get(name)).join('\n');
 }
 
 const plain = await runbookWith({});

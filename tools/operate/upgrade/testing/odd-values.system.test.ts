@@ -57,7 +57,7 @@ test('hostile configuration values cannot inject commands or terminal escapes in
   const { exitCode, all } = await run;
   assert.equal(exitCode, 0, all);
   const textOf = (file: string) => readFileSync(path.join(results, file), 'utf8');
-  for (const text of [all, textOf('runbook.md'), textOf('runbook.html')]) {
+  for (const text of [all, textOf('runbook.md'), textOf('runbook.html'), textOf('window.md'), textOf('window.html')]) {
     assert.doesNotMatch(text, controlCharacter);
     assert.doesNotMatch(text, /^::/m);
     assert.match(text, /\(5订单-ax\)/);
@@ -67,7 +67,7 @@ test('hostile configuration values cannot inject commands or terminal escapes in
   const texts = shared.map(({ parentPath, name }) => readFileSync(path.join(parentPath, name), 'utf8'));
   assert.ok(![all, ...texts].some((text) => text.includes('hidden-word')));
 
-  const commands = textOf('runbook.md')
+  const commands = (textOf('runbook.md') + textOf('window.md'))
     .match(/(?<=^`{3,}sh\n)(.* &&\n)*.*/gm)!
     .flatMap((block) => block.split(' &&\n'))
     .map((line) => line.replaceAll(' > ', ' '));
