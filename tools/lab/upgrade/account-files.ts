@@ -39,7 +39,8 @@ export class AccountFiles {
 
   /** Makes the broker's next start use `target`, with that release's file. */
   switchRelease(member: Broker, target: Target): void {
-    const [leaving, entering] = [read(member), this.#inactive.get(member)];
+    const leaving = read(member);
+    const entering = this.#inactive.get(member);
     const isSame = target === member.prepared.target;
     member.prepared.reconfigure({ target });
     if (isSame || leaving === null || entering === undefined) return;

@@ -18,10 +18,10 @@ export async function isTaskNeeded(
 
 export async function electBroker(site: Site, member: SiteMember): Promise<void> {
   const record = await site.observer.record(member.group!);
-  const own = record?.inSyncReplicas.find(({ brokerAddress }) => brokerAddress === member.address);
-  if (own === undefined)
+  const inSync = record?.inSyncReplicas.find(({ brokerAddress }) => brokerAddress === member.address);
+  if (inSync === undefined)
     throw new ConditionFailure(`${member.name} is not in the SyncStateSet, so it cannot be elected.`, { isLate: true });
-  await site.operator.electMaster({ ...groupIn(site, member), brokerId: own.brokerId });
+  await site.operator.electMaster({ ...groupIn(site, member), brokerId: inSync.brokerId });
 }
 
 export async function forgetGroup(site: Site, member: SiteMember, deadline: Deadline): Promise<void> {

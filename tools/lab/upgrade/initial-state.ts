@@ -19,7 +19,8 @@ export class InitialState {
 
   /** Records that a running process has taken over the settings in which its file differs from `before`. */
   recordLiveChange(member: SiteMember, before: Settings): void {
-    const [loaded, { config }] = [this.#loaded.get(member), member.prepared];
+    const loaded = this.#loaded.get(member);
+    const { config } = member.prepared;
     const changed = Object.fromEntries(changedKeys(before, config).map((key) => [key, config[key]!]));
     if (loaded !== undefined) this.#loaded.set(member, { ...loaded, config: { ...loaded.config, ...changed } });
   }
@@ -33,7 +34,8 @@ export class InitialState {
     return [...this.#initial].flatMap(([member, initial]) => {
       const name = member.labels.name ?? member.name;
       if (!isRunning(member)) return t`${name} is not running`;
-      const [inFiles, loaded] = [setupOf(member), this.#loaded.get(member)!];
+      const inFiles = setupOf(member);
+      const loaded = this.#loaded.get(member)!;
       const other = [inFiles, loaded].find(({ target }) => target.name !== initial.target.name);
       const keys = new Set([
         ...changedKeys(initial.config, inFiles.config),

@@ -36,7 +36,9 @@ interface Group {
 /** The brokers whose configuration a step switches to controller mode. */
 export function enteringControllerMode({ effects, members }: Step): SiteMember[] {
   if (!isOn(effects.setKeys?.enableControllerMode)) return [];
-  return members.filter((one) => !one.joins && roleModeOf(one.settings ?? one.prepared.config) !== 'elected');
+  return members.filter(
+    (member) => !member.joins && roleModeOf(member.settings ?? member.prepared.config) !== 'elected',
+  );
 }
 
 /** @param contexts one entry per step */
@@ -53,17 +55,18 @@ export function withRollbackTasks<S extends Step>(
   const visits = script.flatMap((step) => step.members.map(({ group }) => ({ group, step })));
   const controllersStart = script.findLast(({ members }) => members[0]!.controllerAddress !== null)?.number ?? 0;
   for (const [name, visited] of Map.groupBy(visits, ({ group }) => group)) {
-    const own = visited.flatMap(({ step }) => (step.rollback === null ? [] : step));
-    const switching = own.find((step) => enteringControllerMode(step).length > 0);
+    const ofGroup = visited.flatMap(({ step }) => (step.rollback === null ? [] : step));
+    const switching = ofGroup.find((step) => enteringControllerMode(step).length > 0);
     if (name === null || switching === undefined) continue;
-    const starts = own.filter(({ number, effects }) => number > switching.number && effects.process === 'starts');
+    const starts = ofGroup.filter(({ number, effects }) => number > switching.number && effects.process === 'starts');
     const started = new Map(starts.flatMap(({ number }) => [...contexts[number - 1]!]));
-    const [master, replicas] = [masters.get(name)!, [...started.keys()].filter(({ group }) => group === name)];
+    const master = masters.get(name)!;
+    const replicas = [...started.keys()].filter(({ group }) => group === name);
     if (!replicas.includes(master)) continue;
     const group = { name, master, replicas, contexts: started };
     if (replicas.length > 1 && isConfiguredMaster(master.prepared.config)) add(starts.at(-1)!, handover(group));
-    const stop = own.findLast(({ number, effects }) => number < starts[0]!.number && effects.process === 'stops');
-    const first = own.find(({ stage }) => stage === (stop ?? switching).stage)!;
+    const stop = ofGroup.findLast(({ number, effects }) => number < starts[0]!.number && effects.process === 'stops');
+    const first = ofGroup.find(({ stage }) => stage === (stop ?? switching).stage)!;
     add(first, cleanup(group));
     if (first.number > controllersStart)
       steps[first.number - 1] = { ...steps[first.number - 1]!, before: [...first.before, 'group unknown'] };
@@ -96,10 +99,10 @@ function handover(group: Group): RollbackTask[] {
       action: { verb: 'suspend writes', of: null },
       after: ['writes forbidden'],
       hand: replicas.map((replica) => {
-        const own = contexts.get(replica)!;
+        const replicaContext = contexts.get(replica)!;
         return instruction(
-          own,
-          liveUpdate(t`${t`Forbid`} writes to ${own.values.name}:`, 'brokerPermission', '4', own),
+          replicaContext,
+          liveUpdate(t`${t`Forbid`} writes to ${replicaContext.values.name}:`, 'brokerPermission', '4', replicaContext),
         );
       }),
     },
@@ -112,7 +115,7 @@ function handover(group: Group): RollbackTask[] {
       hand: [
         instruction(context, [
           textPart(compare),
-          ...replicas.filter((one) => one !== master).map(status),
+          ...replicas.filter((replica) => replica !== master).map(status),
           status(master),
         ]),
       ],
@@ -149,9 +152,9 @@ function cleanup({ name, master, replicas, contexts }: Group): RollbackTask[] {
       action: { verb: 'set leftovers aside', of: null },
       members: replicas,
       hand: replicas.map((replica) => {
-        const own = contexts.get(replica)!;
-        const text = t`${own.values.name} must be running outside controller mode. Rename its epoch file and broker id, with which another upgrade could erase its commit log:`;
-        return instruction(own, [textPart(text), ...renameLeftovers(replica)]);
+        const replicaContext = contexts.get(replica)!;
+        const text = t`${replicaContext.values.name} must be running outside controller mode. Rename its epoch file and broker id, with which another upgrade could erase its commit log:`;
+        return instruction(replicaContext, [textPart(text), ...renameLeftovers(replica)]);
       }),
     },
     {

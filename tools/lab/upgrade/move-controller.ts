@@ -6,10 +6,15 @@ export const namesrvKeys = ['listenPort', 'kvConfigPath', 'enableControllerInNam
 
 /** The standalone process that an embedded controller can become, with the same address and data. */
 export function standaloneControllerOf(namesrv: SiteMember, name: string): SiteMember {
-  const own = Object.entries(namesrv.prepared.config).filter(([key]) => !namesrvKeys.includes(key));
+  const controllerSettings = Object.entries(namesrv.prepared.config).filter(([key]) => !namesrvKeys.includes(key));
   const address = namesrv.controllerAddress!;
   const serves = [{ role: 'controller' as const, listens: listenAddress(address) }];
-  const prepared = namesrv.prepared.cloneWith({ name, role: 'controller', serves, config: Object.fromEntries(own) });
+  const prepared = namesrv.prepared.cloneWith({
+    name,
+    role: 'controller',
+    serves,
+    config: Object.fromEntries(controllerSettings),
+  });
   return { ...namesrv, name, role: 'controller', joins: true, address, prepared };
 }
 

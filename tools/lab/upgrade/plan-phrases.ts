@@ -82,7 +82,8 @@ export function lastStepOf(phrase: UpgradeAction, left: readonly ScriptStep[], m
   if (last !== undefined) return last;
   const [next] = left;
   if (next === undefined) throw new ScenarioError('The plan has no step left. Remove this step.');
-  const [fitting] = Object.entries(upgradeActions).find(([, one]) => stepsOf(one, left, masters).length > 0) ?? [];
+  const [fitting] =
+    Object.entries(upgradeActions).find(([, candidate]) => stepsOf(candidate, left, masters).length > 0) ?? [];
   const remedy = fitting === undefined ? `the plan is run up to step ${next.number}` : `the operator ${fitting}`;
   throw new ScenarioError(
     `The plan continues with step ${next.number} (${actionText(next.action)}). Write "${remedy}" here, or use another plan.`,
@@ -103,8 +104,8 @@ function stepsOf({ does, includes = [], on }: ActionPhrase, left: readonly Scrip
   const belongs = (step: ScriptStep) =>
     [does, ...includes].some((test) => test(step.effects)) && (on === undefined || replicasOf(step, masters) === on);
   const end = left.findIndex((step) => !belongs(step));
-  const own = end === -1 ? left : left.slice(0, end);
-  return own.some(({ effects }) => does(effects)) ? own : [];
+  const leading = end === -1 ? left : left.slice(0, end);
+  return leading.some(({ effects }) => does(effects)) ? leading : [];
 }
 
 function replicasOf({ members }: ScriptStep, masters: Masters): Replicas | null {

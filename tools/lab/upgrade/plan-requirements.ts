@@ -115,9 +115,9 @@ function controllersMisfit({ start }: UpgradePlan, { controllers }: ClusterFacts
     : null;
 }
 
-function firstOf<T>(all: readonly T[], reasonOf: (one: T) => string | null): string | null {
-  for (const one of all) {
-    const reason = reasonOf(one);
+function firstOf<T>(all: readonly T[], reasonOf: (item: T) => string | null): string | null {
+  for (const item of all) {
+    const reason = reasonOf(item);
     if (reason !== null) return reason;
   }
   return null;

@@ -220,7 +220,8 @@ export class PlannedState {
 
   /** Whether a group has a running master that cannot acknowledge messages until more of its replicas run. */
   lacksReplicas(group: string): boolean {
-    const [{ length: size }, running] = [this.site.replicas(group), this.running(group)];
+    const { length: size } = this.site.replicas(group);
+    const running = this.running(group);
     return running
       .map((replica) => this.#setupOf(replica))
       .some(

@@ -46,9 +46,11 @@ export function isTriggered(trigger: TaskTrigger | null, now: Snapshot, group: s
   if (now.records === null) return null;
   const { record, replicas } = groupOf(now, group);
   if (record === undefined || trigger === 'group recorded') return record !== undefined;
-  const own = replicas.find(({ name }) => name === master)?.address;
+  const masterAddress = replicas.find(({ name }) => name === master)?.address;
   // Without a master, any member of the SyncStateSet may have been the last one.
-  const last = record.masterAddress ? [record.masterAddress] : record.inSyncReplicas.map((one) => one.brokerAddress);
-  const isAnother = last.some((address) => address !== own);
+  const last = record.masterAddress
+    ? [record.masterAddress]
+    : record.inSyncReplicas.map((inSyncReplica) => inSyncReplica.brokerAddress);
+  const isAnother = last.some((address) => address !== masterAddress);
   return isAnother || (trigger === 'failed over' && record.masterEpoch > 1);
 }

@@ -123,7 +123,7 @@ async function awaitEqualLogs(site: Site, group: string): Promise<void> {
 /** A broker deletes nothing in its first minute, so the files are deleted for it while it is stopped. */
 async function expireMessages(site: Site, group: string): Promise<void> {
   const master = await nextMaster(site, group, deadline);
-  const replicas = [...site.replicas(group).filter((one) => isRunning(one) && one !== master), master];
+  const replicas = [...site.replicas(group).filter((replica) => isRunning(replica) && replica !== master), master];
   await fillLogFile(site, master);
   await awaitEqualLogs(site, group);
   for (const replica of replicas) await processOf(replica).stop(profile.deadlines.stop);

@@ -181,7 +181,11 @@ export class ScriptBuilder {
     const sends = new Map(touched.map((name) => [name, state.sendsTo(name)]));
     const isOpen = (name: string) => sends.get(name) === 'acknowledged';
     const instructions = (template: (role: Role) => Template) =>
-      withEditsOnce(distinct([...instructionContexts].map(([{ role }, one]) => instructionOf(template(role), one))));
+      withEditsOnce(
+        distinct(
+          [...instructionContexts].map(([{ role }, memberContext]) => instructionOf(template(role), memberContext)),
+        ),
+      );
     const memberValues = Array.from(instructionContexts.values(), ({ values }) => values);
     if (!this.#passes.has(pass)) this.#passes.set(pass, number);
     const step = {
@@ -228,9 +232,9 @@ export class ScriptBuilder {
       masters,
     } = context;
     if (rollback === null || (rollback === undefined && this.#committed.has(first!.group))) return null;
-    const own = rollback?.do === undefined ? verbs[forward.verb].undo?.(context) : { ...rollback.do, hand: undefined };
-    if (!own) return null;
-    const { hand, ...action } = own;
+    const undo = rollback?.do === undefined ? verbs[forward.verb].undo?.(context) : { ...rollback.do, hand: undefined };
+    if (!undo) return null;
+    const { hand, ...action } = undo;
     const effects = effectsOf(action);
     assertLocal(effects, site, () => placeholderValuesOf(site, first!, masters));
     assertNamedMqadminRuns(effects, first!, context.state, this.#upgraded.has(first!));

@@ -17,7 +17,9 @@ export async function performAction(
   const last = lastStepOf(phrase, stepsLeft, masters);
   await trial.advance(last.number);
   const { step, unmet } = trial.result.steps.at(-1)!;
-  const isStated = leadingOutcomes(following).some((one) => upgradeOutcomes[one].condition === unmet);
+  const isStated = leadingOutcomes(following).some(
+    (leadingOutcome) => upgradeOutcomes[leadingOutcome].condition === unmet,
+  );
   if (step !== last || !isStated) trial.assertNoStepFailed();
 }
 

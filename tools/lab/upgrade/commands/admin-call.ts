@@ -29,7 +29,7 @@ export function adminCallOf([name = '', ...args]: readonly string[]): AdminCall 
     throw new Error(
       'it runs without a shell, so it has no variables, pipes or redirections. Use a placeholder such as {namesrvs}, or the verb "run".',
     );
-  const command = adminCommands.find((one) => one.name.toLowerCase() === name.toLowerCase());
+  const command = adminCommands.find((adminCommand) => adminCommand.name.toLowerCase() === name.toLowerCase());
   if (command === undefined) return null;
   const call = parseCall(command, args);
   const { options } = call;
@@ -71,7 +71,8 @@ export function localCallOf(args: readonly string[], site: Site, values: Placeho
   const { command, release, options } = adminCallOf(args)!;
   const specs = [...command.options(release), ...commonOptions];
   const local = ([short, written]: [string, string]): [string, string] => {
-    const [{ long }, value] = [specs.find((spec) => spec.short === short)!, fillPlaceholders(written, values)];
+    const { long } = specs.find((spec) => spec.short === short)!;
+    const value = fillPlaceholders(written, values);
     if (long === 'brokerName' && site.replicas(value).length === 0)
       throw new SetupError(
         `The cluster has no group "${value}". Use {group}, or one of ${site.groups(false).join(', ')}.`,
@@ -99,8 +100,8 @@ export function brokersUpdatedBy(
   isMaster: (broker: SiteMember) => boolean,
 ): SiteMember[] {
   if (command.name !== 'updateBrokerConfig') return [];
-  return site.brokers.filter((one) =>
-    options.has('b') ? one.address === options.get('b') : options.has('a') || isMaster(one),
+  return site.brokers.filter((broker) =>
+    options.has('b') ? broker.address === options.get('b') : options.has('a') || isMaster(broker),
   );
 }
 

@@ -17,7 +17,7 @@ export function localAddresses(list: string, { members }: Site, arePeers = false
       ...(controllerAddress === null
         ? []
         : [controllerAddress, labels.controllerAddress ?? controllerAddress].map(
-            (one) => [one, controllerAddress] as const,
+            (known) => [known, controllerAddress] as const,
           )),
     ]),
   );

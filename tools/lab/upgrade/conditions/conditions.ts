@@ -134,8 +134,10 @@ const checks: Record<Condition, Check> = {
   'led by it': async ({ site, members }) => {
     const snapshot = await site.observer.snapshot(sourcesOf('led by it'));
     // An embedded controller has a different name than its member, so match it by address.
-    const own = snapshot.controllers.filter(({ address }) => members.some((one) => one.controllerAddress === address));
-    return resultOf('led by it', snapshot, { servers: own.map(({ name }) => name) });
+    const ofStep = snapshot.controllers.filter(({ address }) =>
+      members.some((member) => member.controllerAddress === address),
+    );
+    return resultOf('led by it', snapshot, { servers: ofStep.map(({ name }) => name) });
   },
   'group unknown': shared('group unknown'),
   'topics known': ({ members, load }) => {
@@ -247,7 +249,8 @@ async function withLogEnds(
   { site, memory }: ConditionContext,
 ): Promise<Snapshot> {
   const read = async (member: SiteMember) => {
-    const [offset, previous] = [await memberLogEnd(site, member), memory.get(member.name)];
+    const offset = await memberLogEnd(site, member);
+    const previous = memory.get(member.name);
     const sinceMs = previous?.value === offset ? previous.sinceMs : Date.now();
     memory.set(member.name, { value: offset, sinceMs });
     const end: LogEnd = { offset, sinceMs: Math.min(sinceMs, snapshot.atMs), atMs: snapshot.atMs };

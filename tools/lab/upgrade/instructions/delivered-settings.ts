@@ -27,11 +27,14 @@ interface Use {
  */
 export function withDeliveredSettings<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
   const steps = [...script];
-  const uses = contexts.flatMap((own, index) => [...own].map(([member, context]) => ({ member, index, context })));
+  const uses = contexts.flatMap((otherContext, index) =>
+    [...otherContext].map(([member, context]) => ({ member, index, context })),
+  );
   const moved = new Set<number>();
-  for (const own of Map.groupBy(uses, ({ member }) => member).values())
-    for (const [i, { index, context }] of own.entries()) {
-      const [earlier, later] = [own.slice(0, i), own.slice(i + 1)];
+  for (const ofMember of Map.groupBy(uses, ({ member }) => member).values())
+    for (const [i, { index, context }] of ofMember.entries()) {
+      const earlier = ofMember.slice(0, i);
+      const later = ofMember.slice(i + 1);
       const start = later.findIndex((use) => use.context.effects.process === 'starts');
       if (context.effects.process === 'stops' && start !== -1 && context.operations.restartsAtOnce?.(context.state)) {
         const between = later.slice(0, start).filter((use) => !moved.has(use.index));

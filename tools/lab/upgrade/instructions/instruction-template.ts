@@ -19,8 +19,8 @@ import type { TemplatePart, OperationName } from './instruction-schema.ts';
 
 export function instructionOf(parts: readonly TemplatePart[], context: InstructionContext): Instruction {
   const { host, withholdGuesses } = context.operations;
-  const own = parts.flatMap((part) => partsOf(part, context));
-  return { host, parts: withholdGuesses?.(own) ?? own };
+  const filled = parts.flatMap((part) => partsOf(part, context));
+  return { host, parts: withholdGuesses?.(filled) ?? filled };
 }
 
 function partsOf(part: TemplatePart, context: InstructionContext): InstructionPart[] {
@@ -48,14 +48,14 @@ function onHost(
   context: InstructionContext,
 ): InstructionPart[] {
   const { values, operations } = context;
-  const names = paths.map((one) => one.slice(1, -1));
+  const names = paths.map((otherPath) => otherPath.slice(1, -1));
   const places = names.map((name) => (/^master\.|^conf$/.test(name) ? null : operations.hostPath!(values[name] ?? '')));
   const beside = places.find((place) => place?.beside !== undefined)?.beside;
   // A shell line cannot specify its working folder.
   if (places.every((place) => place?.path) && (beside === undefined || !('shell' in part))) {
     const hostPaths = Object.fromEntries(names.map((name, i) => [name, places[i]!.path!]));
-    return filledParts(part, { ...context, values: { ...values, ...hostPaths } }).map((one) =>
-      one.kind === 'command' && beside !== undefined ? Object.assign(one, { beside }) : one,
+    return filledParts(part, { ...context, values: { ...values, ...hostPaths } }).map((filledPart) =>
+      filledPart.kind === 'command' && beside !== undefined ? Object.assign(filledPart, { beside }) : filledPart,
     );
   }
   const ownerOf = (name: string) => values[name.startsWith('master.') ? 'master.name' : 'name'];
@@ -120,9 +120,9 @@ const accountsByHand = () =>
 function operationParts(name: OperationName, context: InstructionContext): InstructionPart[] {
   const { operations, state, changes, values } = context;
   const conf = operations.conf(state.isSwitched);
-  const settings = (own: readonly KeyChange[]): InstructionPart[] => [
-    { kind: 'settings', ...conf, changes: shownChanges(own, values) },
-    ...(own.length === 0 ? [] : (operations.publishConf ?? [])),
+  const settings = (keyChanges: readonly KeyChange[]): InstructionPart[] => [
+    { kind: 'settings', ...conf, changes: shownChanges(keyChanges, values) },
+    ...(keyChanges.length === 0 ? [] : (operations.publishConf ?? [])),
   ];
   switch (name) {
     case 'stop':
@@ -148,8 +148,8 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
     case 'unfreeze':
       return liveUpdate(t`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
     case 'copy log':
-      return logCopyCommands(values).flatMap(({ run, values: own }) =>
-        partsOf({ run }, { ...context, values: { ...values, ...own } }),
+      return logCopyCommands(values).flatMap(({ run, values: commandValues }) =>
+        partsOf({ run }, { ...context, values: { ...values, ...commandValues } }),
       );
     case 'copy accounts':
       return [...(operations.copyAccounts ?? [manualWork('copy', accountsByHand())])];

@@ -64,7 +64,8 @@ test('in every plan, a change and its rollback use matching operations', () => {
   ] as const;
   const uses = (hand: unknown, name: string) => JSON.stringify(hand).includes(`{"use":"${name}"}`);
   for (const step of planNames().flatMap((name) => readPlan(name).stages.flatMap(({ steps }) => steps))) {
-    const [{ do: action, rollback }, hand] = [step, templateOf(step, 'broker')];
+    const { do: action, rollback } = step;
+    const hand = templateOf(step, 'broker');
     const place = JSON.stringify(hand);
     if (action.verb === 'forbid writes') assert.ok(uses(hand, 'back up conf') && uses(hand, 'restore conf'), place);
     if (['set', 'unset', 'keep synchronous'].includes(action.verb)) assert.ok(uses(hand, 'change'), place);

@@ -39,10 +39,10 @@ export function changedSettings(before: Settings, changes: readonly KeyChange[])
 
 /** The net effect of consecutive changes. */
 export function mergedChanges(changes: readonly KeyChange[]): KeyChange[] {
-  return [...Map.groupBy(changes, ({ key }) => key)].map(([key, own]) => ({
+  return [...Map.groupBy(changes, ({ key }) => key)].map(([key, ofKey]) => ({
     key,
-    from: own[0]!.from,
-    to: own.at(-1)!.to,
+    from: ofKey[0]!.from,
+    to: ofKey.at(-1)!.to,
   }));
 }
 

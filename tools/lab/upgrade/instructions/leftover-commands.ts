@@ -23,7 +23,7 @@ function forEachLeftover(member: SiteMember, action: string): InstructionPart[] 
   const store = member.labels.store ?? member.storeFolder!;
   const files = leftoverFilesOf(member.settings ?? member.prepared.config);
   const relative = files.filter(({ isConfigured, file }) => isConfigured && !path.isAbsolute(file));
-  const words = files.map((one) => (relative.includes(one) ? '"$OLDPWD"/' : '') + shellQuoted(one.file));
+  const words = files.map((file) => (relative.includes(file) ? '"$OLDPWD"/' : '') + shellQuoted(file.file));
   // Every store has a lock file. Without that test, a wrong folder would pass for a clean store.
   const script = `cd ${shellQuotedPath(store)} && ls lock >/dev/null && for f in ${words.join(' ')}; do [ ! -e "$f" ] || ${action} || exit; done`;
   if (operations.inContainer !== undefined) return operations.inContainer(['sh', '-c', script]);

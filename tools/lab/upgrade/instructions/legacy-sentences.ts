@@ -80,8 +80,8 @@ function commandPart(line: string): TemplatePart {
 
 /** The text between two commands, without the punctuation that ended the first. */
 function asSentence(text: string): string[] {
-  const own = text.replace(/^[\s.,;]+/, '').trim();
-  return own === '' ? [] : [own.charAt(0).toUpperCase() + own.slice(1)];
+  const trimmed = text.replace(/^[\s.,;]+/, '').trim();
+  return trimmed === '' ? [] : [trimmed.charAt(0).toUpperCase() + trimmed.slice(1)];
 }
 
 /**

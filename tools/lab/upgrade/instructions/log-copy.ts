@@ -9,7 +9,8 @@ interface CopyCommand {
 
 /** The commands that copy the master's epochs and commit log to a new replica. */
 export function logCopyCommands(values: PlaceholderValues): CopyCommand[] {
-  const [targets, sources] = [values.commitLog!.split(','), values['master.commitLog']?.split(',') ?? []];
+  const targets = values.commitLog!.split(',');
+  const sources = values['master.commitLog']?.split(',') ?? [];
   const folders = new Set([values.store!, path.posix.dirname(values.epochFile!), ...targets]);
   return [
     ...Array.from(folders, (folder) => ({ run: ['mkdir', '-p', '{folder}'], values: { folder } })),

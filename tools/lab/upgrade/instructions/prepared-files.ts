@@ -38,7 +38,7 @@ export function withPreparedFiles<S extends Step>(script: readonly S[]): S[] {
   const visits = script.flatMap((step) => step.members.map((member) => ({ member, step })));
   const byMember = Map.groupBy(visits, ({ member }) => member);
   const stepsOf = (member: SiteMember) => byMember.get(member)!.map(({ step }) => step);
-  const uses = usesByFile(script).flatMap((own) => (isOneEdit(own) ? own : preparedSettings(own, stepsOf)));
+  const uses = usesByFile(script).flatMap((ofFile) => (isOneEdit(ofFile) ? ofFile : preparedSettings(ofFile, stepsOf)));
   const byStep = Map.groupBy(uses, ({ step }) => step);
   return script.map((step) => {
     const isPrepared = (host: string | null, { file }: FileChange) =>
@@ -90,7 +90,7 @@ function preparedSettings(uses: readonly Use[], stepsOf: (member: SiteMember) =>
     part: { file },
   } = uses[0]!;
   const member = first.members.find(
-    (one) => operationsOf(one).host === host && operationsOf(one).conf(false).file === file,
+    (member) => operationsOf(member).host === host && operationsOf(member).conf(false).file === file,
   );
   if (member === undefined || operationsOf(member).sharesConf) return [];
   const steps = stepsOf(member);

@@ -26,9 +26,11 @@ interface Step {
  * @param contexts one entry per step
  */
 export function withSharedSettingsKept<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
-  const changes = contexts.map((own) => [...own.values()].map(sharedChangeOf));
+  const changes = contexts.map((context) => [...context.values()].map(sharedChangeOf));
   return script.map((step, index) => {
-    const firsts = changes[index]!.map((own) => (own === null ? index : changes.findIndex((all) => all.includes(own))));
+    const firsts = changes[index]!.map((change) =>
+      change === null ? index : changes.findIndex((all) => all.includes(change)),
+    );
     if (step.rollback === null || firsts.includes(index)) return step;
     const text = t`Leave the settings as they are: servers that still run the new release read the same configuration. The rollback of step ${firsts[0]! + 1} undoes them. A server that starts before that has them until its next restart.`;
     const hand = [{ host: step.rollback.hand[0]?.host ?? null, parts: [textPart(text)] }];

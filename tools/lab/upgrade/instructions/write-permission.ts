@@ -55,7 +55,7 @@ export function confCopy(
 ): InstructionPart[] {
   const { file, within, pathOnHost } = operations.conf(state.isSwitched);
   if (within !== null) return [];
-  const own = pathOnHost ?? `./${path.basename(file)}`;
+  const original = pathOnHost ?? `./${path.basename(file)}`;
   const copy = (...files: string[]) =>
     command(
       operations.host,
@@ -63,6 +63,9 @@ export function confCopy(
       pathOnHost === null ? { beside: file } : { goesWith: direction === 'restore' ? 'previous' : 'next' },
     );
   return direction === 'restore'
-    ? [textPart(t`Restore the configuration:`), copy(`${own}.${suffix}`, own)]
-    : [textPart(t`Back up the configuration, which updateBrokerConfig rewrites:`), copy(own, `${own}.${suffix}`)];
+    ? [textPart(t`Restore the configuration:`), copy(`${original}.${suffix}`, original)]
+    : [
+        textPart(t`Back up the configuration, which updateBrokerConfig rewrites:`),
+        copy(original, `${original}.${suffix}`),
+      ];
 }

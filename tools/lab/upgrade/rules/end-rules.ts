@@ -122,7 +122,7 @@ export const endRules: readonly EndRule[] = [
     isCause: ({ removedFiles, record }) => removedFiles !== undefined || record === 'deletes',
     check(member, { state }) {
       const isUnknown = (name: string) =>
-        !state.group(name).isRecorded && state.running(name).some((one) => state.modeOf(one) === 'elected');
+        !state.group(name).isRecorded && state.running(name).some((replica) => state.modeOf(replica) === 'elected');
       const group = (member.group === null ? state.site.groups(false) : [member.group]).find(isUnknown);
       if (group === undefined) return null;
       return {
@@ -156,7 +156,7 @@ export const endRules: readonly EndRule[] = [
     check(member, { state }) {
       const { site } = state;
       if (site.from.name === site.to.name || state.of(member).target !== site.from) return null;
-      const isNew = (one: SiteMember) => state.of(one).isSwitched;
+      const isNew = (member: SiteMember) => state.of(member).isSwitched;
       if (!site.replicas(member.group ?? '').some(isNew) && site.members.some(isNew)) return null;
       return {
         harm: t`${member.name} starts on the old release again, and stays on it.`,
@@ -167,4 +167,4 @@ export const endRules: readonly EndRule[] = [
 ];
 
 const isReplaced = (group: string, state: PlannedState) =>
-  state.site.replicasAndSuccessors(group).some((one) => one.replaces === group && state.runs(one));
+  state.site.replicasAndSuccessors(group).some((replica) => replica.replaces === group && state.runs(replica));

@@ -65,7 +65,7 @@ export const adminTargetStopped: OrderRule = {
     const values = new Set(
       localCallOf(effects.adminArguments!, site, placeholderValuesOf(site, member, masters)).options.values(),
     );
-    const stopped = site.members.find((one) => values.has(one.address) && !state.runs(one));
+    const stopped = site.members.find((member) => values.has(member.address) && !state.runs(member));
     return stopped === undefined ? null : stoppedServer(stopped);
   },
 };

@@ -30,7 +30,7 @@ export async function provoke(
   }
   const deadline = { deadlineMs: deadlines.online };
   const master = await nextMaster(site, group, deadline);
-  for (const slave of site.replicas(group).filter((one) => one !== master && isRunning(one)))
+  for (const slave of site.replicas(group).filter((replica) => replica !== master && isRunning(replica)))
     await processOf(slave).stop(deadlines.stop);
   await appendMessage(site, master, deadline);
   return t`To show the harm, the slaves of ${group} miss a last message, such as a delayed one that falls due.`;
@@ -38,7 +38,8 @@ export async function provoke(
 
 /** A master appends a due message without any permission, so a forbidden one permits this send. */
 async function appendMessage(site: Site, master: SiteMember, deadline: Deadline): Promise<void> {
-  const [{ operator }, { address, prepared }] = [site, master];
+  const { operator } = site;
+  const { address, prepared } = master;
   const permit = (permission: string) => operator.updateConfig('broker', address, 'brokerPermission', permission);
   const settings = await operator.config('broker', address);
   const queue = { topic: 'SwitchlabLate', brokerName: master.group!, queueId: 0 };

@@ -95,7 +95,7 @@ export const startRules: readonly OrderRule[] = [
     'mixed-modes',
     'A broker starts while another replica runs in another mode.',
     ({ name, group, settings }, { state }) => {
-      const other = state.running(group).find((one) => state.modeOf(one) !== roleModeOf(settings));
+      const other = state.running(group).find((replica) => state.modeOf(replica) !== roleModeOf(settings));
       return (
         other !== undefined && {
           harm: t`${name} starts while ${other.name} runs in another mode. They do not replicate, and both can be master.`,
@@ -108,10 +108,10 @@ export const startRules: readonly OrderRule[] = [
     'two-masters',
     'Two brokers with fixed roles run as masters of one group.',
     ({ name, group, settings }, { state, members }, member) => {
-      const isRival = (one: SiteMember) =>
-        one !== member &&
-        (state.runs(one) || members.includes(one)) &&
-        isConfiguredMaster((state.of(one).process ?? state.of(one)).settings);
+      const isRival = (otherMember: SiteMember) =>
+        otherMember !== member &&
+        (state.runs(otherMember) || members.includes(otherMember)) &&
+        isConfiguredMaster((state.of(otherMember).process ?? state.of(otherMember)).settings);
       const other = isConfiguredMaster(settings) ? state.site.replicas(group).find(isRival) : undefined;
       return (
         other !== undefined && {
@@ -215,7 +215,9 @@ export const startRules: readonly OrderRule[] = [
     'A master starts with another folder for its store or commit log.',
     ({ name, group, settings, store }, { state }, member) => {
       const isMaster = takesOver(member, state) || state.group(group).master === member;
-      const [before, now] = [state.initialOf(member).settings, settings].map((own) => foldersOf(member, own));
+      const [before, now] = [state.initialOf(member).settings, settings].map((candidate) =>
+        foldersOf(member, candidate),
+      );
       return (
         isMaster &&
         store !== 'empty' &&

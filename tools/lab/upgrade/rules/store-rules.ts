@@ -12,8 +12,8 @@ export function discardedGroup(step: StepContext): string | undefined {
   return groups.find((group) => {
     const complete = state.site
       .replicas(group)
-      .filter((one) => state.isAligned(one) && state.of(one).store !== 'empty');
-    return complete.length > 0 && complete.every((one) => members.includes(one) && removesLog(step, one));
+      .filter((replica) => state.isAligned(replica) && state.of(replica).store !== 'empty');
+    return complete.length > 0 && complete.every((replica) => members.includes(replica) && removesLog(step, replica));
   });
 }
 
@@ -69,7 +69,8 @@ export const epochsInUse: OrderRule = {
   id: 'epochs-in-use',
   about: 'A broker loses its epoch file, but keeps its log and stays in controller mode.',
   check(member, step) {
-    const [{ state }, { group, name }] = [step, member];
+    const { state } = step;
+    const { group, name } = member;
     const needsEpochs =
       group !== null &&
       state.group(group).isRecorded &&

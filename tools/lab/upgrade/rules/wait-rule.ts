@@ -86,11 +86,11 @@ function obstacleIn(group: string, condition: Condition, state: PlannedState): O
   if (condition === 'nothing pending' && state.isFrozen(state.group(group).master))
     return { reason: t`a frozen master delivers nothing`, remedy: t`Move this step before "freeze".` };
   if (condition !== 'aligned') return null;
-  const isStuck = (one: SiteMember) =>
-    !one.joins &&
-    !state.isAligned(one) &&
+  const isStuck = (member: SiteMember) =>
+    !member.joins &&
+    !state.isAligned(member) &&
     state.of(state.group(group).master).store !== 'empty' &&
-    !(state.runs(one) && state.hasMaster(group));
+    !(state.runs(member) && state.hasMaster(group));
   const behind = state.site.replicas(group).find(isStuck);
   return behind === undefined
     ? null

@@ -42,7 +42,8 @@ class ClosedStore implements StoredQueues, Disposable {
   maxOffsetInQueue(topic: string, queueId: number): number {
     const last = this.#filesOf(topic, queueId).findLast((file) => this.#unitIn(file, 0) !== null);
     if (last === undefined) return this.minOffsetInQueue(topic, queueId);
-    let [low, high] = [1, last.size / unitBytes];
+    let low = 1;
+    let high = last.size / unitBytes;
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
       if (this.#unitIn(last, middle) === null) high = middle;

@@ -69,8 +69,8 @@ async function takeNewStore(member: SiteMember): Promise<void> {
  */
 async function linkLog(member: SiteMember): Promise<void> {
   const log = logApart(member);
-  const own = path.join(storeOfStopped(member).root, 'commitlog');
-  if (log !== null && existsSync(log) && !existsSync(own)) await symlink(log, own);
+  const inStore = path.join(storeOfStopped(member).root, 'commitlog');
+  if (log !== null && existsSync(log) && !existsSync(inStore)) await symlink(log, inStore);
 }
 
 /**

@@ -20,9 +20,9 @@ export function keysStoredBy(member: SiteMember): Set<string> {
 /** The keys of those messages that every replica of their group has in its log. A slow master may yet serve them. */
 export function keysInEveryLog(site: Site, sends: readonly SendAttempt[]): Set<string> {
   return keysOf(
-    [...Map.groupBy(sends, ({ brokerName }) => brokerName)].flatMap(([group, own]) => {
+    [...Map.groupBy(sends, ({ brokerName }) => brokerName)].flatMap(([group, ofGroup]) => {
       const logs = site.replicas(group).map(keysStoredBy);
-      return own.filter(({ key }) => logs.length > 0 && logs.every((keys) => keys.has(key)));
+      return ofGroup.filter(({ key }) => logs.length > 0 && logs.every((keys) => keys.has(key)));
     }),
   );
 }

@@ -23,10 +23,10 @@ export function missingOf(
   member: SiteMember,
 ): Settings {
   const settingsOf = (replica: SiteMember) => state.of(replica).settings;
-  const own = settingsOf(member);
+  const current = settingsOf(member);
   const affordable = affordableSettings(recommended, state.site.replicas(member.group!).map(settingsOf));
   return Object.fromEntries([
-    ...Object.entries(affordable).filter(([key]) => own[key] === undefined),
-    ...Object.entries(chosen).filter(([key, value]) => String(own[key]) !== String(value)),
+    ...Object.entries(affordable).filter(([key]) => current[key] === undefined),
+    ...Object.entries(chosen).filter(([key, value]) => String(current[key]) !== String(value)),
   ]);
 }

@@ -34,8 +34,8 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
         acknowledged: !step.isUndo && step.state.isController(step.members[0]!) && areWhole(step),
       }),
     undo: ({ members, state }) => {
-      const isGuarded = (one: SiteMember) =>
-        state.of(one).hasConfBackup && state.isReadOnly(one) && state.modeOf(one) === 'fixed';
+      const isGuarded = (member: SiteMember) =>
+        state.of(member).hasConfBackup && state.isReadOnly(member) && state.modeOf(member) === 'fixed';
       const hand: Template = [
         { use: 'restore conf' },
         { use: 'keep writes forbidden' },
@@ -91,8 +91,9 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
             ...(role === 'broker' ? ['Do not change the store folder of {name}, {store}.'] : []),
           ],
     before: ({ members, state, isRolling }) => {
-      const stopped = !isRolling && members.every((one) => one.group !== null && state.running(one.group).length === 0);
-      const isCompared = (one: SiteMember) => state.modeOf(one) === 'fixed' && state.isAligned(one);
+      const stopped =
+        !isRolling && members.every((member) => member.group !== null && state.running(member.group).length === 0);
+      const isCompared = (member: SiteMember) => state.modeOf(member) === 'fixed' && state.isAligned(member);
       return applying({ stopped, aligned: stopped && members.length > 1 && members.every(isCompared) });
     },
     undo: ({ of }) => ({ verb: 'upgrade', of: of === 'to' ? 'from' : 'to' }),
@@ -159,8 +160,9 @@ function afterServerStart(step: StepContext): Condition[] {
 function afterBrokerStart(step: StepContext): Condition[] {
   if (!areServed(step)) return [];
   const { members, state, isRolling, isUndo } = step;
-  const masters = members.filter((one) => state.group(one.group!).master === one);
-  const [hasMaster, hasSlave] = [masters.length > 0, masters.length < members.length];
+  const masters = members.filter((member) => state.group(member.group!).master === member);
+  const hasMaster = masters.length > 0;
+  const hasSlave = masters.length < members.length;
   switch (state.modeOf(members[0]!)) {
     case 'dledger':
       return applying({ online: isRolling, acknowledged: areOpen(step) && (isRolling || !isUndo) });

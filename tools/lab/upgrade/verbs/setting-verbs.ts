@@ -73,7 +73,8 @@ function undoOf(
   keys: readonly string[],
   { members: [first], state }: StepContext,
 ): ReturnType<NonNullable<Verb['undo']>> {
-  const [{ settings }, initial] = [state.of(first!), state.initialOf(first!).settings];
+  const { settings } = state.of(first!);
+  const initial = state.initialOf(first!).settings;
   const earlier = keys.filter((key) => settings[key] !== undefined && settings[key] !== initial[key]);
   if (earlier.length === keys.length)
     return { verb: 'set', of: Object.fromEntries(keys.map((key) => [key, settings[key]!])), hand: [{ use: 'undo' }] };

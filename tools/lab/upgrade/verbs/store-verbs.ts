@@ -37,7 +37,7 @@ const onBroker = (role: Role, text: string) => (role === 'broker' ? [text] : [])
 const whenStopped = (): Condition[] => ['stopped'];
 const emptied: PlanAction = { verb: 'clear', of: { except: [] } };
 const restored = ({ members, state }: StepContext): PlanAction | null =>
-  members.every((one) => state.of(one).hasBackup) ? { verb: 'copy', of: { from: 'kept' } } : null;
+  members.every((member) => state.of(member).hasBackup) ? { verb: 'copy', of: { from: 'kept' } } : null;
 const deletedMessages = (step: StepContext) =>
   discardedGroup(step) !== undefined && restored(step) === null ? t`The group's messages are deleted.` : undefined;
 
@@ -127,7 +127,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
         aligned:
           of.from === 'master' &&
           of.only === undefined &&
-          groups.every((group) => state.site.replicas(group).every((one) => state.isAligned(one))),
+          groups.every((group) => state.site.replicas(group).every((replica) => state.isAligned(replica))),
       }),
     undo: ({ of }) => (of.from === 'old master' || (of.from === 'master' && of.only === undefined) ? emptied : null),
   },

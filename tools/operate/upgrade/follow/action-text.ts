@@ -156,12 +156,13 @@ function stepLine(
   const { number, ms, title } = step;
   const took = ms === null ? '' : t` (${secondsText(ms)} in the rehearsal)`;
   const only = servers.length < step.servers.length ? t`, only for ${servers.join(', ')}` : '';
-  const [total, stage] = [position.outline.runbook.steps.length, title === previous?.title ? '' : `, ${title}`];
+  const total = position.outline.runbook.steps.length;
+  const stage = title === previous?.title ? '' : `, ${title}`;
   const heading =
     laterEdits.length === 0
       ? t`Step ${number} of ${total}${took}${stage}${only}`
       : t`Steps ${number} to ${laterEdits.at(-1)!.number} of ${total}${stage}${only}`;
-  const hand = mergedInstructions(servers, [step, ...laterEdits], (one) => one.hand);
+  const hand = mergedInstructions(servers, [step, ...laterEdits], (edit) => edit.hand);
   return once(next(`${heading}:${instructionBlock(hand)}`), t`step ${number}`);
 }
 
@@ -216,7 +217,7 @@ function howToStart(name: string, position: Position): string {
   const instructions = steps
     .filter((step) => starts(step) || stops(step))
     .map((step) => instructionsFor([name], step, starts(step) ? step.hand : (step.back?.hand ?? [])))
-    .find((one) => one.flatMap(startCommands).length > 0);
+    .find((candidate) => candidate.flatMap(startCommands).length > 0);
   return instructions === undefined ? t` start it again.` : startInstructionBlock(name, instructions);
 }
 
@@ -235,10 +236,10 @@ function repairText({ kind, step, servers, cause }: Of<'undo' | 'start' | 'stop'
   const { outline } = context.position;
   const hands = servers.map((name) => {
     const stop = outline.track(name).steps.findLast((earlier) => stops(earlier) && earlier.number <= step.number);
-    const own = stop ?? outline.track(name).steps.find(stops);
-    return own === undefined
+    const concerned = stop ?? outline.track(name).steps.find(stops);
+    return concerned === undefined
       ? instructionsFor([name], step, step.back?.hand ?? [])
-      : instructionsFor([name], own, own.hand);
+      : instructionsFor([name], concerned, concerned.hand);
   });
   return t`${why} Stop ${names}${hands.flat().length === 0 ? '.' : `:${instructionBlock(hands.flat())}`}`;
 }

@@ -45,12 +45,12 @@ export function waitFor(
 
 /** Undoes the last step of a section that is in effect, or that the operator may have run. */
 export function undoLast(position: Position, section: Section, cause: Cause): Decision | undefined {
-  const step = section.findLast((one) =>
-    changesServerState(one)
-      ? position.hasRun(one)
-      : one.condition === null &&
-        one.back !== null &&
-        (position.hasRun(one) || position.isShown(one) || position.isUncertain(one)),
+  const step = section.findLast((step) =>
+    changesServerState(step)
+      ? position.hasRun(step)
+      : step.condition === null &&
+        step.back !== null &&
+        (position.hasRun(step) || position.isShown(step) || position.isUncertain(step)),
   );
   if (step === undefined) return undefined;
   const isStopped = (name: string) => !position.runs(position.outline.track(name));

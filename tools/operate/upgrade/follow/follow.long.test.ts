@@ -29,7 +29,8 @@ interface Upgrade {
 async function running({ sample, plan, from }: Upgrade, scratch: string) {
   const folder = path.join(scratch, 'user');
   copySamples(`${sample}/{namesrv,controller,broker-a}-*.conf`, folder);
-  const [old, next] = [parseOneTarget(from), parseOneTarget('reference:new')];
+  const old = parseOneTarget(from);
+  const next = parseOneTarget('reference:new');
   const { script } = await planForServers(sampleServers(['.'], { base: folder }), plan, next, old);
   const { setUp } = onDistributions(folder, { old: old.rocketmq!, new: next.rocketmq! });
   const machines = await createMachines({ folder, setUp, profile, scratch: path.join(scratch, 'lab') });

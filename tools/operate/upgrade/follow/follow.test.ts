@@ -16,7 +16,8 @@ test('follow reports a rejected request only once, although every poll repeats i
   const servers = [{ name: 'broker-a-0', role: 'broker', group: 'broker-a', address, runs: true, release: '5.3.3' }];
   const stop = { number: 1, verb: 'stop', title: 'Stop', servers: ['broker-a-0'], groups: ['broker-a'] };
   const steps = [{ ...stop, before: [], after: [], hand: [], condition: null, noReturn: null, ms: null }];
-  const [lines, end] = [[] as string[], new AbortController()];
+  const lines = [] as string[];
+  const end = new AbortController();
   const over = follow({
     client: clientFor(t),
     namesrvAddrs: [address],
@@ -42,7 +43,9 @@ test('only an empty line, y or yes confirms, and any other line repeats the prom
   const backup = { verb: 'keep', title: 'Back up', servers: ['broker-a-0'], groups: ['broker-a'], back: null };
   const rest = { before: [], after: [], hand: [], condition: null, noReturn: null, harm: null, ms: null };
   const steps = [1, 2].map((number) => Object.assign({ number }, backup, rest));
-  const [lines, keyboard, end] = [[] as string[], new EventEmitter(), new AbortController()];
+  const lines = [] as string[];
+  const keyboard = new EventEmitter();
+  const end = new AbortController();
   t.after(() => end.abort());
   const over = follow({
     client: clientFor(t),

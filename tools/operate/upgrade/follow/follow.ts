@@ -77,7 +77,8 @@ async function guide(tracker: UpgradeTracker | RollbackTracker, options: FollowO
   let pause = new AbortController();
   tracker.isInteractive = options.keyboard !== undefined;
   options.keyboard?.on('line', (line: string) => {
-    const [{ prompt }, isDone] = [tracker, answers.get(line.trim().toLowerCase())];
+    const { prompt } = tracker;
+    const isDone = answers.get(line.trim().toLowerCase());
     const isSkipped = line.trim() === 'skip' && tracker instanceof RollbackTracker && tracker.skip();
     if (isSkipped || (isDone !== undefined && tracker.answer(isDone))) pause.abort();
     else if (prompt !== null)
@@ -90,7 +91,7 @@ async function guide(tracker: UpgradeTracker | RollbackTracker, options: FollowO
     const now = await names.apply(await reader.poll(), tracker.done);
     if (previous === null) assertSameCluster(runbook, now);
     const reported = new Set(previous?.unchecked.map(uncheckedKey));
-    for (const gap of now.unchecked.filter((one) => !reported.has(uncheckedKey(one))))
+    for (const gap of now.unchecked.filter((unchecked) => !reported.has(uncheckedKey(unchecked))))
       say(now.atMs, { kind: 'waits', text: oneLine(t`Not checked: ${gap.subject} (${gap.what}: ${gap.reason})`) });
     previous = now;
     for (const line of tracker.update(now).messages) say(now.atMs, line);

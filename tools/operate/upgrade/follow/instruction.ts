@@ -46,10 +46,14 @@ export function startCommands({ parts }: Instruction): InstructionPart[] {
  * container is kept whole, because its command applies the edit.
  */
 export function startInstructionBlock(name: string, instructions: Instructions): string {
-  const own = (one: Instruction) =>
-    linesOf(one.host === null ? one : { host: one.host, parts: [textPart(t`Start ${name}:`), ...startCommands(one)] });
+  const startLines = (instruction: Instruction) =>
+    linesOf(
+      instruction.host === null
+        ? instruction
+        : { host: instruction.host, parts: [textPart(t`Start ${name}:`), ...startCommands(instruction)] },
+    );
   return instructions
-    .flatMap(own)
+    .flatMap(startLines)
     .map((line) => `\n${line}`)
     .join('');
 }
@@ -73,8 +77,8 @@ export function hostsOf(instructions: Instructions): (string | null)[] {
  */
 export function instructionsFor(names: readonly string[], step: StoredStep, instructions: Instructions): Instructions {
   if (instructions.length !== step.servers.length) return instructions;
-  const own = instructions.filter((_, i) => names.includes(step.servers[i]!));
-  return isEdit(step) ? instructions.filter(({ host }) => hostsOf(own).includes(host)) : own;
+  const ofServers = instructions.filter((_, i) => names.includes(step.servers[i]!));
+  return isEdit(step) ? instructions.filter(({ host }) => hostsOf(ofServers).includes(host)) : ofServers;
 }
 
 /** Returns the instructions of a step, or of consecutive edits with one change per file, as the runbook has them. */

@@ -89,7 +89,13 @@ test('follow tracks an upgrade from 4.9.7 to controller mode without false warni
 });
 
 test('follow warns about a crashed master, an out-of-order step and skipped steps before the next step', async () => {
-  const [forbid, stopSlave, stopMaster, install, startMaster, allow, startSlave] = [3, 6, 7, 8, 13, 14, 15];
+  const forbid = 3;
+  const stopSlave = 6;
+  const stopMaster = 7;
+  const install = 8;
+  const startMaster = 13;
+  const allow = 14;
+  const startSlave = 15;
   const { events } = await followedUpgrade('master-slave-beside-old-nameservers', async (follower, { standIn }) => {
     await follower.typeInTurn(1, forbid - 1);
     await follower.following.says(/^Step 3 of /m);

@@ -164,7 +164,7 @@ test('a live master that has registered from two stores gets the restore-file re
     const { cluster, tracker } = masterStarted();
     const records = recordWithNewId(runbook.servers.find(({ name }) => name === 'broker-a-0')!.address, isAlive);
     const lines = Array.from({ length: 30 }, () => tracker.update({ ...cluster.poll(), records }));
-    const text = lines.flatMap((own) => own.messages.map((line) => line.text)).join('\n');
+    const text = lines.flatMap((otherLine) => otherLine.messages.map((line) => line.text)).join('\n');
     assert.equal(/broker id 2 now.* former id 1\..* procedure restore-file/.test(text), isAlive);
     assert.equal(text.includes("Check the broker's controllerAddr"), !isAlive);
   }
@@ -178,7 +178,8 @@ test('the baseline of a restarted broker is its last commit log end before the s
 
 test('each confirmed step gets its own time, and a manual check is shown only with its own step', () => {
   const { tracker, cluster, poll, typeUpTo } = simulateUpgrade(runbook);
-  const [first, start] = [stepNumberOf(runbook, 'upgrade', 'broker-a-0'), stepNumberOf(runbook, 'start', 'broker-a-0')];
+  const first = stepNumberOf(runbook, 'upgrade', 'broker-a-0');
+  const start = stepNumberOf(runbook, 'start', 'broker-a-0');
   typeUpTo(first - 1);
   tracker.isInteractive = true;
   for (const step of runbook.steps.slice(first - 1, start - 1)) {

@@ -8,7 +8,8 @@ import { storedRunbook } from './stored.fixture.ts';
 
 const old = storedRunbook('fixed-roles');
 const runbook: StepsFile = { ...old, changes: [] };
-const [master, slave] = ['broker-a', 'broker-a-s'];
+const master = 'broker-a';
+const slave = 'broker-a-s';
 type Settings = Readonly<Record<string, string>>;
 
 /** Simulates an upgrade until the broker is stopped, then changes its settings from `before` to `after`. */

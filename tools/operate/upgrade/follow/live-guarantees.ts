@@ -54,9 +54,11 @@ export function withBaseline(
   now: Snapshot,
   isRenewed: boolean,
 ): Baseline {
-  const kept = baseline.map((one) => {
-    const logEnd = stopped.has(one.name) ? null : lastingEnd(now, brokerNamed(now, one.name));
-    return logEnd !== null && logEnd > (one.logEnd ?? -1) ? Object.assign({}, one, { logEnd }) : one;
+  const kept = baseline.map((baselineEntry) => {
+    const logEnd = stopped.has(baselineEntry.name) ? null : lastingEnd(now, brokerNamed(now, baselineEntry.name));
+    return logEnd !== null && logEnd > (baselineEntry.logEnd ?? -1)
+      ? Object.assign({}, baselineEntry, { logEnd })
+      : baselineEntry;
   });
   const skipped = new Set([...stopped, ...(isRenewed ? [] : kept.map(({ name }) => name))]);
   const added = runbook.servers.flatMap(({ name, group, runs }) => {
@@ -93,19 +95,22 @@ export function changedGuarantees(
   name: string,
   { runbook, step, now, baseline }: RestartCheckInput,
 ): OperatorMessage[] {
-  const own = baseline.find((one) => one.name === name);
+  const recorded = baseline.find((candidate) => candidate.name === name);
   const live = liveGuarantees(runbook, brokerNamed(now, name));
-  if (own === undefined || live === null) return [];
-  const group = baseline.filter((one) => one.group === own.group).map(({ guarantees }) => guarantees);
-  const isLastStart = !runbook.steps.slice(step.number).some((one) => launches(one) && one.servers.includes(name));
+  if (recorded === undefined || live === null) return [];
+  const group = baseline.filter((peer) => peer.group === recorded.group).map(({ guarantees }) => guarantees);
+  const isLastStart = !runbook.steps.slice(step.number).some((step) => launches(step) && step.servers.includes(name));
   const isCompared = ({ guarantee }: GuaranteeDifference) =>
     invariants.has(guarantee) || (isLastStart && runbook.changes !== undefined);
   // A runbook writes the home folder as `~`, so such a path cannot be compared.
   const isAnnounced = ({ guarantee, after }: GuaranteeDifference) =>
     runbook.changes?.some(
-      (one) => one.server === name && one.guarantee === guarantee && (one.after === after || one.after.includes('~')),
+      (change) =>
+        change.server === name &&
+        change.guarantee === guarantee &&
+        (change.after === after || change.after.includes('~')),
     );
-  return guaranteeDifferences(own.guarantees, group, live)
+  return guaranteeDifferences(recorded.guarantees, group, live)
     .filter((difference) => isCompared(difference) && !isAnnounced(difference))
     .map(({ guarantee, before, after }) => {
       const { title, settings } = guaranteeDescriptions[guarantee];
@@ -127,7 +132,7 @@ export function uncomparedBrokerMessages(
   return restarted
     .filter(
       ({ name }) =>
-        !baseline.some((one) => one.name === name) || liveGuarantees(runbook, brokerNamed(now, name)) === null,
+        !baseline.some((entry) => entry.name === name) || liveGuarantees(runbook, brokerNamed(now, name)) === null,
     )
     .map(({ name }) => ({
       kind: 'waits',

@@ -42,13 +42,13 @@ export class RestartedLogs {
     for (const { name, bootMs, logEnd, runtime, unreachable } of now.brokers) {
       if (this.#brokers.get(name)?.bootMs !== bootMs || unreachable?.kind === 'stopped')
         this.#brokers.set(name, { bootMs });
-      const own = this.#brokers.get(name)!;
+      const broker = this.#brokers.get(name)!;
       // -1 stands for an unknown time, which 4.x reports for a short log.
       const firstMs = Number(runtime?.earliestMessageTimeStamp);
       if (firstMs > 0 && bootMs !== null)
-        own.start = { offset: Number(runtime!.commitLogMinOffset), ageMs: bootMs - firstMs };
+        broker.start = { offset: Number(runtime!.commitLogMinOffset), ageMs: bootMs - firstMs };
       if (logEnd?.atMs === now.atMs && groupLedBy(name, now) !== null)
-        own.lowestEnd = Math.min(logEnd.offset, own.lowestEnd ?? Number.POSITIVE_INFINITY);
+        broker.lowestEnd = Math.min(logEnd.offset, broker.lowestEnd ?? Number.POSITIVE_INFINITY);
     }
   }
 
@@ -66,7 +66,7 @@ export function checkLostStore(
   restart: RestartCheckInput & { readonly restartedLogs: RestartedLogs },
 ): OperatorMessage[] {
   const { step, now, baseline, restartedLogs } = restart;
-  const before = baseline.find((one) => one.name === name);
+  const before = baseline.find((entry) => entry.name === name);
   const broker = brokerNamed(now, name);
   if (before?.logEnd == null || broker?.logEnd?.atMs !== now.atMs) return [];
   const remedy = t`Stop it, wait for its exit, and delete nothing. Check that it has its old volume, user and working folder, and that its store is ${before.guarantees.data}; then start it again.${identityAdvice(broker)} ${skipStepAdvice(step)}`;

@@ -66,7 +66,8 @@ for (const [name, runbook] of Object.entries(runbooks)) {
 test('manual steps that the cluster is already past are still shown and confirmed before the next step', () => {
   const runbook = runbooks['fixed-roles-to-users']!;
   const manual = checksIn(runbook).slice(0, 3);
-  const [first, last] = [manual[0]!, manual.at(-1)!];
+  const first = manual[0]!;
+  const last = manual.at(-1)!;
   // The next step forbids writes, and a wait follows it.
   const stop = last + 3;
   // With `first - 1`, `follow` observes the change; with 0, it starts after the change.

@@ -74,7 +74,8 @@ export class Narrator {
         ? action.phase === 'undoing' && action.step.servers.includes(server)
         : 'cause' in action && action.servers.includes(server);
     const unasked = changes.filter(({ server }) => ![...before, next].some(isRepaired(server)));
-    const isResync = ({ server }: Change) => before.some((one) => one.kind === 'wait' && one.resync.includes(server));
+    const isResync = ({ server }: Change) =>
+      before.some((earlierAction) => earlierAction.kind === 'wait' && earlierAction.resync.includes(server));
     const undone = unasked.filter((change) => change.kind === 'undone' && !isResync(change));
     const run = unasked
       .flatMap(({ kind, step }) => (kind === 'run' ? step : []))
@@ -117,7 +118,7 @@ export class Narrator {
     if (!stops(step)) return t`${server} ${undoneSwitch(step)} again, so step ${number} counts as undone.`;
     const release = serverNamed(now, server)?.release ?? null;
     const restart = this.#position.outline.track(server).restarts.find(({ stop }) => stop === step);
-    const install = restart?.work.find((one) => switchesRelease(one));
+    const install = restart?.work.find((step) => switchesRelease(step));
     const state =
       install === undefined || release === null
         ? t`runs as before`
@@ -134,13 +135,13 @@ export class Narrator {
     const unmet = isWaiting ? before.unmet.filter(({ answer }) => answer.value === 'no') : [];
     const earlier = position.outline
       .sectionOf(step)
-      .filter((one) => one.number < step.number && changesServerState(one));
+      .filter((earlierStep) => earlierStep.number < step.number && changesServerState(earlierStep));
     // Kubernetes recreates a deleted pod at once, so such a start is not the operator's mistake.
     const isRecreated = isWaiting && starts(step) && stops(before.step) && before.phase === 'after';
     if (unmet.length > 0 && !isRecreated)
       return [t`Step ${step.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`];
     const isNext =
-      starts(step) && earlier.length > 0 && earlier.every((one) => position.hasRun(one) && position.isShown(one));
+      starts(step) && earlier.length > 0 && earlier.every((step) => position.hasRun(step) && position.isShown(step));
     return position.isShown(step) || isNext
       ? []
       : [t`The cluster shows that step ${step.number} was run. Continuing from there.`];

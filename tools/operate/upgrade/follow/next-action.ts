@@ -15,25 +15,25 @@ import { blocks, isManualStep } from './step-conditions.ts';
  * @param section undefined if all steps are complete
  */
 export function nextAction(situation: Situation, section: Section | undefined): Decision {
-  const own = section === undefined ? ({ kind: 'finish' } as const) : withinSection(situation, section);
-  const undoing = keepUndoing(situation, section, own);
+  const ofSection = section === undefined ? ({ kind: 'finish' } as const) : withinSection(situation, section);
+  const undoing = keepUndoing(situation, section, ofSection);
   if (undoing !== undefined) return undoing;
-  if (own.kind === 'complete') return own;
+  if (ofSection.kind === 'complete') return ofSection;
   const stop = stopIncomplete(situation);
   // Ask before undoing anything, because the answer decides whether the operator's later step was run too early.
-  const question = own.kind === 'ask' && stop === undefined ? own : undefined;
-  const decision = startFailed(situation) ?? question ?? undoElsewhere(situation, section) ?? stop ?? own;
+  const question = ofSection.kind === 'ask' && stop === undefined ? ofSection : undefined;
+  const decision = startFailed(situation) ?? question ?? undoElsewhere(situation, section) ?? stop ?? ofSection;
   return awaitClarity(situation, decision) ?? decision;
 }
 
 /** Repeats an instruction to undo a stop until the server responds, even if the reason for it no longer applies. */
-function keepUndoing(situation: Situation, current: Section | undefined, own: Decision): Decision | undefined {
+function keepUndoing(situation: Situation, current: Section | undefined, decision: Decision): Decision | undefined {
   const { position, now } = situation;
   for (const track of position.outline.tracks) {
     const stop = track.restarts.find(({ start }) => position.isMissed(start, track.name))?.stop;
     if (stop == null || commitOf(position, position.outline.sectionOf(stop)) !== undefined) continue;
     if (!isDown(position, track, now)) return waitFor(situation, stop, 'undoing', 'serves', [track.name]);
-    if (current?.includes(stop) && !('cause' in own)) return undoLast(position, current, { kind: 'early' });
+    if (current?.includes(stop) && !('cause' in decision)) return undoLast(position, current, { kind: 'early' });
   }
   return undefined;
 }
@@ -81,7 +81,13 @@ function undoElsewhere({ position }: Situation, current: Section | undefined): D
   const { outline } = position;
   const rank = (section: Section) => startOrder[outline.track(section[0]!.servers[0]!).role];
   const [stray] = outline.sections
-    .filter((one) => one !== current && position.hasBegun(one) && !position.isFinished(one) && !commitOf(position, one))
+    .filter(
+      (section) =>
+        section !== current &&
+        position.hasBegun(section) &&
+        !position.isFinished(section) &&
+        !commitOf(position, section),
+    )
     .toSorted((a, b) => rank(a) - rank(b) || b[0]!.number - a[0]!.number);
   return stray && undoLast(position, stray, { kind: 'early' });
 }
@@ -96,7 +102,7 @@ function stopIncomplete(situation: Situation): Decision | undefined {
     const { start: step, work } = restart;
     const hasPeer = tracks.some((other) => other !== track && other.group === group && position.runs(other));
     const unmet = situation.check(step, 'after', hasPeer ? successorFor(position, step, [name]) : []).filter(blocks);
-    const cause = { kind: 'missed', steps: work.filter((one) => position.isMissed(one, name)) } as const;
+    const cause = { kind: 'missed', steps: work.filter((step) => position.isMissed(step, name)) } as const;
     return [unmet.length > 0 ? wait(step, 'after', unmet) : { kind: 'stop', step, servers: [name], cause }];
   });
   return decisions.find(({ kind }) => kind === 'stop') ?? decisions[0];

@@ -41,7 +41,8 @@ export class MessageFilter {
 
   /** Filters out the messages that are already printed. A message whose text has changed is printed again after `repeatMs`. */
   unprinted(lines: readonly OperatorMessage[], atMs: number): OperatorMessage[] {
-    const [before, printed] = [this.#printed, new Map<string, { readonly text: string; readonly atMs: number }>()];
+    const before = this.#printed;
+    const printed = new Map<string, { readonly text: string; readonly atMs: number }>();
     this.#printed = printed;
     return lines.filter(({ text, topic = text, isOnce = false }) => {
       const last = before?.get(topic);

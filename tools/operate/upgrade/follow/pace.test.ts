@@ -8,7 +8,12 @@ import { simulateUpgrade } from './simulated-upgrade.fixture.ts';
 import { storedFolder, storedRunbook } from './stored.fixture.ts';
 
 const runbook = storedRunbook('into-controller-mode');
-const [forbid, aligned, stopSlave, stopMaster, allow, startSlave] = [3, 5, 6, 7, 12, 13];
+const forbid = 3;
+const aligned = 5;
+const stopSlave = 6;
+const stopMaster = 7;
+const allow = 12;
+const startSlave = 13;
 
 /**
  * Starts a simulated upgrade that is done up to step `number`. `polls(count)` returns the output of `count` polls, 5 s
@@ -74,8 +79,8 @@ test('a slave that never gets in sync gets a remedy after two minutes, and --bac
 test("--back prints the runbook's warnings for the steps that it covers, once each", () => {
   const steps = runbook.steps.map((step) => ({ ...step, backWarnings: [step.number > allow ? 'late' : 'early'] }));
   const warnings = (done: number) =>
-    rollbackInstructions({ ...runbook, steps }, { done }).details.filter((one) =>
-      /^WARNING: (?!This runbook)/.test(one),
+    rollbackInstructions({ ...runbook, steps }, { done }).details.filter((detail) =>
+      /^WARNING: (?!This runbook)/.test(detail),
     );
   assert.deepEqual(warnings(stopMaster), ['WARNING: early']);
   assert.deepEqual(warnings(allow), ['WARNING: early', 'WARNING: late']);

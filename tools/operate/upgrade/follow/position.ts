@@ -36,14 +36,15 @@ export class Position {
     const byNumber = new Map(stored.steps.map((step) => [step.number, step]));
     this.outline = outline;
     this.#steps = outline.runbook.steps.map(({ number }) => {
-      const own = byNumber.get(number);
-      const { ran = [], missed = [], isShown = false, isUncertain = false, isComplete = false } = own ?? {};
+      const saved = byNumber.get(number);
+      const { ran = [], missed = [], isShown = false, isUncertain = false, isComplete = false } = saved ?? {};
       return { ran: new Set(ran), missed: new Set(missed), isShown, isUncertain, isComplete };
     });
     this.processes = new Map(stored.processes);
     this.logEnds = new Map(stored.logEnds);
     this.current = outline.sections.find(([first]) => first!.number === stored.current);
-    [this.accepted, this.isPrepared] = [stored.accepted, stored.isPrepared];
+    this.accepted = stored.accepted;
+    this.isPrepared = stored.isPrepared;
   }
 
   get stored(): StoredPosition {
@@ -53,7 +54,8 @@ export class Position {
         : [{ number: i + 1, ran: [...ran], missed: [...missed], ...flags }],
     );
     const { accepted, isPrepared } = this;
-    const [processes, logEnds] = [[...this.processes], [...this.logEnds]];
+    const processes = [...this.processes];
+    const logEnds = [...this.logEnds];
     return { steps, current: this.current?.[0]!.number ?? null, accepted, isPrepared, processes, logEnds };
   }
 
@@ -163,10 +165,10 @@ export class Position {
 
   /** Records that nothing is known about a step on a server. */
   forget(step: StoredStep, name: string): void {
-    const own = this.#of(step);
-    own.ran.delete(name);
-    own.missed.delete(name);
-    own.isComplete = false;
+    const stepState = this.#of(step);
+    stepState.ran.delete(name);
+    stepState.missed.delete(name);
+    stepState.isComplete = false;
   }
 
   /** Records that a step is no longer in effect on a server. This also invalidates the section's later checks. */
@@ -177,7 +179,7 @@ export class Position {
     if (!changesServerState(step)) return;
     for (const later of this.outline.sectionOf(step))
       if (later.number > step.number && later.condition !== null)
-        for (const one of later.servers) this.undo(later, one);
+        for (const server of later.servers) this.undo(later, server);
   }
 
   #of({ number }: StoredStep): StepState {

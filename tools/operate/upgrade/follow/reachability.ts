@@ -61,7 +61,8 @@ export class Reachability {
     const canReachOthers = allServers(polled).some(responds);
     const byTurn = <S extends ServerSnapshot>(server: S) =>
       this.#update(polled, server, due.has(server.name) && canReachOthers ? evidences().due : null);
-    const [namesrvs, controllers] = [polled.namesrvs.map(byTurn), polled.controllers.map(byTurn)];
+    const namesrvs = polled.namesrvs.map(byTurn);
+    const controllers = polled.controllers.map(byTurn);
     const hidden = [...namesrvs, ...controllers].filter((server) => this.#isHidden(server));
     const partial = {
       ...polled,

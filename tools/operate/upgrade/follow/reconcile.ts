@@ -46,7 +46,7 @@ export function reconcile(position: Position, now: Snapshot, watched: ReadonlySe
     else if (responds(server))
       changes.push(
         ...whenRunning(position, track, server!, now),
-        ...liveSwitches.flatMap((one) => switchChanges(one, position, track, server!)),
+        ...liveSwitches.flatMap((liveSwitche) => switchChanges(liveSwitche, position, track, server!)),
       );
   }
   for (const { kind, step, server } of changes)
@@ -63,7 +63,9 @@ const isAnnounced = (position: Position, step: StoredStep) => starts(step) && po
  */
 function markGap(position: Position, found: StoredStep): void {
   const { runbook, tracks } = position.outline;
-  const work = tracks.flatMap(({ restarts }) => restarts.flatMap((one) => (one.stop === found ? one.work : [])));
+  const work = tracks.flatMap(({ restarts }) =>
+    restarts.flatMap((restart) => (restart.stop === found ? restart.work : [])),
+  );
   const isAllStopped = (step: StoredStep) => stoppedAmong(position, step).length === step.servers.length;
   for (const step of [...runbook.steps.slice(0, found.number - 1), ...work.filter(isAllStopped)])
     if (position.pending(step).length > 0) position.markUncertain(step);
@@ -147,7 +149,8 @@ function undoLastStarts(position: Position, now: Snapshot): Change[] {
 
 function whenRunning(position: Position, track: Track, server: ServerSnapshot, now: Snapshot): Change[] {
   const { name, restarts } = track;
-  const [known, bootMs] = [position.processes.get(name), brokerNamed(now, name)?.bootMs ?? null];
+  const known = position.processes.get(name);
+  const bootMs = brokerNamed(now, name)?.bootMs ?? null;
   const wasStopped = !position.runs(track);
   const hasRestarted = wasStopped || known === 'stopped' || (known !== undefined && bootMs !== null && bootMs > known);
   if (bootMs === null) position.processes.delete(name);
@@ -177,7 +180,7 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
     for (const step of restart.work) position.forget(step, name);
   if (!wasStopped) return [];
   const stop = track.steps.findLast((step) => stops(step) && position.hasRun(step, name))!;
-  const work = restarts.find((one) => one.stop === stop)?.work ?? [];
+  const work = restarts.find((restart) => restart.stop === stop)?.work ?? [];
   const attempted = work.filter(
     (step) => position.hasRun(step) || position.isShown(step) || position.isUncertain(step),
   );
@@ -217,7 +220,8 @@ function isInTurn(position: Position, { stop, start }: Restart, name: string): b
   const section = position.outline.sectionOf(start);
   const earlier = section.filter((step) => step.number <= stop.number && changesServerState(step));
   // The server's own stop may not have been observed, because it can fall between two polls.
-  const isRun = (step: StoredStep) => position.pending(step).every((one) => step === stop && one === name);
+  const isRun = (step: StoredStep) =>
+    position.pending(step).every((pendingName) => step === stop && pendingName === name);
   return section === position.current && earlier.every(isRun);
 }
 
@@ -274,11 +278,11 @@ function switchChanges(
   const { name, steps } = track;
   const since = steps.filter(({ number }) => number > (position.restartOf(track)?.start.number ?? 0));
   const stop = since.findIndex(stops);
-  const own = since.slice(0, stop === -1 ? undefined : stop).filter((step) => after(step) !== undefined);
+  const switching = since.slice(0, stop === -1 ? undefined : stop).filter((step) => after(step) !== undefined);
   const state = isOn(server);
-  if (own.length === 0 || state === null) return [];
-  const last = own.findLast((step) => position.hasRun(step, name));
-  const next = own.find((step) => !position.hasRun(step, name));
+  if (switching.length === 0 || state === null) return [];
+  const last = switching.findLast((step) => position.hasRun(step, name));
+  const next = switching.find((step) => !position.hasRun(step, name));
   const isDue = (step: StoredStep) => last === undefined || position.done >= step.number - 1;
   if (next !== undefined && after(next) === state && isDue(next)) {
     position.markRun(next, name);

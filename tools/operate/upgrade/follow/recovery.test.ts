@@ -15,11 +15,13 @@ const servers = sampleServers(['two-hosts-with-accounts', 'new-controllers'], { 
 const orders = await siteOf(servers, 'cluster-to-controller-mode', ['4.9.7', '5.3.1']);
 /** In this plan, the brokers already run 5.x when they enter controller mode, so the master is not frozen. */
 const staged = await siteOf(servers, 'accounts-to-controller-mode', ['4.9.7', '5.3.3']);
-const [master, slave] = ['broker-a', 'broker-a-s'];
+const master = 'broker-a';
+const slave = 'broker-a-s';
 
 const stepOf = (verb: string, name: string, { runbook, script } = orders) =>
   script[runbook.steps.findIndex((step) => step.verb === verb && step.servers.includes(name))]!;
-const [forbid, stopMaster] = [stepOf('forbid writes', master), stepOf('stop', master)];
+const forbid = stepOf('forbid writes', master);
+const stopMaster = stepOf('stop', master);
 
 /** Simulates an operator who follows the instructions until `done` steps are complete. `printed` returns the output after that point. */
 function after(done: number, site: SimulatedSite = orders) {
@@ -141,8 +143,8 @@ test('the dry run, the open decisions, the preparation and the start of downtime
 
 test('--back prints the command that elects the old master on a line of its own', () => {
   const { run } = after(orders.script.length);
-  const lines = rollbackInstructions(orders.runbook, run.tracker.progress).details.flatMap((one) =>
-    wrapMessage(one, 60).split('\n'),
+  const lines = rollbackInstructions(orders.runbook, run.tracker.progress).details.flatMap((detail) =>
+    wrapMessage(detail, 60).split('\n'),
   );
   assert.match(
     lines.find((line) => line.includes('electMaster'))!,

@@ -36,15 +36,18 @@ export function isOvertaken(position: Position, step: StoredStep): boolean {
 export function isPassed(position: Position, step: StoredStep): boolean {
   const { outline } = position;
   const all = outline.runbook.steps.filter(
-    (one) => changesServerState(one) && (!allowsWrites(one) || position.isShown(one)),
+    (step) => changesServerState(step) && (!allowsWrites(step) || position.isShown(step)),
   );
-  const [section, next] = [outline.sectionOf(step), all.find(({ number }) => number > step.number)];
+  const section = outline.sectionOf(step);
+  const next = all.find(({ number }) => number > step.number);
   // If master and slave have swapped, the step that was shown next is in another section, which can be an earlier one.
-  const isNext = (one: StoredStep) =>
-    !position.isComplete(one) &&
-    (one === next || (!section.includes(one) && position.isShown(one) && position.isShown(step)));
+  const isNext = (otherStep: StoredStep) =>
+    !position.isComplete(otherStep) &&
+    (otherStep === next || (!section.includes(otherStep) && position.isShown(otherStep) && position.isShown(step)));
   return all.some(
-    (one) => position.hasRun(one) && ((section.includes(one) && one.number > step.number) || isNext(one)),
+    (candidate) =>
+      position.hasRun(candidate) &&
+      ((section.includes(candidate) && candidate.number > step.number) || isNext(candidate)),
   );
 }
 
@@ -53,9 +56,9 @@ export function preconditions(position: Position, step: StoredStep): StepRequire
   const checked =
     storedEffects(step).waits === 'checks condition' && !isPassed(position, step) ? [step.condition!] : [];
   const isBegun = stops(step) && position.hasRun(step);
-  const own = on(step, [...step.before.filter((one) => !isBegun || !needingAll.has(one)), ...checked]);
-  if (!stops(step)) return own;
-  return [...own, ...successorFor(position, step, position.pending(step)), ...standingWaits(position, step)];
+  const written = on(step, [...step.before.filter((condition) => !isBegun || !needingAll.has(condition)), ...checked]);
+  if (!stops(step)) return written;
+  return [...written, ...successorFor(position, step, position.pending(step)), ...standingWaits(position, step)];
 }
 
 /** Requires that another replica can take over, unless the section stops them all. */
@@ -84,7 +87,7 @@ function standingWaits(position: Position, stop: StoredStep): StepRequirement[] 
 export function postconditions(position: Position, step: StoredStep): StepRequirement[] {
   const later = position.outline.sectionOf(step).filter(({ number }) => number > step.number);
   // If another replica has started as well, either may be master, so the conditions of the later start apply.
-  const overtaking = starts(step) ? later.findLast((one) => starts(one) && position.hasRun(one)) : undefined;
+  const overtaking = starts(step) ? later.findLast((step) => starts(step) && position.hasRun(step)) : undefined;
   if (overtaking !== undefined) return on(step, ['serves', ...overtaking.after]);
   if (isPassed(position, step) || position.isUncertain(step) || (!starts(step) && isOvertaken(position, step)))
     return [];
@@ -97,7 +100,7 @@ export function awaited(position: Position, step: StoredStep): StepRequirement[]
   const { outline } = position;
   const isStarted = outline
     .sectionOf(step)
-    .some((one) => one.number > step.number && starts(one) && position.hasRun(one));
+    .some((laterStep) => laterStep.number > step.number && starts(laterStep) && position.hasRun(laterStep));
   // Plans wait for a lag only so that a rehearsal has one. An idle group never gets it.
   if (isStarted || step.condition === 'not aligned') return [];
   const hasStopped = step.servers.some((name) => !position.runs(outline.track(name)));

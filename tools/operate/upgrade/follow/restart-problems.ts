@@ -18,7 +18,8 @@ export function restartProblems(position: Position, restarted: Restarted): Opera
   const { step, now } = restarted;
   const input = { ...restarted, runbook: outline.runbook };
   return outline.serversOf(step).flatMap((name) => {
-    const [track, server] = [outline.track(name), serverNamed(now, name)];
+    const track = outline.track(name);
+    const server = serverNamed(now, name);
     const isLatest = position.restartOf(track)?.start === step;
     const early = isLatest && responds(server) ? earlyEdit(track, step, server!) : undefined;
     if (early !== undefined) {
@@ -29,7 +30,7 @@ export function restartProblems(position: Position, restarted: Restarted): Opera
         ),
       ];
     }
-    const hasNewLog = track.steps.some((one) => one.number < step.number && replacesLog(one));
+    const hasNewLog = track.steps.some((otherStep) => otherStep.number < step.number && replacesLog(otherStep));
     const checks = [...(hasNewLog ? [] : [checkLostStore]), checkChangedStore, changedGuarantees];
     return checks.map((check) => check(name, input)).find((lines) => lines.length > 0) ?? [];
   });

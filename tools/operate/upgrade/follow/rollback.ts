@@ -55,7 +55,9 @@ export function rollbackOf(runbook: StepsFile, progress: Progress): Rollback {
   });
   const isSeen = (step: StoredStep, track: Track) =>
     track.restarts.some(
-      (one) => [one.stop, ...one.work, one.start].includes(step) && (one.stop === null || !leavesNoTrace(track, one)),
+      (restart) =>
+        [restart.stop, ...restart.work, restart.start].includes(step) &&
+        (restart.stop === null || !leavesNoTrace(track, restart)),
     );
   const needsDone = entries.some(
     ({ step, servers }) =>
@@ -136,7 +138,9 @@ const stepsIn = ({ steps }: StepsFile, entries: Entries) =>
 function moveText(move: Move): string {
   const { task, before, after, servers } = move;
   const line = (words: string, conditions: readonly Condition[]) =>
-    conditions.length === 0 ? '' : `\n  ${words} ${conditions.map((one) => conditionMeanings()[one]).join('; ')}.`;
+    conditions.length === 0
+      ? ''
+      : `\n  ${words} ${conditions.map((condition) => conditionMeanings()[condition]).join('; ')}.`;
   const skip = task?.onlyIf == null ? '' : `\n  ${skipText(task.onlyIf, task.master)}`;
   const first = task === null ? t`Unless the step itself has failed, first check that` : t`First check that`;
   const exit = launches(move) ? `\n  ${beforeStartNotice(servers)}` : '';

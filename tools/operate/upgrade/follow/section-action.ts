@@ -27,7 +27,7 @@ import { installsPreparedFile } from './instruction.ts';
  */
 export function withinSection(situation: Situation, section: Section): Decision {
   const { position } = situation;
-  const step = section.find((one) => !position.isComplete(one))!;
+  const step = section.find((step) => !position.isComplete(step))!;
   const pending = position.pending(step);
   if (pending.length === 0) return verify(situation, step);
   if (changesServerState(step)) return change(situation, step, pending);
@@ -54,7 +54,9 @@ function change(situation: Situation, step: StoredStep, pending: readonly string
   const silent = (names: readonly string[]) => names.filter((name) => !responds(serverNamed(now, name)));
   if (stops(step) && silent(servers).length > 0) return waitFor(situation, step, 'unclear', 'stopped', silent(servers));
   // Take no server out of service while another one may have failed. `allow writes` needs only its own servers to respond.
-  const others = allowsWrites(step) ? servers : outline.tracks.flatMap((one) => (position.runs(one) ? one.name : []));
+  const others = allowsWrites(step)
+    ? servers
+    : outline.tracks.flatMap((track) => (position.runs(track) ? track.name : []));
   if (silent(others).length > 0) return waitFor(situation, step, 'before', 'serves', silent(others));
   return restoreRoles(situation, section) ?? offer(situation, step, servers);
 }
@@ -160,7 +162,7 @@ function laterEdits(position: Position, first: StoredStep, servers: readonly str
 function isAheadOfMaster({ position, now }: Situation, start: StoredStep, name: string): boolean {
   const track = position.outline.track(name);
   const master = position.outline.tracks.find(
-    (one) => track.group !== null && groupLedBy(one.name, now) === track.group,
+    (otherTrack) => track.group !== null && groupLedBy(otherTrack.name, now) === track.group,
   );
   if (master === undefined || (position.restartOf(master)?.start.number ?? 0) <= start.number) return false;
   return Number(position.logEndOf(master)) < Number(position.logEndOf(track));
@@ -192,7 +194,7 @@ function blockedBy(
   const unmet = results.filter((result) => blocks(result) && !isWaived(result));
   if (unmet.length === 0) return undefined;
   if (!unmet.some(isHopeless)) return wait(step, phase, unmet);
-  if (!isCommitted && section.some((one) => stops(one) && position.hasRun(one)))
+  if (!isCommitted && section.some((step) => stops(step) && position.hasRun(step)))
     return undoLast(position, section, { kind: 'unmet', unmet: unmet.filter(isHopeless) });
   // After a rollback, the controllers keep their earlier record, and may be able to elect only a replica that starts later. Start it now.
   const candidates = step.groups.flatMap((group) => stoppedCandidates(now, group)).map(({ name }) => name);

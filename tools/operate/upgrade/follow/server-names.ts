@@ -27,7 +27,8 @@ export class ServerNames {
 
   /** @param announce called for each match that is not based on the address in the runbook */
   constructor(runbook: StepsFile, announce: (line: string) => void) {
-    [this.#runbook, this.#announce] = [runbook, announce];
+    this.#runbook = runbook;
+    this.#announce = announce;
     this.#hasContainers = hasContainers(runbook);
   }
 
@@ -36,12 +37,14 @@ export class ServerNames {
     const servers = allServers(snapshot);
     const addresses = [...servers, ...this.#runbook.servers].map(({ address }) => address);
     const resolved = new Map(
-      await Promise.all(addresses.map(async (one) => [one, await resolvedAddress(one)] as const)),
+      await Promise.all(addresses.map(async (address) => [address, await resolvedAddress(address)] as const)),
     );
     const names = new Map<ServerSnapshot, string>();
     const unmatched = new Set(this.#runbook.servers);
     const candidates = (planned: Planned) =>
-      servers.filter((one) => !names.has(one) && one.role === planned.role && groupNameOf(one) === planned.group);
+      servers.filter(
+        (server) => !names.has(server) && server.role === planned.role && groupNameOf(server) === planned.group,
+      );
     const match = (pick: (planned: Planned, among: ServerSnapshot[]) => ServerSnapshot | undefined) => {
       for (const planned of unmatched) {
         const server = pick(planned, candidates(planned));
@@ -62,7 +65,9 @@ export class ServerNames {
     if (this.#hasContainers) {
       const live = (among: ServerSnapshot[]) => among.filter(responds);
       const withKnownId = ({ name }: Planned, among: ServerSnapshot[]) =>
-        among.find((one) => idOf(one, snapshot) !== null && idOf(one, snapshot) === this.#known.get(name)?.id);
+        among.find(
+          (candidate) => idOf(candidate, snapshot) !== null && idOf(candidate, snapshot) === this.#known.get(name)?.id,
+        );
       const atKnownAddress = ({ name }: Planned, among: ServerSnapshot[]) =>
         among.find(({ address }) => address === this.#known.get(name)?.address);
       for (const pick of [withKnownId, atKnownAddress, atOwnAddress])
@@ -76,7 +81,7 @@ export class ServerNames {
     }
     match(atOwnAddress);
     const named = <T extends ServerSnapshot>(all: readonly T[]) =>
-      all.map((one) => ({ ...one, name: names.get(one) ?? one.name }));
+      all.map((server) => ({ ...server, name: names.get(server) ?? server.name }));
     const { namesrvs, controllers, brokers } = snapshot;
     return { ...snapshot, namesrvs: named(namesrvs), controllers: named(controllers), brokers: named(brokers) };
   }
@@ -104,10 +109,10 @@ export class ServerNames {
       (step) =>
         stops(step) &&
         step.groups.includes(planned.group!) &&
-        step.servers.some((name) => peers.some((one) => one.name === name)),
+        step.servers.some((name) => peers.some((peer) => peer.name === name)),
     );
     const isMaster = ({ name }: Planned) => lastStop?.servers.includes(name) ?? false;
-    const fixedMaster = among.find((one) => idOf(one, snapshot) === 'configured 0');
+    const fixedMaster = among.find((candidate) => idOf(candidate, snapshot) === 'configured 0');
     if (fixedMaster !== undefined) return isMaster(planned) ? fixedMaster : undefined;
     const byName = (a: Planned, b: Planned) => a.name.localeCompare(b.name, 'en', { numeric: true });
     const order = wanted.toSorted(byName);

@@ -122,7 +122,7 @@ export class SimulatedCluster {
       for (const one of this.#inSync(group)) if (master.runs) this.#processes.get(one)!.logEnd = master.logEnd;
     }
     const { servers } = this.#runbook;
-    const addressOf = (name: string) => servers.find((one) => one.name === name)!.address;
+    const addressOf = (name: string) => servers.find((server) => server.name === name)!.address;
     const common = ({ name, role, address }: ServerIdentity): ServerSnapshot => {
       const { runs, release } = this.#processes.get(name)!;
       const unreachable = runs ? (this.unreachable.get(name) ?? null) : this.whenStopped;
@@ -157,8 +157,10 @@ export class SimulatedCluster {
     const listed = new Map<string, BrokerData>();
     const records = new Map<string, ReplicasInfo>();
     for (const [brokerName, master] of this.#masters) {
-      const running = this.#replicas(brokerName).filter((one) => this.#runs(one) && !this.unregistered.has(one));
-      const brokerAddrs = new Map(running.map((one, i) => [one === master ? 0 : i + 1, addressOf(one)]));
+      const running = this.#replicas(brokerName).filter(
+        (replica) => this.#runs(replica) && !this.unregistered.has(replica),
+      );
+      const brokerAddrs = new Map(running.map((replica, i) => [replica === master ? 0 : i + 1, addressOf(replica)]));
       listed.set(brokerName, { cluster: 'c', brokerName, brokerAddrs, enableActingMaster: false, zoneName: null });
       if (this.#fixed.has(brokerName)) continue;
       const inSyncReplicas = this.#inSync(brokerName).map((one) => ({
@@ -170,7 +172,7 @@ export class SimulatedCluster {
       const masterAddress = this.#runs(master) ? addressOf(master) : null;
       records.set(brokerName, { ...recordOf(0).get('broker-a')!, masterAddress, inSyncReplicas });
     }
-    const ofRole = (role: string) => servers.filter((one) => one.role === role).map(common);
+    const ofRole = (role: string) => servers.filter((server) => server.role === role).map(common);
     const namesrvs = ofRole('namesrv').map((one) => Object.assign(one, { groups: responds(one) ? listed : null }));
     const leader = ofRole('controller').find(responds)?.address ?? null;
     const controllers = ofRole('controller').map((one) => {
@@ -198,11 +200,13 @@ export class SimulatedCluster {
   }
 
   #running(role: string): string[] {
-    return this.#runbook.servers.filter((one) => one.role === role && this.#runs(one.name)).map(({ name }) => name);
+    return this.#runbook.servers
+      .filter((server) => server.role === role && this.#runs(server.name))
+      .map(({ name }) => name);
   }
 
   #replicas(group: string): string[] {
-    return this.#runbook.servers.filter((one) => one.group === group).map(({ name }) => name);
+    return this.#runbook.servers.filter((server) => server.group === group).map(({ name }) => name);
   }
 
   #inSync(group: string): string[] {

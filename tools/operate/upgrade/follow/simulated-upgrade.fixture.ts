@@ -15,7 +15,8 @@ export async function runbookFor(
   planName: string,
   release: string,
 ): Promise<StepsFile> {
-  const [from, to] = [withoutLaunching(parseOneTarget(release)), withoutLaunching(parseOneTarget('5.3.3'))];
+  const from = withoutLaunching(parseOneTarget(release));
+  const to = withoutLaunching(parseOneTarget('5.3.3'));
   const { script } = await planForServers(servers, planName, to, from);
   return stepsOf({ plan: readPlan(planName), from, to }, script, null);
 }

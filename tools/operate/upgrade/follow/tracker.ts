@@ -77,7 +77,9 @@ export class UpgradeTracker {
     this.#narrator = new Narrator(this.#position);
     this.#history = { formerSteps: progress.formerSteps, undone: progress.undone };
     this.#times = new StepTimes(progress.times);
-    [this.#baseline, this.#events, this.#quietMs] = [progress.baseline ?? [], progress.events, quietMs];
+    this.#baseline = progress.baseline ?? [];
+    this.#events = progress.events;
+    this.#quietMs = quietMs;
   }
 
   /** The number of the last step up to which all are complete. */
@@ -138,7 +140,8 @@ export class UpgradeTracker {
     const isRenewed = this.#previous === null && isUntouched;
     this.#baseline = withBaseline(position.outline.runbook, this.#baseline, new Set(stopped), now, isRenewed);
     this.#restartedLogs.update(now);
-    [this.#checkedBefore, this.#checked] = [this.#checked, new Map()];
+    this.#checkedBefore = this.#checked;
+    this.#checked = new Map();
 
     const lines = [
       ...this.#narrator.opening(isUntouched),
@@ -146,7 +149,9 @@ export class UpgradeTracker {
       ...leftoverWarnings(position.outline.runbook, reached),
     ];
     if (!isUntouched) position.isPrepared = true;
-    const [before, settled, unasked] = [this.#actions, [] as OperatorMessage[], [] as Action[]];
+    const before = this.#actions;
+    const settled = [] as OperatorMessage[];
+    const unasked = [] as Action[];
     const first = this.#decide(position, now, (passed) => {
       if (passed.kind === 'complete') settled.push(...this.#completed(passed, now));
       else unasked.push(passed);
@@ -156,7 +161,9 @@ export class UpgradeTracker {
     lines.push(...this.#narrator.actions(actions, this.isInteractive, now));
     this.#times.update(position, actions, now.atMs);
     for (const action of actions) this.#noteShown(action);
-    [this.#previous, this.#actions, this.#isAnswered] = [now, actions, false];
+    this.#previous = now;
+    this.#actions = actions;
+    this.#isAnswered = false;
 
     const messages = this.#narrator.filter.unprinted(lines, now.atMs);
     const events = messages.flatMap(({ kind, text }) => (kind === 'event' ? [{ atMs: now.atMs, text }] : []));
@@ -196,7 +203,8 @@ export class UpgradeTracker {
   /** Without a terminal, manual steps are offered together with the first action whose effect shows. */
   #withFollowing(first: Action, now: Snapshot): Action[] {
     if (!needsAnswer(first)) return [first];
-    const [actions, assumed] = [[first], this.#position.copy()];
+    const actions = [first];
+    const assumed = this.#position.copy();
     while (needsAnswer(actions.at(-1)!)) {
       const last = actions.at(-1)!;
       applyAnswer(assumed, last, true);
@@ -213,8 +221,8 @@ export class UpgradeTracker {
     for (const step of laterEditsOf(action)) position.markShown(step, true);
     // A replica that is copied again on this advice has not lost its store.
     if ('resync' in action && action.resync.length > 0)
-      this.#baseline = this.#baseline.map((one) =>
-        action.resync.includes(one.name) ? Object.assign({}, one, { logEnd: null }) : one,
+      this.#baseline = this.#baseline.map((entry) =>
+        action.resync.includes(entry.name) ? Object.assign({}, entry, { logEnd: null }) : entry,
       );
     if (action.kind !== 'start' && action.kind !== 'run') return;
     // A start that undoes a stop must not be taken for the planned start.
@@ -233,7 +241,8 @@ export class UpgradeTracker {
   }
 
   #situation(position: Position, now: Snapshot): Situation {
-    const [previous, quietMs] = [this.#previous ?? now, this.#quietMs];
+    const previous = this.#previous ?? now;
+    const quietMs = this.#quietMs;
     return {
       position,
       now,
@@ -243,10 +252,10 @@ export class UpgradeTracker {
         const { since, polls } = earlier ? { ...earlier, polls: earlier.polls + 1 } : { since: now, polls: 0 };
         this.#checked.set(key, { since, polls });
         return requirements.map((requirement) => {
-          const own = requirement.condition === 'aligned' ? withKnownLogEnds(position, now) : now;
+          const snapshot = requirement.condition === 'aligned' ? withKnownLogEnds(position, now) : now;
           const records = requirement.condition === 'group unknown' ? this.#allRecords : now.records;
           const observation = {
-            now: records === own.records ? own : { ...own, records },
+            now: records === snapshot.records ? snapshot : { ...snapshot, records },
             previous,
             executed: since,
             isSettled: polls >= settlingPolls,
@@ -292,7 +301,7 @@ function applyAnswer(position: Position, action: Action, isDone: boolean): void 
   const { kind, step, servers } = action;
   for (const name of servers) {
     if (kind === 'undo') position.undo(step, name);
-    else if (isDone) for (const one of [step, ...laterEditsOf(action)]) position.markRun(one, name);
+    else if (isDone) for (const doneStep of [step, ...laterEditsOf(action)]) position.markRun(doneStep, name);
     else position.markMissed(step, name);
     // A question about a stop concerns a server that is running, so it was started again too.
     const restart = position.outline.track(name).restarts.find(({ stop }) => stop === step);

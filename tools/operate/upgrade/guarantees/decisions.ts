@@ -30,15 +30,15 @@ export function guaranteeChangeMessages(
     },
   );
   const lost = Map.groupBy(changes.filter(isDanger), ({ member }) => member.group);
-  const causes = [...lost].map(([group, own]) =>
-    sizes.get(group)!.length === 1 ? t`${group} has no slave` : missingSetting(own, files),
+  const causes = [...lost].map(([group, ofGroup]) =>
+    sizes.get(group)!.length === 1 ? t`${group} has no slave` : missingSetting(ofGroup, files),
   );
   const danger = t`Do not begin yet: replication is synchronous now and asynchronous after this upgrade, so the loss of a master can lose acknowledged messages. ${causes.join('; ')}.`;
   return {
     dangers: causes.length === 0 ? [] : [danger],
-    decisions: [...byText].map(([text, own]) => {
-      const groups = new Set(own.map(({ member }) => member.group));
-      return { name: own[0]!.guarantee, text: t`Decide before you begin, for ${[...groups].join(', ')}: ${text}` };
+    decisions: [...byText].map(([text, sameText]) => {
+      const groups = new Set(sameText.map(({ member }) => member.group));
+      return { name: sameText[0]!.guarantee, text: t`Decide before you begin, for ${[...groups].join(', ')}: ${text}` };
     }),
   };
 }
@@ -70,9 +70,9 @@ function missingSetting(changes: readonly PlannedChange[], { serverOf }: Files):
   const [{ member: first, file }] = changes as [PlannedChange];
   const [key, value] = file.flag('enableControllerMode') ? ['allAckInSyncStateSet', 'true'] : ['inSyncReplicas', '2'];
   const places = changes.flatMap(({ member }) => {
-    const own = serverOf(member)!.file;
-    const given = own.facts.pairs.findLast((pair) => pair.key === key);
-    return given === undefined || given.value === value ? [] : [`${own.path}:${given.line}`];
+    const ownFile = serverOf(member)!.file;
+    const given = ownFile.facts.pairs.findLast((pair) => pair.key === key);
+    return given === undefined || given.value === value ? [] : [`${ownFile.path}:${given.line}`];
   });
   const kept = places.length === 0 ? '' : t`, and the plan keeps your value in ${[...new Set(places)].join(', ')}`;
   return t`${first.group} needs ${key}=${value} on every replica${kept}`;

@@ -124,8 +124,8 @@ export function disconnectionCasesOf(site: Site, before: ReadonlySet<string>): D
 const canBeElected = (config: Settings) => roleModeOf(config) === 'elected' && !isOn(config.asyncLearner);
 
 function labSettingsOf({ prepared: { target, config } }: SiteMember, role: SiteMember['role']): Settings {
-  const { brokerPermission: _, brokerId: _id, ...own } = config;
-  return scenarioCopy(confFileOf(role, target, own), role);
+  const { brokerPermission: _, brokerId: _id, ...portable } = config;
+  return scenarioCopy(confFileOf(role, target, portable), role);
 }
 
 /**

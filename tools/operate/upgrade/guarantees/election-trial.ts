@@ -28,7 +28,8 @@ export async function runElectionTrial(
   await load.off();
   await awaitCondition('aligned', site, groups, profile);
   const masters = await Promise.all(groups.map((group) => nextMaster(site, group, { deadlineMs: deadlines.online })));
-  const [earlier, killedMs] = [load.attempts.length, Date.now()];
+  const earlier = load.attempts.length;
+  const killedMs = Date.now();
   await Promise.all(masters.map((master) => processOf(master).kill()));
   await load.on();
   const checks = groups.map(

@@ -29,9 +29,9 @@ export function weakenedGroups(trial: FailoverTrial | null, accepted: readonly s
 
 export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
   const results = [
-    ...groups.map((one) => ({
-      group: one.group,
-      text: t`the rehearsal froze the slaves, kept sending, and killed the master. ${resultText(one)}`,
+    ...groups.map((group) => ({
+      group: group.group,
+      text: t`the rehearsal froze the slaves, kept sending, and killed the master. ${resultText(group)}`,
     })),
     ...skipped.map(({ group, reason }) => ({ group, text: t`skipped, because ${reason}.` })),
   ];
@@ -49,10 +49,10 @@ export function recoveryLines({ elections = [], disconnected = [] }: FailoverTri
       ({ group, stoppedMs }) =>
         t`The controllers replaced a killed master of ${group} without an operator, and ${stop(stoppedMs)}.`,
     ),
-    ...disconnected.flatMap((one) =>
-      one.lost === null
+    ...disconnected.flatMap((trial) =>
+      trial.lost === null
         ? []
-        : t`The controllers replaced a disconnected master of ${one.groups.join(', ')} without an operator, and ${stop(one.stoppedMs)}.`,
+        : t`The controllers replaced a disconnected master of ${trial.groups.join(', ')} without an operator, and ${stop(trial.stoppedMs)}.`,
     ),
   ];
   return lines.length === 0

@@ -56,8 +56,8 @@ const betweenKillsMs = 1_000;
 export function synchronousGroups(site: Site): ReadonlySet<string> {
   return new Set(
     site.groups(false).filter((group) => {
-      const own = site.replicas(group).map(({ prepared }) => prepared);
-      return isSynchronous({ replicas: own.map(({ config }) => config), target: own[0]!.target });
+      const processes = site.replicas(group).map(({ prepared }) => prepared);
+      return isSynchronous({ replicas: processes.map(({ config }) => config), target: processes[0]!.target });
     }),
   );
 }
@@ -78,12 +78,13 @@ export async function runFailoverTrial(
   const running = Map.groupBy(site.brokers.filter(isRunning), ({ group }) => group!);
   const tested: Replicas[] = [];
   const skipped: FailoverTrial['skipped'][number][] = [];
-  for (const [group, own] of running)
-    if (own.length === 1) skipped.push({ group, reason: t`it has no slave` });
-    else if (modeOf(own[0]!) === 'dledger') skipped.push({ group, reason: t`DLedger always waits for a majority` });
+  for (const [group, replicas] of running)
+    if (replicas.length === 1) skipped.push({ group, reason: t`it has no slave` });
+    else if (modeOf(replicas[0]!) === 'dledger')
+      skipped.push({ group, reason: t`DLedger always waits for a majority` });
     else {
       const master = await nextMaster(site, group, { deadlineMs: profile.deadlines.online });
-      tested.push({ group, master, slaves: own.filter((member) => member !== master) });
+      tested.push({ group, master, slaves: replicas.filter((member) => member !== master) });
     }
   const restart = () => restartAll(site, tested, profile);
   if (tested.length === 0) return { trial: { groups: [], skipped }, restart };

@@ -27,7 +27,8 @@ test('an unchanged configuration file can give different guarantees on a later r
 });
 
 test('a slave that can become master is compared with its former master', () => {
-  const [master, slave] = [of('4.9.7', 'brokerRole=SYNC_MASTER'), of('4.9.7', 'brokerRole=SLAVE')];
+  const master = of('4.9.7', 'brokerRole=SYNC_MASTER');
+  const slave = of('4.9.7', 'brokerRole=SLAVE');
   assert.deepEqual(
     guaranteeDifferences(slave, [master, slave], of('5.3.3', 'enableControllerMode=true slaveReadEnable=true')),
     [{ guarantee: 'replication', before: 'synchronous', after: 'asynchronous' }],

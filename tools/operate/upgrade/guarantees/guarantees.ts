@@ -112,18 +112,21 @@ export interface GuaranteeDifference {
  * master guaranteed
  */
 export function guaranteeDifferences(
-  own: Guarantees,
+  guarantees: Guarantees,
   group: readonly Guarantees[],
   now: Guarantees,
 ): GuaranteeDifference[] {
   const all = guaranteeSchema.options.flatMap((name) => {
     const inherited = name === 'replication' || name === 'copies' || name === 'slaveReads' ? group : [];
-    const before = [own, ...inherited].find((one) => one[name] !== undefined)?.[name];
+    const before = [guarantees, ...inherited].find((candidate) => candidate[name] !== undefined)?.[name];
     const after = now[name];
     return before === undefined || after === undefined || before === after ? [] : [{ guarantee: name, before, after }];
   });
   // Omit `copies` if it increased, which keeps the old guarantee, or if the decrease follows from a change of
   // replication.
-  const isImplied = all.some((one) => one.guarantee === 'replication');
-  return all.filter((one) => one.guarantee !== 'copies' || (!isImplied && Number(one.after) < Number(one.before)));
+  const isImplied = all.some((difference) => difference.guarantee === 'replication');
+  return all.filter(
+    (difference) =>
+      difference.guarantee !== 'copies' || (!isImplied && Number(difference.after) < Number(difference.before)),
+  );
 }

@@ -38,6 +38,6 @@ function lossesText(losses: readonly HostLoss[]): string {
   const byEffects = Map.groupBy(losses, ({ effects }) => effectsText(effects));
   return Array.from(
     byEffects,
-    ([effects, own]) => t`If ${domainsText(own.map(({ domain }) => domain))} is lost, ${effects}.`,
+    ([effects, sameEffects]) => t`If ${domainsText(sameEffects.map(({ domain }) => domain))} is lost, ${effects}.`,
   ).join(' ');
 }

@@ -30,19 +30,20 @@ export function plannedChanges(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
   };
   // After a rehearsal, an upgraded process has the new release as its target.
   const firstTarget = (member: SiteMember) => (isUpgraded(script, member) ? from : member.prepared.target);
-  return [...groups].flatMap(([name, own]) => {
-    const old = groups.get(own[0]!.replaces ?? name)!.filter(({ joins }) => !joins);
+  return [...groups].flatMap(([name, replicas]) => {
+    const old = groups.get(replicas[0]!.replaces ?? name)!.filter(({ joins }) => !joins);
     const before = old.map(
-      (one) => stateOf(one, firstTarget(one), serverOf(one)!.file.facts.pairs, old.length).guarantees,
+      (oldReplica) =>
+        stateOf(oldReplica, firstTarget(oldReplica), serverOf(oldReplica)!.file.facts.pairs, old.length).guarantees,
     );
     if (before.length === 0) return [];
-    return own.flatMap((member, i) => {
+    return replicas.flatMap((member, i) => {
       const target = member.joins || isUpgraded(script, member) ? to : member.prepared.target;
       const { file, guarantees } = stateOf(
         member,
         target,
         confLinesAfterPlan(script, member, serverOf(member)!.file),
-        own.length,
+        replicas.length,
       );
       const predecessor = before[member.joins ? i : old.indexOf(member)] ?? before.at(-1)!;
       return guaranteeDifferences(predecessor, before, guarantees)

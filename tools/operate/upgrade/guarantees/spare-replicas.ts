@@ -28,8 +28,8 @@ type MinimumTest = (minimum: number, replicas: number) => boolean;
 
 function groupsWith({ controllerModeBrokers }: Deployment, applies: MinimumTest): string[] {
   const electable = controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner'));
-  return [...Map.groupBy(electable, (broker) => broker.text('brokerName'))].flatMap(([group, own]) => {
-    const minimums = own.map((broker) => broker.number('minInSyncReplicas'));
-    return minimums.some((minimum) => minimum > 1 && applies(minimum, own.length)) ? [group] : [];
+  return [...Map.groupBy(electable, (broker) => broker.text('brokerName'))].flatMap(([group, replicas]) => {
+    const minimums = replicas.map((broker) => broker.number('minInSyncReplicas'));
+    return minimums.some((minimum) => minimum > 1 && applies(minimum, replicas.length)) ? [group] : [];
   });
 }

@@ -52,9 +52,10 @@ function wayBack({ servers, from, to }: Upgrade, planFor: PlanFor): string[] {
  * nearest after it.
  */
 function byAnotherRelease({ servers, from, to }: Upgrade, planFor: PlanFor): string | null {
-  const [start, end] = [from.rocketmq!, to.rocketmq!];
+  const start = from.rocketmq!;
+  const end = to.rocketmq!;
   const others = listedReleases().filter((release) => gt(release, start) && release !== end);
-  const nearest = [...others.filter((one) => lt(one, end)), ...others.filter((one) => gt(one, end)).reverse()];
+  const nearest = [...others.filter((other) => lt(other, end)), ...others.filter((other) => gt(other, end)).reverse()];
   for (const release of nearest) {
     const stop: Target = { ...to, name: `apache:${release}`, rocketmq: release };
     const first = planFor({ servers, from, to: stop });

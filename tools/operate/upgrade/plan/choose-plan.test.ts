@@ -150,7 +150,8 @@ test('rolling-restart also fits a cluster whose controllers run inside NameServe
 });
 
 test('brokers that use plain_acl.yml get a plan that migrates to users, with or without a release change', () => {
-  const [from, goal] = ['reference:new', 'access-control'];
+  const from = 'reference:new';
+  const goal = 'access-control';
   const secured = ['../../golden/acl/samples/acl1-5.3.2'];
   assert.equal(chosen({ files: secured, from, goal }), 'access-control');
   assert.equal(chosen({ files: secured, from: 'apache:5.3.2', to: 'apache:5.3.3' }), 'elected-roles-to-users');

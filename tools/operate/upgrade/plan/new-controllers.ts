@@ -27,8 +27,8 @@ export function writeControllers(list: string, folder: string, brokers: readonly
   const peers = addresses.map((address, i) => `n${i}-${address}`).join(';');
   for (const i of addresses.keys()) {
     const [host, listen] = given[i]!.split(':') as [string, string];
-    const own = path.join(folder, host.replaceAll(/[^\w.-]+/g, '-'));
-    mkdirSync(own, { recursive: true });
+    const hostFolder = path.join(folder, host.replaceAll(/[^\w.-]+/g, '-'));
+    mkdirSync(hostFolder, { recursive: true });
     const settings = {
       controllerDLegerGroup: 'controllers',
       controllerDLegerPeers: peers,
@@ -38,11 +38,12 @@ export function writeControllers(list: string, folder: string, brokers: readonly
     };
     if (podImage !== null) {
       const pod = { name: host, namespace: pods!.namespace, image: podImage, port: Number(listen) };
-      writeFileSync(path.join(own, 'controller.yaml'), manifestText(pod, propertiesText(settings)));
+      writeFileSync(path.join(hostFolder, 'controller.yaml'), manifestText(pod, propertiesText(settings)));
       continue;
     }
-    writeFileSync(path.join(own, 'controller.conf'), propertiesText(settings));
-    if (image !== undefined) writeFileSync(path.join(own, 'docker-compose.yml'), composeText(imageOf(to), i, listen));
+    writeFileSync(path.join(hostFolder, 'controller.conf'), propertiesText(settings));
+    if (image !== undefined)
+      writeFileSync(path.join(hostFolder, 'docker-compose.yml'), composeText(imageOf(to), i, listen));
   }
 }
 

@@ -15,9 +15,9 @@ export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Ma
     const changes = [...set, ...removed.map(({ key }) => ({ key, value: null }))];
     return [{ id: confIdOf(server), changes }];
   });
-  const conflicts = [...Map.groupBy(readers, ({ id }) => id)].map(([id, own]): [string, string[]] => {
+  const conflicts = [...Map.groupBy(readers, ({ id }) => id)].map(([id, sharing]): [string, string[]] => {
     const byKey = Map.groupBy(
-      own.flatMap(({ changes }) => changes),
+      sharing.flatMap(({ changes }) => changes),
       ({ key }) => key,
     );
     return [id, [...byKey].flatMap(([key, same]) => (same.some(({ value }) => value !== same[0]!.value) ? [key] : []))];
@@ -28,7 +28,7 @@ export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Ma
 export function sharedSettingDangers(files: PlannedFiles): string[] {
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   return [...conflictingKeys(files)].map(([id, keys]) => {
-    const own = servers.filter((server) => confIdOf(server) === id);
-    return t`Do not begin yet: ${own.map(({ name }) => name).join(', ')} read one configuration in ${own[0]!.file.path}, but need different values of ${keys.join(', ')}. Give each server its own, and rehearse again.`;
+    const sharing = servers.filter((server) => confIdOf(server) === id);
+    return t`Do not begin yet: ${sharing.map(({ name }) => name).join(', ')} read one configuration in ${sharing[0]!.file.path}, but need different values of ${keys.join(', ')}. Give each server its own, and rehearse again.`;
   });
 }

@@ -7,7 +7,8 @@ const indexes = new WeakMap<readonly ScriptStep[], ReadonlyMap<SiteMember, reado
 export function stepsOn(script: readonly ScriptStep[], member: SiteMember): readonly ScriptStep[] {
   if (!indexes.has(script)) {
     const index = new Map<SiteMember, ScriptStep[]>();
-    for (const step of script) for (const one of step.members) index.set(one, [...(index.get(one) ?? []), step]);
+    for (const step of script)
+      for (const member of step.members) index.set(member, [...(index.get(member) ?? []), step]);
     indexes.set(script, index);
   }
   return indexes.get(script)!.get(member) ?? [];

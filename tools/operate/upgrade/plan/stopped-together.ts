@@ -8,7 +8,7 @@ export function assertStoppedAlone({ members, script, serverOf }: PlannedFiles):
   const units = Map.groupBy(servers, unitOf);
   for (const step of script.filter(({ effects }) => effects.process === 'stops')) {
     const stopped = step.members.flatMap((member) => serverOf(member) ?? []);
-    for (const server of stopped.filter((one) => unitOf(one) !== null)) {
+    for (const server of stopped.filter((candidate) => unitOf(candidate) !== null)) {
       const others = units.get(unitOf(server))!.filter((other) => !stopped.includes(other));
       if (others.length > 0) throw new SetupError(refusal(step.number, server, others));
     }

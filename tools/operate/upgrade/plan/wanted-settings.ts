@@ -81,11 +81,11 @@ function advisedSettings(
   { servers, from, to }: Upgrade,
 ): Record<'replication' | 'others', Settings> {
   const { start, stages } = plan;
-  const own: Settings = Object.assign(
+  const settings: Settings = Object.assign(
     {},
     ...stages.flatMap(({ steps }) => steps.map((step) => effectsOf(step.do).setKeys)),
   );
-  const entersMode = start.roles !== 'elected' && (start.groupsJoin || isOn(own.enableControllerMode));
+  const entersMode = start.roles !== 'elected' && (start.groupsJoin || isOn(settings.enableControllerMode));
   const isUpgrade = from.rocketmq !== to.rocketmq && upgradedRoles(plan).has('broker');
   if (to.rocketmq === null || !(entersMode || isUpgrade)) return { replication: {}, others: {} };
   const given = new Deployment(
@@ -100,7 +100,7 @@ function advisedSettings(
     ...(advice && advisedSettingsOf(advice)),
     // A 4.x slave serves consumers whatever this key says.
     ...(entersMode && start.roles === 'fixed' && from.release === 'old' && { slaveReadEnable: true }),
-  }).filter(([key, value]) => !isLeftToUser(value) && keys.has(key) && !Object.hasOwn(own, key));
+  }).filter(([key, value]) => !isLeftToUser(value) && keys.has(key) && !Object.hasOwn(settings, key));
   const { replication = [], others = [] } = Object.groupBy(advised, ([key]) =>
     isReplicationKey(key) ? 'replication' : 'others',
   );
@@ -142,7 +142,8 @@ function assertSafeForStores(chosen: Settings, { servers, to }: Upgrade): void {
 function assertRehearsable(chosen: Settings, { to }: Upgrade): void {
   const applied = { ...scenarioCopy(confFileOf('broker', to, chosen), 'broker'), ...keepAllMessagesSettings };
   const key = Object.keys(chosen).find(
-    (one) => !Object.hasOwn(applied, one) || one === 'brokerPermission' || replicaKeys.includes(one),
+    (chosenKey) =>
+      !Object.hasOwn(applied, chosenKey) || chosenKey === 'brokerPermission' || replicaKeys.includes(chosenKey),
   );
   if (key !== undefined)
     throw new SetupError(

@@ -16,8 +16,8 @@ export function podsThatMustLead(plan: UpgradePlan, servers: readonly DeployedSe
 
 export function containerNotes(plan: UpgradePlan, servers: readonly DeployedServer[]): string[] {
   const { stages } = plan;
-  const own = servers.filter(({ container }) => container !== null);
-  const [first] = own.toSorted((a, b) => Number(b.role === 'broker') - Number(a.role === 'broker'));
+  const inContainers = servers.filter(({ container }) => container !== null);
+  const [first] = inContainers.toSorted((a, b) => Number(b.role === 'broker') - Number(a.role === 'broker'));
   if (first === undefined) return [];
   const effects = stages.flatMap(({ steps }) => steps.map((step) => effectsOf(step.do)));
   const storeChanges = new Set(effects.map(({ store }) => store));

@@ -39,9 +39,9 @@ export function splitIntoContainers(deployment: Deployment): ContainerDeployment
     const { workload } = file.facts;
     if (workload == null || file.role === 'proxy') return [file];
     return containersOf(workload, file, referenced).map((container) => {
-      const own = fileOf(file, container, referenced, deployment);
-      containerOf.set(own, container);
-      return own;
+      const containerFile = fileOf(file, container, referenced, deployment);
+      containerOf.set(containerFile, container);
+      return containerFile;
     });
   });
   const { probes, workloads, auxiliaryFiles } = deployment;
@@ -63,7 +63,7 @@ export function hasInternalName({
 
 /** Returns the NameServer or controller pods that the RocketMQ operator manages. They have no configuration file. */
 export function operatorManagedPods({ workloads }: Deployment, role: 'namesrv' | 'controller'): ServerContainer[] {
-  const workload = workloads.find((one) => one.kind === 'operator' && one.role === role);
+  const workload = workloads.find((workload) => workload.kind === 'operator' && workload.role === role);
   if (workload === undefined) return [];
   const { name, replicas: count } = workload;
   return Array.from({ length: count }, (_, index) => {
@@ -97,7 +97,7 @@ function containersOf(workload: Workload, file: ConfFile, referenced: readonly s
       count,
       machine,
       name: same.length === 1 ? same[0]!.name : name,
-      standsFor: same.map((one) => one.name),
+      standsFor: same.map((alike) => alike.name),
     };
   });
 }
@@ -110,7 +110,8 @@ function assertDistinct(file: ConfFile, { path, line, pods, replicas }: Workload
   const isOwnGroup = file.given('brokerName') === undefined;
   if (inControllerMode(file) || isOwnGroup) return;
   const place = pods?.size ?? { path, line };
-  const [group, id] = [file.text('brokerName'), file.text('brokerId')];
+  const group = file.text('brokerName');
+  const id = file.text('brokerId');
   const isOpen = ['brokerName', 'brokerId'].some((key) => file.origin(key) === 'assumed');
   const names = isOpen ? 'and a script decides their names and ids' : `so all of them are ${group} with brokerId ${id}`;
   throw new SetupError(
@@ -141,8 +142,8 @@ function fileOf(
   const host = workload.onHostNetwork
     ? facts.host
     : (container.machine ?? addressOfMachine() ?? referencedName(container, referenced) ?? namesOf(container)[0]!);
-  const own = container.count > 1 || facts.isPartial ? withOwnId(facts, container) : facts.pairs;
-  const pairs = workload.kind === 'operator' ? withEachController(own, deployment) : own;
+  const identified = container.count > 1 || facts.isPartial ? withOwnId(facts, container) : facts.pairs;
+  const pairs = workload.kind === 'operator' ? withEachController(identified, deployment) : identified;
   return new ConfFile({ ...facts, host, pairs, workload: { ...workload, name, replicas: 1 } });
 }
 
@@ -156,18 +157,20 @@ function withEachController(pairs: ConfFile['facts']['pairs'], deployment: Deplo
 /** Sets `controllerDLegerSelfId` by finding the pod in the peer list, as the start scripts of pods do. */
 function withOwnId({ pairs }: ConfFile['facts'], container: ServerContainer): ConfFile['facts']['pairs'] {
   const list = pairs.findLast(({ key }) => key === 'controllerDLegerPeers');
-  const own = readPeers(list?.value ?? '').peers.find(({ host }) => isOneOf(host, namesOf(container)));
+  const peer = readPeers(list?.value ?? '').peers.find(({ host }) => isOneOf(host, namesOf(container)));
   const key = 'controllerDLegerSelfId';
-  if (list === undefined || own === undefined) return pairs;
+  if (list === undefined || peer === undefined) return pairs;
   const line = pairs.findLast((pair) => pair.key === key)?.line ?? list.line;
-  return [...pairs.filter((pair) => pair.key !== key), { key, value: own.id, line }];
+  return [...pairs.filter((pair) => pair.key !== key), { key, value: peer.id, line }];
 }
 
 /** Returns the host names by which a container can be reached, starting with the one that is unique to it. */
 function namesOf({ workload, name, count }: ServerContainer): string[] {
   const { pods, docker } = workload;
   const ofPod = pods?.serviceName ? [`${name}.${pods.serviceName}`] : [];
-  const services = (pods?.services ?? []).filter(({ pod }) => pod === null || pod === name).map((one) => one.name);
+  const services = (pods?.services ?? [])
+    .filter(({ pod }) => pod === null || pod === name)
+    .map((service) => service.name);
   const ofDocker = count === 1 ? (docker?.names ?? []) : [];
   return [...ofPod, ...(ofPod.length === 0 ? [name] : []), ...services, ...ofDocker, workload.name];
 }
@@ -181,8 +184,8 @@ function referencedName(container: ServerContainer, referenced: readonly string[
 function isOneOf(host: string, names: readonly string[]): boolean {
   const asked = dnsLabelsOf(host);
   return names.some((name) => {
-    const own = dnsLabelsOf(name);
-    return asked.length - own.length <= 1 && own.every((part, i) => part === asked[i]);
+    const labels = dnsLabelsOf(name);
+    return asked.length - labels.length <= 1 && labels.every((part, i) => part === asked[i]);
   });
 }
 

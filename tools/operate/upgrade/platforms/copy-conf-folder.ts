@@ -30,7 +30,8 @@ export function copyConfFolderTasks(
     const files = t`Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release`;
     return [{ kind: 'carry over', parts: [...accounts, manualWork('copy', `${files}. ${heap}. ${rest}`)] }];
   }
-  const [old, next] = [`${homes.old}/conf`, `${homes.new}/conf`];
+  const old = `${homes.old}/conf`;
+  const next = `${homes.new}/conf`;
   const user = neighbours.find((other) => !other.joins && usesFolder(other, homes.new));
   const copy =
     user === undefined

@@ -23,8 +23,8 @@ export function abridgeChangedLine(before: string, after: string): Pair {
     else {
       // Always show the name of a variable whose value changes: a name is not a secret.
       const [, text = unchanged, name = ''] = /^((?:.*[\s"'])?)(\w+=["']?)$/s.exec(unchanged) ?? [];
-      const own = abridged(text) + name;
-      shown.push([own, own], piece);
+      const shortened = abridged(text) + name;
+      shown.push([shortened, shortened], piece);
       unchanged = '';
     }
   }
@@ -43,7 +43,8 @@ function abridged(text: string): string {
 function aligned(old: readonly string[], next: readonly string[]): Pair[] {
   if (old.length === next.length) return old.map((item, i) => [item, next[i]!]);
   const most = Math.min(old.length, next.length);
-  let [head, tail] = [0, 0];
+  let head = 0;
+  let tail = 0;
   while (head < most - 1 && old[head] === next[head]) head++;
   while (head + tail < most - 1 && old.at(-1 - tail) === next.at(-1 - tail)) tail++;
   const middle = (items: readonly string[]) => items.slice(head, items.length - tail).join('');

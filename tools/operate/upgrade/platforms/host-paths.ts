@@ -25,8 +25,8 @@ export function hostPathOf(folder: string, { container, sources }: DeployedServe
   // A relative source was resolved against the local copy of the Compose file, so make it relative again.
   const relative = path.relative(path.dirname(workload.path), source);
   if (path.isAbsolute(source) && relative.startsWith('..')) return unresolved;
-  const own = relative.startsWith('..') ? relative : `./${relative}`;
+  const anchored = relative.startsWith('..') ? relative : `./${relative}`;
   // A path that ends in a dot cannot take a suffix such as `.kept`.
-  if (/(^|\/)\.*$/.test(own)) return unresolved;
-  return { path: own, beside: workload.path, description: t`${own} in the folder of ${workload.path}` };
+  if (/(^|\/)\.*$/.test(anchored)) return unresolved;
+  return { path: anchored, beside: workload.path, description: t`${anchored} in the folder of ${workload.path}` };
 }

@@ -105,7 +105,8 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
   const confMoves = old.conf !== null && next.conf !== null && old.conf !== next.conf;
   const javaHome = old.variables.get('JAVA_HOME') ?? '$';
   const files = launch.files.map((file) => file.path).join(', ');
-  const inUse = homes === null || context.joins ? [] : usedPaths(server, next).filter((own) => isBelow(own, homes.old));
+  const inUse =
+    homes === null || context.joins ? [] : usedPaths(server, next).filter((usedPath) => isBelow(usedPath, homes.old));
   return {
     host,
     home,
@@ -191,7 +192,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
 /** The data folders and the configuration of a server, where its files give absolute paths. */
 function usedPaths({ file }: DeployedServer, { conf, userHome }: Installation): string[] {
   const stores = dataPathsOf(file);
-  return [...stores.map((store) => store.trim()), ...[userHome, conf].flatMap((own) => own ?? [])];
+  return [...stores.map((store) => store.trim()), ...[userHome, conf].flatMap((folder) => folder ?? [])];
 }
 
 /**

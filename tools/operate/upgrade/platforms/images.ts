@@ -30,8 +30,8 @@ export function newImageOf({ container, newImage }: DeployedServer, to: Target):
 
 /** Returns an image with Apache's folder layout for a container that runs `mqadmin`; null if none is known. */
 export function adminImageOf(server: DeployedServer, to: Target): string | null {
-  const own = newImageOf(server, to);
-  return own !== null && (isApacheImageOrMirror(own) || to.rocketmq === null) ? own : apacheImageOf(to);
+  const newImage = newImageOf(server, to);
+  return newImage !== null && (isApacheImageOrMirror(newImage) || to.rocketmq === null) ? newImage : apacheImageOf(to);
 }
 
 /** Applies the values of `--image`, each an old image and its replacement. Throws `SetupError` for an unused one. */

@@ -228,9 +228,9 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
       ...(claims === null ? [] : [claims.task]),
     ],
     scalesDown,
-    lastingEdits: [claims, onDelete].some((own) => own?.edits === null)
+    lastingEdits: [claims, onDelete].some((setting) => setting?.edits === null)
       ? null
-      : [claims, onDelete].flatMap((own) => own?.edits ?? []),
+      : [claims, onDelete].flatMap((setting) => setting?.edits ?? []),
     questions: context.joins ? [] : release.questions,
     releaseEdits: release.edits,
   };
@@ -265,7 +265,8 @@ function resized({ container, sources }: DeployedServer, from: number, to: numbe
   const number = /(?<=^\s*replicas:\s*)\d+/;
   if (!number.test(line))
     return [manualWork('edit', t`Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
-  const [before, after] = [line.replace(number, String(from)), line.replace(number, String(to))];
+  const before = line.replace(number, String(from));
+  const after = line.replace(number, String(to));
   return editPartsFor('new', [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }]);
 }
 

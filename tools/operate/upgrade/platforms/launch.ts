@@ -35,21 +35,21 @@ export function launchOf({ file, sources }: DeployedServer): HostLaunch | null {
   const { start } = file.facts;
   const text = start && sources.get(start.path);
   if (start === undefined || text === undefined) return null;
-  const own = { path: start.path, text };
+  const script = { path: start.path, text };
   const runsScript = new RegExp(String.raw`^\s*ExecStart\s*=.*/${escapeRegExp(path.basename(start.path))}(\s|$)`, 'm');
   const beside = unitsIn(sources, path.dirname(start.path)).find(([, unit]) => runsScript.test(unit));
-  const unit = isSystemdUnit(start.path) ? own : beside && { path: beside[0], text: beside[1] };
-  if (unit === undefined) return { start, files: [own], unit: null, missing: [] };
+  const unit = isSystemdUnit(start.path) ? script : beside && { path: beside[0], text: beside[1] };
+  if (unit === undefined) return { start, files: [script], unit: null, missing: [] };
   const named = environmentFiles(unit.path, unit.text).map(({ pathOnHost, candidates }) => ({
     pathOnHost,
-    given: candidates.find((one) => sources.has(one)),
+    given: candidates.find((candidate) => sources.has(candidate)),
   }));
   const environments = named.flatMap(({ given }) =>
     given === undefined ? [] : [{ path: given, text: sources.get(given)! }],
   );
   return {
     start,
-    files: [own, ...(unit === own ? [] : [unit]), ...environments],
+    files: [script, ...(unit === script ? [] : [unit]), ...environments],
     unit: {
       ...unit,
       name: path.basename(unit.path, '.service').replace(/@$/, () => `@${instanceOf(start, file.path)}`),
@@ -63,22 +63,22 @@ export function launchOf({ file, sources }: DeployedServer): HostLaunch | null {
  */
 function instanceOf({ conf }: StartCommand, file: string): string {
   const [before = '', after = ''] = path.posix.basename(conf ?? '').split(/\$\{\w\}/);
-  const own = path.basename(file);
-  return own.slice(before.length, own.length - after.length);
+  const baseName = path.basename(file);
+  return baseName.slice(before.length, baseName.length - after.length);
 }
 
 /** System folders shared with other programs, which cannot be the folder of a release. */
 const systemFolders = new Set(['/', '/usr', '/usr/local']);
 
 export function installationOf({ start, files, unit }: HostLaunch): Installation {
-  const [own, ...others] = files as [SourceText, ...SourceText[]];
+  const [first, ...others] = files as [SourceText, ...SourceText[]];
   const inherited = others.flatMap(({ path: file, text }) =>
     isSystemdUnit(file) ? (text.match(/(?<=^\s*Environment\s*=).*/gm) ?? []) : text.split('\n'),
   );
   const exports = inherited
     .filter((line) => /^\s*"?\w+=/.test(line))
-    .map((line) => `${isSystemdUnit(own.path) ? 'Environment=' : 'export '}${line}`);
-  const commands = commandsIn(own.path, [own.text, ...exports].join('\n'));
+    .map((line) => `${isSystemdUnit(first.path) ? 'Environment=' : 'export '}${line}`);
+  const commands = commandsIn(first.path, [first.text, ...exports].join('\n'));
   const all = commands.flatMap(({ words }) => words);
   const variables = new Map(
     all.flatMap(({ text }) => {
@@ -93,7 +93,7 @@ export function installationOf({ start, files, unit }: HostLaunch): Installation
       : path.posix.resolve(from ?? '/', place);
   };
   const cd = commands.findLast(
-    ({ words, line }) => words[0]?.text === 'cd' && (isSystemdUnit(own.path) || line <= start.line),
+    ({ words, line }) => words[0]?.text === 'cd' && (isSystemdUnit(first.path) || line <= start.line),
   );
   const workingFolder = absolute(cd?.words[1]?.text);
   const call =
@@ -157,6 +157,6 @@ export function withNewReleaseFolder(launch: HostLaunch, old: string, next: stri
       text: text.split('\n').map(replaced).join('\n'),
     }));
   });
-  const files = edited.find((own) => installationOf({ ...launch, files: own }).home === next);
+  const files = edited.find((candidate) => installationOf({ ...launch, files: candidate }).home === next);
   return files === undefined ? null : { ...launch, files };
 }

@@ -53,8 +53,9 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
   const variables = [...inherited, ['ROCKETMQ_HOME', home] as const];
   const run = (...args: string[]) => command(host, args);
   const store = server.file.given('controllerStorePath')?.value.trim();
-  const [unit, script] = [`rocketmq-${name}`, `${startFolder ?? folder}/start-${name}.sh`];
-  const owned = [store, userHome].filter((own) => own != null);
+  const unit = `rocketmq-${name}`;
+  const script = `${startFolder ?? folder}/start-${name}.sh`;
+  const owned = [store, userHome].filter((ownedFolder) => ownedFolder != null);
   const account = launch.unit?.text.match(/^(?:User|Group|LimitNOFILE)=.*/gm) ?? [];
   const user = /^User=(.*)/m.exec(account.join('\n'))?.[1];
   const inUnit = (text: string) => JSON.stringify(text.replaceAll('%', '%%'));

@@ -34,12 +34,12 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
   const old = imageIn(server.container!.workload);
   const { image, questions } = containerRelease(server, context);
   const setImage = (release: 'old' | 'new'): InstructionPart[] => {
-    const own = release === 'old' ? old : image;
-    if (own === null)
+    const wanted = release === 'old' ? old : image;
+    if (wanted === null)
       return [
         manualWork('use new release', t`Give the container ${container} of the StatefulSet ${set} the new image.`),
       ];
-    return [kubectl(server, 'set', 'image', `statefulset/${set}`, `${container}=${own}`)];
+    return [kubectl(server, 'set', 'image', `statefulset/${set}`, `${container}=${wanted}`)];
   };
   const scale = (replicas: number) => kubectl(server, 'scale', `statefulset/${set}`, `--replicas=${replicas}`);
   const commands =

@@ -41,7 +41,7 @@ export function isSafeJavaOption(option: string): boolean {
 export function isSafeVariable(name: string, value: string): boolean {
   if (mentionsSecret(`${name}=${value}`)) return false;
   if (/^(?:JAVA_OPT|HEAP_OPT)/.test(name))
-    return value.split(/\s+/).every((one) => one === '' || isSafeJavaOption(one));
+    return value.split(/\s+/).every((option) => option === '' || isSafeJavaOption(option));
   if (/^(?:COMPOSE_\w+|DOCKER_(?:HOST|CONTEXT)|NAMESRV_ADDR|TZ|LANG|[UG]ID|\w*(?:TAG|VERSION|IMAGE|PORT))$/.test(name))
     return true;
   // Only lower-case paths are allowed: a Base64 key can begin with a slash, but is very unlikely to be all lower case.

@@ -19,15 +19,15 @@ export function platformsOf(
   servers: readonly DeployedServer[],
   contextOf: (server: DeployedServer) => PlatformContext,
 ): Map<DeployedServer, Platform> {
-  const own = servers.map((server) => {
+  const serverPlatforms = servers.map((server) => {
     const context = contextOf(server);
     return { server, context, unread: unreadInputsOf(server, context) };
   });
-  const withholdGuesses = withholdingGuesses(own.flatMap(({ unread }) => unread));
-  const contained = own.find(({ server, context }) => server.container !== null && !context.joins);
+  const withholdGuesses = withholdingGuesses(serverPlatforms.flatMap(({ unread }) => unread));
+  const contained = serverPlatforms.find(({ server, context }) => server.container !== null && !context.joins);
   const neighbour = contained === undefined ? null : byStartFiles(contained.server, contained.context);
   return new Map(
-    own.map(({ server, context, unread }) => {
+    serverPlatforms.map(({ server, context, unread }) => {
       const base = server.mayBeContainer ? unseenContainerPlatform(server, neighbour) : byStartFiles(server, context);
       const platform = withSharedConf(base, server, servers);
       return [server, { ...platform, withholdGuesses, unread }];

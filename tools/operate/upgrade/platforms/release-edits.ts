@@ -32,7 +32,8 @@ export interface ContainerRelease {
 
 export function containerRelease(server: DeployedServer, { from, to, servers }: PlatformContext): ContainerRelease {
   const { workload } = server.container!;
-  const [old, place] = [imageIn(workload), workload.imageAt ?? workload];
+  const old = imageIn(workload);
+  const place = workload.imageAt ?? workload;
   const image = newImageOf(server, to);
   const moves = movedPaths(server, to);
   // The new paths are known only if both images have Apache's folders.
@@ -40,7 +41,7 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
   const edits = !arePathsKnown ? null : lineEdits(server, [{ ...place, from: old, to: image }, ...moves]);
   const wanted = t`an image of ${buildText(to)}`;
   const byHand = (release: 'old' | 'new') => {
-    const own = release === 'new' ? (image ?? wanted) : old || t`the old one`;
+    const nextImage = release === 'new' ? (image ?? wanted) : old || t`the old one`;
     const paths = distinct(
       moves.map(({ from: path, to: moved }) => {
         if (!arePathsKnown) return path;
@@ -52,12 +53,12 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
       : release === 'new'
         ? t` Its command, mounts or variables name ${paths}: if you adapt such a path to the new image, do so in all of them.`
         : t` Restore ${paths} wherever you changed it.`;
-    const text = t`In ${place.path}, set the image of ${workload.pods?.owner ?? workload.name} to ${own}.`;
+    const text = t`In ${place.path}, set the image of ${workload.pods?.owner ?? workload.name} to ${nextImage}.`;
     return [manualWork(`use ${release} release`, maskSecrets(paths === '' ? text : text + ofPaths))];
   };
   const isAt = (other: Workload | undefined) =>
     other?.imageAt?.path === place.path && other.imageAt.line === place.line;
-  const ownerOf = (one: Workload) => one.pods?.owner ?? one.line;
+  const ownerOf = (workload: Workload) => workload.pods?.owner ?? workload.line;
   return {
     image,
     edits,
@@ -112,12 +113,12 @@ interface Replacement extends FileLocation {
 /** Returns the paths to change with the image, which has RocketMQ in a folder named after the release. */
 function movedPaths({ container, file }: DeployedServer, { rocketmq }: Target): Replacement[] {
   if (rocketmq === null) return [];
-  const { path: own, mounts, command: started, environment, workingFolder } = container!.workload;
+  const { path: manifestPath, mounts, command: started, environment, workingFolder } = container!.workload;
   const stores = dataPathsOf(file);
   // Do not move the mount of a store: the configuration refers to its path.
   const moved = mounts.filter(({ target }) => !stores.some((store) => `${store}/`.startsWith(`${target}/`)));
   const texts = [
-    ...environment.map(({ path: where = own, line, value }) => ({ path: where, line, text: value })),
+    ...environment.map(({ path: where = manifestPath, line, value }) => ({ path: where, line, text: value })),
     ...(started?.words ?? []).map((text) => ({ path: started!.path, line: started!.line, text })),
     ...(workingFolder === undefined
       ? []

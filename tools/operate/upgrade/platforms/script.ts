@@ -64,13 +64,13 @@ export function startByScript(
   const flags = /^#!\s*\S*sh\s+(-\w+)/.exec(text)?.slice(1) ?? [];
   const run = (name: string) =>
     command(server.machine, [shell, ...flags, name], { ...place, ...(Object.keys(env).length > 0 && { env }) });
-  const own = `./${path.basename(start.path)}`;
-  if (others.length === 0) return { parts: [run(own)], questions: [] };
+  const scriptPath = `./${path.basename(start.path)}`;
+  if (others.length === 0) return { parts: [run(scriptPath)], questions: [] };
   const copy = `./start-only-${server.name.replaceAll(/[^\w.-]+/g, '-')}.sh`;
   const blanking = others.flatMap(({ first, last }) => ['-e', `${first === last ? first : `${first},${last}`}s/.*/:/`]);
   const parts = [
     textPart(t`${path.basename(start.path)} starts other servers too, so run a copy without their lines.`),
-    command(server.machine, ['sed', ...blanking, own], { ...place, output: copy }),
+    command(server.machine, ['sed', ...blanking, scriptPath], { ...place, output: copy }),
     run(copy),
   ];
   return { parts, questions: [] };
@@ -93,15 +93,18 @@ const inBackground = /(?<!&)&\s*["']?\s*(?:#.*)?$/;
  */
 function otherStarts(script: string, line: number): Statement[] | string {
   const statements = statementsOf(script);
-  const own = statements.find(({ first, last }) => first <= line && line <= last);
+  const statement = statements.find(({ first, last }) => first <= line && line <= last);
   const has = (pattern: RegExp, among = statements) => among.some(({ text }) => pattern.test(text));
   const startsIn = ({ text }: Statement) => (text.match(container) ?? text.match(program) ?? []).length;
   if (has(/\$\{?[1-9@*]|(?:^|[\s;])(?:case|for|while|until|function|ssh|getopts)\s|\w\s*\(\)/))
     return t`it has arguments, loops, functions or ssh`;
-  if (own === undefined || startsIn(own) !== 1) return t`one line starts several servers`;
-  const isDetached = own.text.search(container) === -1 ? inBackground : /\s(?:-[a-z]*d[a-z]*|--detach)\b/;
-  if (!isDetached.test(own.text)) return t`it stays in the foreground, so another program probably runs it`;
-  const others = statements.filter((one) => one !== own && (startsIn(one) > 0 || inBackground.test(one.text)));
+  if (statement === undefined || startsIn(statement) !== 1) return t`one line starts several servers`;
+  const isDetached = statement.text.search(container) === -1 ? inBackground : /\s(?:-[a-z]*d[a-z]*|--detach)\b/;
+  if (!isDetached.test(statement.text)) return t`it stays in the foreground, so another program probably runs it`;
+  const others = statements.filter(
+    (otherStatement) =>
+      otherStatement !== statement && (startsIn(otherStatement) > 0 || inBackground.test(otherStatement.text)),
+  );
   const isEntangled =
     has(/(?:^|[\s;])(?:if|then|else|fi)\b|[;|(){}]\s|<</, others) || has(/mqshutdown|kill|\b(?:rm|stop)\s/);
   return others.length > 0 && isEntangled ? t`it also stops, removes or conditionally starts other things` : others;

@@ -16,8 +16,12 @@ export function environmentSharers(
   return changed.size === 0
     ? []
     : neighbours.filter((other) => {
-        const own = launchOf(other);
-        return own !== null && own.unit?.path !== launch.unit?.path && own.files.some(({ path }) => changed.has(path));
+        const otherLaunch = launchOf(other);
+        return (
+          otherLaunch !== null &&
+          otherLaunch.unit?.path !== launch.unit?.path &&
+          otherLaunch.files.some(({ path }) => changed.has(path))
+        );
       });
 }
 

@@ -62,6 +62,8 @@ export function unitsIn(sources: SourceTexts, folder: string): readonly (readonl
 export function environmentFiles(unit: string, text: string): { pathOnHost: string; candidates: string[] }[] {
   return [...text.matchAll(/^\s*EnvironmentFile\s*=\s*-?(\S+)/gm)].map(([, file]) => ({
     pathOnHost: file!,
-    candidates: [path.basename(file!), `.${file}`, `../../..${file}`].map((own) => path.join(path.dirname(unit), own)),
+    candidates: [path.basename(file!), `.${file}`, `../../..${file}`].map((candidate) =>
+      path.join(path.dirname(unit), candidate),
+    ),
   }));
 }

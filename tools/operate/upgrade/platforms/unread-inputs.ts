@@ -62,14 +62,14 @@ function scaling(server: DeployedServer): UnreadInput[] {
 
 /** Whether the plan stops the broker's group as a whole, although scaling down would also stop pods of other groups. */
 export function stopsOtherGroups(
-  { container, group: own }: DeployedServer,
+  { container, group: serverGroup }: DeployedServer,
   { servers, isStoppedTogether }: PlatformContext,
 ): boolean {
   const pods = container?.workload.pods;
-  if (!isStoppedTogether || own === null || pods === undefined || pods.names.length < 2) return false;
+  if (!isStoppedTogether || serverGroup === null || pods === undefined || pods.names.length < 2) return false;
   return servers.some((other) => {
     const { owner, namespace } = other.container?.workload.pods ?? {};
-    return owner === pods.owner && namespace === pods.namespace && other.group !== null && other.group !== own;
+    return owner === pods.owner && namespace === pods.namespace && other.group !== null && other.group !== serverGroup;
   });
 }
 
@@ -121,7 +121,7 @@ function address({ name, file, container, address: guess, isHostKnown }: Deploye
     const question = t`Which host runs ${name}? No file names it, so the steps say "On ${name}". Rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
     return [{ question, placeholder, guess }];
   }
-  const key = ['listenPort', 'brokerIP1'].find((own) => unresolvedValue({ file }, own) !== null);
+  const key = ['listenPort', 'brokerIP1'].find((candidate) => unresolvedValue({ file }, candidate) !== null);
   if (key === undefined) return [];
   const question = setAtStart(key, file);
   return [
@@ -154,7 +154,7 @@ function settings({ file }: DeployedServer): UnreadInput[] {
 }
 
 function unresolvedValue({ file }: Pick<DeployedServer, 'file'>, key: string): string | null {
-  const pair = file.facts.pairs.findLast((own) => own.key === key);
+  const pair = file.facts.pairs.findLast((pair) => pair.key === key);
   return pair?.isUnresolved === true && pair.value.trim() !== '' ? pair.value.trim() : null;
 }
 

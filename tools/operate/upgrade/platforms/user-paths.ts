@@ -20,7 +20,9 @@ export function userPathTranslator({
   folder,
   evidenceFolder,
 }: UserPathsOptions): (text: string) => string {
-  const users = new Map(servers.flatMap((server) => addressesOf(server).flatMap((own) => pairs(own, addresses))));
+  const users = new Map(
+    servers.flatMap((server) => addressesOf(server).flatMap((userAddress) => pairs(userAddress, addresses))),
+  );
   // Replace longer names first, because one server's name can be a prefix of another's.
   const longestFirst = servers.toSorted((a, b) => b.name.length - a.name.length);
   const homes = longestFirst.flatMap(({ name, file: { path: conf } }): [string, string][] => [
@@ -33,7 +35,7 @@ export function userPathTranslator({
   ]);
   return (text) =>
     homes
-      .reduce((said, [lab, own]) => said.replaceAll(lab, own), text)
+      .reduce((said, [lab, userText]) => said.replaceAll(lab, userText), text)
       .replaceAll(/127\.0\.0\.1:\d+/g, (address) =>
         users.has(address) ? t`the local copy of ${users.get(address)}` : 'a port of the rehearsal',
       );
@@ -48,10 +50,10 @@ function addressesOf({ role, address, controllerAddress, file }: DeployedServer)
  * Returns pairs of a rehearsal address and the user's address: one for the server's port, and one for the next port,
  * which is the HA port.
  */
-function pairs(own: string, addresses: LabAddresses): [string, string][] {
-  const lab = addresses.get(normalizedAddress(own))!;
+function pairs(userAddress: string, addresses: LabAddresses): [string, string][] {
+  const lab = addresses.get(normalizedAddress(userAddress))!;
   return [
-    [nextPort(lab), nextPort(own)],
-    [lab, own],
+    [nextPort(lab), nextPort(userAddress)],
+    [lab, userAddress],
   ];
 }

@@ -25,6 +25,6 @@ export function judgeRehearsal(histories: readonly History[]): RehearsalEvidence
   return {
     checked: [...new Set(verdicts.flatMap(({ checked }) => checked))].sort(),
     unproved: [...new Set(verdicts.flatMap(({ unproved }) => unproved))],
-    violations: [...new Map(violations.map((one) => [one.text, one])).values()],
+    violations: [...new Map(violations.map((violation) => [violation.text, violation])).values()],
   };
 }

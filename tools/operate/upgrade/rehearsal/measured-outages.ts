@@ -37,8 +37,9 @@ export function measuredOutages({
   const outages = outagesOf({ members: [], script }, masters);
   const compare = ({ group, ms, steps }: WriteGap, isRollback: boolean): MeasuredOutage => {
     const announces = ({ number }: { readonly number: number }) =>
-      outages.some((one) => one.group === group && one.stops <= number && number <= (one.resumes ?? Infinity)) ||
-      announcesPause(script[number - 1]!, group, isRollback);
+      outages.some(
+        (outage) => outage.group === group && outage.stops <= number && number <= (outage.resumes ?? Infinity),
+      ) || announcesPause(script[number - 1]!, group, isRollback);
     const first = steps.findIndex(announces);
     const unannouncedMs = (some: typeof steps) => some.reduce((sum, step) => sum + (announces(step) ? 0 : step.ms), 0);
     const isElection = !isRollback && steps.some(({ number }) => startsElection(script[number - 1]!, masters));

@@ -51,10 +51,10 @@ function withoutFiles(servers: readonly DeployedServer[]): string[] {
     servers.filter(({ hasFile, container }) => !hasFile && container === null),
     ({ role }) => role,
   );
-  return [...unfiled].map(([role, own]) => {
+  return [...unfiled].map(([role, ofRole]) => {
     const what = role === 'namesrv' ? 'NameServer' : role;
-    const addresses = own.map(({ address }) => address).join(', ');
-    return own.length === 1
+    const addresses = ofRole.map(({ address }) => address).join(', ');
+    return ofRole.length === 1
       ? t`No file was given for the ${what} ${addresses}: it runs with default settings here. If it has a file, add --${role} <file>.`
       : t`No file was given for the ${what}s ${addresses}: they run with default settings here. If they have files, add --${role} <file>.`;
   });

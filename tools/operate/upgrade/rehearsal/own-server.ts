@@ -19,9 +19,9 @@ export function ownServerNoticeOf(
   argv: readonly string[],
   example?: string,
 ): OwnServerNotice | null {
-  const own = [from, to].filter(({ isReference }) => isReference);
-  if (own.length === 0) return null;
-  const what = from === to || own.length === 2 ? '' : t` as ${own[0]!.name}`;
+  const standIns = [from, to].filter(({ isReference }) => isReference);
+  if (standIns.length === 0) return null;
+  const what = from === to || standIns.length === 2 ? '' : t` as ${standIns[0]!.name}`;
   const real = (target: Target, version = target.rocketmq) => (target.isReference ? `apache:${version}` : target.name);
   // A pasted guess would count as the user's answer, and close the runbook's open decision.
   const running = isReleaseAssumed(from) ? 'YOUR_RELEASE' : real(from);

@@ -106,9 +106,11 @@ function unreported(
   { evidence, messageCheck, wayBack }: RehearsalResult,
   reported: readonly { readonly text: string }[],
 ): Violation[] {
-  const hasLoss = [messageCheck, wayBack?.messageCheck ?? null].some((one) => lostCount(one) + (one?.skipped ?? 0) > 0);
+  const hasLoss = [messageCheck, wayBack?.messageCheck ?? null].some(
+    (check) => lostCount(check) + (check?.skipped ?? 0) > 0,
+  );
   return (evidence?.violations ?? []).filter(
-    (one) => !(hasLoss && isLoss(one)) && reported.every(({ text }) => text !== one.text),
+    (violation) => !(hasLoss && isLoss(violation)) && reported.every(({ text }) => text !== violation.text),
   );
 }
 

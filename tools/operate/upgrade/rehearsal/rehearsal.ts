@@ -185,7 +185,7 @@ export class Rehearsal implements AsyncDisposable {
     const { deadlines } = readProfile(profile);
     const script = this.script();
     const { signal } = this.#ending;
-    const own = await copyUserStores({ ...this.#options, userSite: this.#userSite, script }, signal);
+    const userStores = await copyUserStores({ ...this.#options, userSite: this.#userSite, script }, signal);
     onProgress('starting the cluster in its pre-upgrade state', 'start');
     const groups = site.groups(false);
     const deadline = { deadlineMs: deadlines.online };
@@ -251,17 +251,18 @@ export class Rehearsal implements AsyncDisposable {
     const goesBack = wayBack && isUpgraded && runner.noReturn === null;
     const messageCheck = checked ? withBroken(await load.checkMessages(goesBack), broken) : null;
     await load.off();
-    const ownLogs = checked ? await Promise.all(own.logs.map((log) => compareOriginalLog(log, site))) : [];
-    if (checked && own.pending.length > 0) onProgress('searching for the messages that were pending in your stores');
+    const ownLogs = checked ? await Promise.all(userStores.logs.map((log) => compareOriginalLog(log, site))) : [];
+    if (checked && userStores.pending.length > 0)
+      onProgress('searching for the messages that were pending in your stores');
     const pending = checked
-      ? await Promise.all(own.pending.map((group) => awaitPendingOutcome(group, site, deadline)))
+      ? await Promise.all(userStores.pending.map((group) => awaitPendingOutcome(group, site, deadline)))
       : [];
     const triesFailover = failover && isUpgraded;
     const cases = triesFailover ? disconnectionCasesOf(site, synchronous) : [];
     if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters', 'kill');
     const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
     const hasAll = lostCount(messageCheck) === 0 && !messageCheck?.violations.some(isLoss);
-    const trial = killed && { restart: killed.restart, electable: cases.flatMap((one) => one.groups) };
+    const trial = killed && { restart: killed.restart, electable: cases.flatMap((otherCase) => otherCase.groups) };
     const context = {
       userSite: this.#userSite,
       runner,
@@ -278,7 +279,7 @@ export class Rehearsal implements AsyncDisposable {
     const evidence = judgeRehearsal(rehearsalHistories(evidenceFolder));
     const violations = audit
       .unexplained(evidence.violations)
-      .map((one) => Object.assign(one, { text: withUserPaths(one.text) }));
+      .map((violation) => Object.assign(violation, { text: withUserPaths(violation.text) }));
     return {
       script: runner.script,
       masters: runner.masters,
@@ -301,14 +302,14 @@ export class Rehearsal implements AsyncDisposable {
     // The trials depend on timing, so they get the machine to themselves.
     await this.#userSite[Symbol.asyncDispose]();
     const results: Disconnection[] = [];
-    for (const [i, one] of cases.entries()) {
+    for (const [i, trialCase] of cases.entries()) {
       this.#ending.signal.throwIfAborted();
       this.#options.onProgress(
-        `trial failover: disconnecting a master with the settings of ${one.groups.join(', ')}`,
+        `trial failover: disconnecting a master with the settings of ${trialCase.groups.join(', ')}`,
         'disconnect',
       );
       const evidenceFolder = path.join(this.#options.evidenceFolder, 'server-logs', `disconnected-${i + 1}`);
-      results.push(await runDisconnectionTrial(one, { ...this.#options, evidenceFolder }, this.#resources));
+      results.push(await runDisconnectionTrial(trialCase, { ...this.#options, evidenceFolder }, this.#resources));
     }
     return results;
   }

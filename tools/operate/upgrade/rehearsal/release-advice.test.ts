@@ -36,7 +36,8 @@ test('a named release is assessed for its known issues', async () => {
 });
 
 test('a release is also assessed if only the mode changes', async () => {
-  const [servers, plan] = [sampleServers(['production-4.9', ...sampleControllers]), 'cluster-to-controller-mode'];
+  const servers = sampleServers(['production-4.9', ...sampleControllers]);
+  const plan = 'cluster-to-controller-mode';
   const release = withoutLaunching(parseOneTarget('5.3.3'));
   const files = await planForServers(servers, plan, release, release);
   const { advice } = releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, []);

@@ -78,11 +78,15 @@ function withMeasurement(text: string, { target: { version, layout } }: Advice):
 function withAckHint(advice: string, files: UserFiles): string {
   const { before, after } = deploymentsOf(files);
   const waits = after.controllerModeBrokers.every(
-    (one) => one.flag('asyncLearner') || one.flag('allAckInSyncStateSet'),
+    (controllerModeBroker) =>
+      controllerModeBroker.flag('asyncLearner') || controllerModeBroker.flag('allAckInSyncStateSet'),
   );
   // Such a group stays synchronous, so no change of a guarantee reports its new rule.
   const countsCopies = before.controllerModeBrokers.some(
-    (one) => !one.flag('asyncLearner') && !one.flag('allAckInSyncStateSet') && one.number('inSyncReplicas') > 1,
+    (controllerModeBroker) =>
+      !controllerModeBroker.flag('asyncLearner') &&
+      !controllerModeBroker.flag('allAckInSyncStateSet') &&
+      controllerModeBroker.number('inSyncReplicas') > 1,
   );
   if (waits && countsCopies)
     return t`${advice} The runbook sets allAckInSyncStateSet=true, so that sends wait for every in-sync replica, whatever inSyncReplicas is. --configure allAckInSyncStateSet=false keeps the present rule.`;

@@ -11,10 +11,11 @@ const namedMost = 5;
 /** Returns the open decisions about releases that the user did not name, or that the files contradict. */
 export function releaseQuestionsOf({ start }: UpgradePlan, { servers, from, to }: Upgrade): string[] {
   const others = servers.flatMap((server) => {
-    const [own, expected] = [releaseInFiles(server), (start[server.role] === 'from' ? from : to).rocketmq];
-    return server.joins || own === null || expected === null || own === expected
+    const inFiles = releaseInFiles(server);
+    const expected = (start[server.role] === 'from' ? from : to).rocketmq;
+    return server.joins || inFiles === null || expected === null || inFiles === expected
       ? []
-      : [t`${server.name} runs ${own}, not ${expected}`];
+      : [t`${server.name} runs ${inFiles}, not ${expected}`];
   });
   const more = others.length > namedMost ? t`; and ${others.length - namedMost} more` : '';
   return [

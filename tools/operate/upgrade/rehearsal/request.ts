@@ -109,7 +109,8 @@ export async function resolveRequest(
   const acceptances = options.accept === undefined ? [] : readAcceptances(options.accept, base);
   const without = (options.without ?? []).flatMap((list) => parseLeftOut(list));
   // `tools.yml` is not a server configuration: it contains the account for `mqadmin`.
-  const [tools, paths] = [given.filter(isToolsFile), given.filter((name) => !isToolsFile(name))];
+  const tools = given.filter(isToolsFile);
+  const paths = given.filter((name) => !isToolsFile(name));
   const namesrvs = namesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
   const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
   const sample = switchlabCommand('rehearse', `${samplePath('production-4.9')} --goal nameservers`);

@@ -20,7 +20,8 @@ export function rehearsedParts(
   { from, to, stores }: Settings,
   { script, run, failover, wayBack }: Rehearsed,
 ): { servers: string; done: string[]; missing: string[] } {
-  const [reached, total] = [run.steps.filter(({ outcome }) => outcome !== 'refused').length, script.length];
+  const reached = run.steps.filter(({ outcome }) => outcome !== 'refused').length;
+  const total = script.length;
   const disconnected = failover?.disconnected ?? [];
   const parts: readonly (readonly [what: string, isRehearsed: boolean])[] = [
     [t`a killed master`, failover !== null && failover.groups.length > 0],

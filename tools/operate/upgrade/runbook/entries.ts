@@ -41,7 +41,8 @@ function single(step: RunbookStep): RunbookEntry {
 }
 
 function merged(run: readonly RunbookStep[]): RunbookEntry {
-  const [first, last] = [run[0]!, run.at(-1)!];
+  const first = run[0]!;
+  const last = run.at(-1)!;
   const results = run.flatMap(({ rehearsed }) => rehearsed ?? []);
   return {
     ...first,
@@ -59,8 +60,8 @@ function merged(run: readonly RunbookStep[]): RunbookEntry {
 
 /** Returns one instruction per host, with one change of settings per file. */
 export function byHost(hand: readonly Instruction[]): Instruction[] {
-  return [...Map.groupBy(hand, ({ host }) => host)].map(([host, own]) => {
-    const all = own.flatMap(({ parts }) => parts);
+  return [...Map.groupBy(hand, ({ host }) => host)].map(([host, ofHost]) => {
+    const all = ofHost.flatMap(({ parts }) => parts);
     const placeOf = ({ file, within, pathOnHost }: SettingsEdit) => JSON.stringify([file, within, pathOnHost]);
     const byFile = Map.groupBy(
       all.filter((part) => part.kind === 'settings'),
@@ -69,7 +70,7 @@ export function byHost(hand: readonly Instruction[]): Instruction[] {
     const parts = all.flatMap((part): InstructionPart[] => {
       if (part.kind !== 'settings') return [part];
       const same = byFile.get(placeOf(part))!;
-      const prepared = same.find((one) => one.prepared !== undefined)?.prepared;
+      const prepared = same.find((edit) => edit.prepared !== undefined)?.prepared;
       return same[0] === part
         ? [{ ...part, prepared, changes: mergedChanges(same.flatMap(({ changes }) => changes)) }]
         : [];

@@ -122,10 +122,8 @@ export function instructionLines(
   const indented = (line: string) => `    ${line}`;
   let hint: string | null = null;
   const items = parts.flatMap((part): { text: string; isProse: boolean }[] => {
-    const [sentence, verbatim] = [
-      (text: string) => ({ text, isProse: true }),
-      (text: string) => ({ text, isProse: false }),
-    ];
+    const sentence = (text: string) => ({ text, isProse: true });
+    const verbatim = (text: string) => ({ text, isProse: false });
     if (part.kind === 'text' || part.kind === 'manual') return [sentence(displayText(part.text))];
     const isCommand = part.kind === 'command' || part.kind === 'shell';
     const line = isCommand ? commandLine(part) : fileCommands(part).join(' && ');
@@ -158,10 +156,11 @@ function indentationHints(script: string): string[] {
 /** Formats an instruction as one text, with its commands inline, for JSON output and records. */
 export function instructionText({ host, parts }: Instruction): string {
   const text = parts.reduce((before, part) => {
-    const own = partText(part);
-    if (before === '') return own;
-    if (/[:：]$/.test(before)) return `${before} ${part.kind === 'command' ? own : uncapitalized(own)}`;
-    return `${before}${/[.。]$/.test(before) ? '' : '.'} ${own}`;
+    const partSentence = partText(part);
+    if (before === '') return partSentence;
+    if (/[:：]$/.test(before))
+      return `${before} ${part.kind === 'command' ? partSentence : uncapitalized(partSentence)}`;
+    return `${before}${/[.。]$/.test(before) ? '' : '.'} ${partSentence}`;
   }, '');
   return host === null ? text : onHost(host, text);
 }

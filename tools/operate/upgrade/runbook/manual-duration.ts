@@ -20,11 +20,11 @@ export function manualOutageSeconds(
   group: string,
   stopsWrites: (step: ScriptStep) => boolean,
 ): readonly [least: number, most: number] {
-  const own = script.filter(({ groups }) => groups.includes(group));
-  const from = own.findIndex(stopsWrites);
+  const ofGroup = script.filter(({ groups }) => groups.includes(group));
+  const from = ofGroup.findIndex(stopsWrites);
   if (from === -1) return [0, 0];
-  const again = own.findIndex((step, i) => i > from && resumesWrites(step, group));
-  const stopped = own.slice(from, again === -1 ? undefined : again + 1);
+  const again = ofGroup.findIndex((step, i) => i > from && resumesWrites(step, group));
+  const stopped = ofGroup.slice(from, again === -1 ? undefined : again + 1);
   return stopped.reduce<readonly [number, number]>(
     ([least, most], { action, effects, members, hand }) => {
       const isPrepared = hand.every(({ parts }) =>
@@ -44,6 +44,7 @@ export function manualOutageSeconds(
 /** Formats a range such as `2 to 5 minutes`, or in seconds if it is below two minutes. */
 export function durationRangeText([least, most]: readonly [number, number]): string {
   if (most < 120) return t`${least} to ${most} seconds`;
-  const [low, high] = [Math.max(1, Math.round(least / 60)), Math.round(most / 60)];
+  const low = Math.max(1, Math.round(least / 60));
+  const high = Math.round(most / 60);
   return low === high ? t`about ${high} minutes` : t`${low} to ${high} minutes`;
 }

@@ -25,8 +25,8 @@ export function outagesOf({ members, script }: Pick<PlannedFiles, 'members' | 's
   const replicas = Map.groupBy(members, ({ group }) => group);
   const visits = script.flatMap((step) => step.groups.map((group) => ({ group, step })));
   const isStop = (step: ScriptStep) => stopsWrites(step, masters);
-  const outages = [...Map.groupBy(visits, ({ group }) => group)].flatMap(([group, own]) => {
-    const steps = own.map(({ step }) => step);
+  const outages = [...Map.groupBy(visits, ({ group }) => group)].flatMap(([group, ofGroup]) => {
+    const steps = ofGroup.map(({ step }) => step);
     const isStopped = ({ states }: ScriptStep) =>
       (replicas.get(group) ?? []).every((replica) => states.after(replica).process === null);
     return periodsIn(steps, isStop, (step) => resumesWrites(step, group)).map(({ during, isEnded }) => ({

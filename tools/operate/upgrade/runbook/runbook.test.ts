@@ -155,7 +155,7 @@ test('every mqadmin command in a plan or check exists and is given valid options
   );
   assert.ok(calls.length > 40);
   for (const [, name, ...args] of calls) {
-    const options = adminCommands.find((one) => one.name === name)!.options('new');
+    const options = adminCommands.find((adminCommand) => adminCommand.name === name)!.options('new');
     const given = args.flatMap((argument) => /^-(\w)$/.exec(argument)?.[1] ?? []);
     assert.deepEqual(
       given.filter((option) => option !== 'n' && !options.some(({ short }) => short === option)),

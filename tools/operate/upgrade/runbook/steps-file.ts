@@ -213,7 +213,7 @@ export function stepsOf(
     ...(controllers && { controllers: controllers.split(';') }),
     steps: script.map((step) => {
       const { number, action, effects, groups, before, after, rollback, noReturn } = step;
-      const executed = result?.run.steps.find((one) => one.step.number === number && one.outcome === 'held');
+      const executed = result?.run.steps.find((step) => step.step.number === number && step.outcome === 'held');
       const outages = (around?.outages ?? []).flatMap(({ group, stops, resumes, seconds: [least, most] }) =>
         stops === number && resumes !== null ? [{ group, resumes, seconds: [least, most] as [number, number] }] : [],
       );
@@ -253,10 +253,10 @@ export function stepsOf(
         hand: [stored(instruction)],
       })),
       verification: around.verification.map(({ title }) => title),
-      changes: around.changes.map((one) => ({
-        server: nameOf(one.member),
-        guarantee: one.guarantee,
-        after: one.after,
+      changes: around.changes.map((change) => ({
+        server: nameOf(change.member),
+        guarantee: change.guarantee,
+        after: change.after,
       })),
     }),
   };
@@ -304,8 +304,8 @@ function comparableSettings(
 
 function stored(instruction: Instruction): StepsFile['steps'][number]['hand'][number] {
   const { host, parts } = instruction;
-  const commands = parts.flatMap((one) =>
-    one.kind === 'shell' || (one.kind === 'command' && !one.readOnly) ? [commandLine(one)] : [],
+  const commands = parts.flatMap((part) =>
+    part.kind === 'shell' || (part.kind === 'command' && !part.readOnly) ? [commandLine(part)] : [],
   );
   return { host, parts: [...parts], text: instructionText(instruction), commands };
 }

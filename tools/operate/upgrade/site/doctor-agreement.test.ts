@@ -15,7 +15,7 @@ const pair = (more: string) => ({ 'b0.conf': broker(0, more), 'b1.conf': broker(
 const service = (id: number, ports: string) =>
   `  b${id}:\n    image: apache/rocketmq:4.9.7\n    command: sh mqbroker -c /etc/mq.conf\n    volumes: [./b${id}.conf:/etc/mq.conf, /srv/b${id}:/s${id}]\n    ports: [${ports}]\n`;
 const compose = (...ports: string[]) => ({
-  'compose.yaml': `services:\n  ns: { image: "apache/rocketmq:4.9.7", command: sh mqnamesrv }\n${ports.map((own, id) => service(id, own)).join('')}`,
+  'compose.yaml': `services:\n  ns: { image: "apache/rocketmq:4.9.7", command: sh mqnamesrv }\n${ports.map((port, id) => service(id, port)).join('')}`,
 });
 const controller = (id: string) =>
   `controllerDLegerGroup=g\ncontrollerDLegerPeers=n0-c:9878\ncontrollerDLegerSelfId=${id}\ncontrollerStorePath=/c\n`;

@@ -102,8 +102,8 @@ function movedPaths({ file }: DeployedServer, key: string, value: string, folder
 function added(server: DeployedServer, config: Readonly<Record<string, string>>, options: RewriteOptions) {
   const { addresses, namesrvs } = options;
   const wanted: Record<string, string> = {};
-  const own = placed(server, 'listenPort', server.address, addresses);
-  if (server.role !== 'controller') wanted.listenPort = portOf(own);
+  const localAddress = placed(server, 'listenPort', server.address, addresses);
+  if (server.role !== 'controller') wanted.listenPort = portOf(localAddress);
   if (server.role === 'broker')
     Object.assign(wanted, {
       brokerIP1: loopback,

@@ -27,8 +27,11 @@ export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
     return { target: parseOneTarget(assumed), origin: null };
   }
   const { version, release, facts } = oldest;
-  const own = parseOneTarget(`reference:${release}`);
-  const target = own.rocketmq === version ? own : { ...own, name: `${own.name} as ${version}`, rocketmq: version };
+  const imitation = parseOneTarget(`reference:${release}`);
+  const target =
+    imitation.rocketmq === version
+      ? imitation
+      : { ...imitation, name: `${imitation.name} as ${version}`, rocketmq: version };
   return {
     target,
     origin: printable(`${sourceOf(facts)} is release ${version}, so the upgrade starts from that release.`),

@@ -17,7 +17,7 @@ import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
 import { assertContainersRead, withUnseenContainers } from './unread-containers.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 
-type Own = Pick<DeployedServer, 'role' | 'group' | 'address' | 'isAddressGuessed' | 'controllerAddress'>;
+type Placement = Pick<DeployedServer, 'role' | 'group' | 'address' | 'isAddressGuessed' | 'controllerAddress'>;
 
 /**
  * Returns the servers of a deployment. A broker whose host is unknown gets its own name as host. Throws `SetupError` if
@@ -64,27 +64,27 @@ export function serversOf(
   const names = namesOf(files, containerOf, machines);
   const hostOf = (file: ConfFile) => file.given('brokerIP1')?.value.trim() ?? deployment.hostOf(file);
   const sources = readSourceTexts(given, base);
-  const server = (file: ConfFile, own: Own, hasFile = true): DeployedServer => ({
+  const server = (file: ConfFile, placement: Placement, hasFile = true): DeployedServer => ({
     file,
     hasFile,
     sources,
     container: containerOf.get(file) ?? null,
-    name: names.get(file) ?? containerOf.get(file)?.name ?? nameOfAddress(own),
-    isHostKnown: own.role !== 'broker' || hostOf(file) !== null,
-    ...own,
-    machine: containerOf.has(file) ? (machines.get(file) ?? null) : parseAddress(own.address).host,
+    name: names.get(file) ?? containerOf.get(file)?.name ?? nameOfAddress(placement),
+    isHostKnown: placement.role !== 'broker' || hostOf(file) !== null,
+    ...placement,
+    machine: containerOf.has(file) ? (machines.get(file) ?? null) : parseAddress(placement.address).host,
     joins: joins(file),
-    replaces: own.group === null || !joins(file) ? null : groupReplacedBy(own.group, running, joining),
+    replaces: placement.group === null || !joins(file) ? null : groupReplacedBy(placement.group, running, joining),
   });
   const servers = [
-    ...namesrvs.map(({ file, hasFile, ...own }) => {
+    ...namesrvs.map(({ file, hasFile, ...placement }) => {
       const controllerAddress = hasEmbeddedController(file) ? controllerOf(file) : null;
-      return server(file, { role: 'namesrv', group: null, ...own, controllerAddress }, hasFile);
+      return server(file, { role: 'namesrv', group: null, ...placement, controllerAddress }, hasFile);
     }),
     ...[...apart, ...unfiled].map((file) => {
       const address = controllerOf(file);
-      const own = { role: 'controller', group: null, address, controllerAddress: address } as const;
-      return server(file, own, !unfiled.includes(file));
+      const placement = { role: 'controller', group: null, address, controllerAddress: address } as const;
+      return server(file, placement, !unfiled.includes(file));
     }),
     ...brokers.map((file) => {
       const address = `${hostOf(file) ?? names.get(file)!}:${listenPort(file, 10911)}`;
@@ -149,18 +149,18 @@ function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
   const byPath = Map.groupBy(files, (file) => file.path);
   const withoutEnding = (name: string) => name.replace(/\.(conf|properties)(\.(j2|jinja2?))?$/, '');
   const parts = (file: ConfFile) => {
-    const own = withoutEnding(file.path).split(/[/\\]+/);
+    const pathParts = withoutEnding(file.path).split(/[/\\]+/);
     const { within } = file.facts;
     if (isJinjaName(file.path) && within != null)
-      return own.with(own.length - 1, `${own.at(-1)}-${within.replaceAll(/[^\w.-]+/g, '-')}`);
+      return pathParts.with(pathParts.length - 1, `${pathParts.at(-1)}-${within.replaceAll(/[^\w.-]+/g, '-')}`);
     return byPath.get(file.path)!.length > 1 && within != null
       ? [
-          ...own,
+          ...pathParts,
           ...withoutEnding(within)
             .split(/[/\\]+/)
             .filter((part) => part !== ''),
         ]
-      : own;
+      : pathParts;
   };
   const name = (file: ConfFile, folders: number) =>
     parts(file)
@@ -178,13 +178,13 @@ function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
   };
   const byName = Map.groupBy(files, unique);
   return new Map(
-    [...byName].flatMap(([own, same]) =>
-      same.map((file, i) => [file, same.length === 1 ? own : `${own}-${i + 1}`] as const),
+    [...byName].flatMap(([baseName, same]) =>
+      same.map((file, i) => [file, same.length === 1 ? baseName : `${baseName}-${i + 1}`] as const),
     ),
   );
 }
 
-function nameOfAddress({ role, address }: Own): string {
+function nameOfAddress({ role, address }: Placement): string {
   return `${role}-${address.replaceAll(/[^\w.-]+/g, '-')}`;
 }
 

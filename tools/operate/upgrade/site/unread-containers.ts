@@ -18,11 +18,11 @@ export function assertContainersRead({ files, workloads }: Deployment): void {
     );
   const read = new Set(files.map(({ facts }) => facts.workload));
   const unread = workloads.find(
-    (one) =>
-      (one.role === 'broker' || one.role === 'controller') &&
-      one.kind !== 'operator' &&
-      !read.has(one) &&
-      !startsNoProgram(one),
+    (workload) =>
+      (workload.role === 'broker' || workload.role === 'controller') &&
+      workload.kind !== 'operator' &&
+      !read.has(workload) &&
+      !startsNoProgram(workload),
   );
   if (unread === undefined) return;
   const { path, line, name, role, pods } = unread;

@@ -9,7 +9,8 @@ export function commonPrefixEnd(
   now: readonly SegmentFile[],
   { minOffset, maxOffset }: LogEnds,
 ): number {
-  const [left, right] = [Buffer.alloc(chunkBytes), Buffer.alloc(chunkBytes)];
+  const left = Buffer.alloc(chunkBytes);
+  const right = Buffer.alloc(chunkBytes);
   const later = new Map(now.map(({ file, startOffset }) => [startOffset, file]));
   let equal = minOffset;
   for (const { file, startOffset, size } of before) {

@@ -74,8 +74,10 @@ function logHarms(group: readonly GivenStore[]): string[] {
   const first = withLog.find(({ isMaster }) => isMaster) ?? withLog[0];
   return withLog.flatMap((other) => {
     if (first === undefined || other === first) return [];
-    const [end, otherEnd] = [endOf(first.store), endOf(other.store)];
-    const [files, otherFiles] = [segmentFiles(logOf(first.store)), segmentFiles(logOf(other.store))];
+    const end = endOf(first.store);
+    const otherEnd = endOf(other.store);
+    const files = segmentFiles(logOf(first.store));
+    const otherFiles = segmentFiles(logOf(other.store));
     const minOffset = Math.max(files[0]?.startOffset ?? 0, otherFiles[0]?.startOffset ?? 0);
     const maxOffset = Math.min(end, otherEnd);
     const equal = maxOffset <= minOffset ? maxOffset : commonPrefixEnd(files, otherFiles, { minOffset, maxOffset });

@@ -109,7 +109,8 @@ function storeCopyOf(
   from: string,
   script: readonly ScriptStep[],
 ): StoreCopy {
-  const [to, again] = [member.storeFolder!, copiesByPlan(member, script)];
+  const to = member.storeFolder!;
+  const again = copiesByPlan(member, script);
   // Copy all segments to the first commit log folder: a broker finds them in any of its folders.
   const copy = { of: server.file.path, from, to, commitLog: commitLogFolders(member)[0]!, again };
   if (server.role !== 'broker') return copy;

@@ -34,7 +34,7 @@ test('every check and command of a step is in its entry, and in that of its roll
       const [, first, last = first] = title.exec(text) ?? [];
       return Number(first) <= number && number <= Number(last);
     });
-    const parts = [...checks.flatMap(({ commands }) => commands), ...hand.flatMap((one) => one.parts)];
+    const parts = [...checks.flatMap(({ commands }) => commands), ...hand.flatMap((instruction) => instruction.parts)];
     for (const text of [
       ...checks.map(({ expected }) => expected),
       ...commandsAmong(parts),
@@ -49,7 +49,8 @@ test('every check and command of a step is in its entry, and in that of its roll
 });
 
 test('a change never shares a block with the query or the condition before it', () => {
-  const [query, change] = [command(null, ['look'], { readOnly: true }), command(null, ['act'])];
+  const query = command(null, ['look'], { readOnly: true });
+  const change = command(null, ['act']);
   const blocks = partBlocks([query, change, textPart('Only if that worked:'), change, query]);
   assert.deepEqual(
     blocks.flatMap((block) => (block.kind === 'code' ? [block.lines] : [])),

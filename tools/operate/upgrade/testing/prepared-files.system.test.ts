@@ -29,10 +29,8 @@ for (const host of ['a0', 'a1'])
     const withCrLf = 'a1/rocketmq-broker.service';
     writeFiles(folder.path, { ...files, [withCrLf]: files[withCrLf]!.replaceAll('\n', '\r\n') });
     const { written } = await dryRun([folder.path], { configure: ['slaveReadEnable=true'] });
-    const [page, cwd] = [
-      `${String(written.get('runbook.md'))}${String(written.get('window.md'))}<details>${String(written.get('rollback.md'))}</details>`,
-      path.join(folder.path, host),
-    ];
+    const page = `${String(written.get('runbook.md'))}${String(written.get('window.md'))}<details>${String(written.get('rollback.md'))}</details>`;
+    const cwd = path.join(folder.path, host);
     const paste = async (from: string, to: string) => {
       const tasks = page.slice(page.indexOf(from), page.indexOf(to)).split(/^(?=- \[ \]|#)/m);
       const blocks = tasks.filter((task) => task.includes(`**On ${host}**`)).flatMap(codeBlocksIn);

@@ -22,7 +22,9 @@ const sources = globSync('tools/**/*.ts', { cwd: projectRoot })
 
 /** The key of the template literal whose text begins at `start`. */
 function keyAt(source: string, start: number): string {
-  let [key, values, depth] = ['', 0, 0];
+  let key = '';
+  let values = 0;
+  let depth = 0;
   for (let i = start; depth > 0 || source[i] !== '`'; i++)
     if (depth > 0) depth += Number(source[i] === '{') - Number(source[i] === '}');
     else if (source.startsWith('${', i)) [key, depth, i] = [`${key}{${values++}}`, 1, i + 1];

@@ -22,7 +22,8 @@ function pastedIn(page: string): string[] {
 
 function assertNothingGuessed(site: GeneratedSite, page: string, newImage: string | null): void {
   const { platform, image, hidden } = site;
-  const [pasted, decisions] = [pastedIn(page).join('\n'), decisionsIn(page)];
+  const pasted = pastedIn(page).join('\n');
+  const decisions = decisionsIn(page);
   const hasContainers = platform !== 'script' && platform !== 'configurations';
   for (const used of pasted.match(/[\w./-]*rocketmq[\w-]*:[\w.-]+/g) ?? [])
     assert.ok([image, newImage, 'apache/rocketmq:5.3.3'].includes(used), `${used} is invented`);
@@ -57,7 +58,8 @@ test('a command is printed only if all of its inputs were read; otherwise a deci
 test('the running release is read from a start command, and is otherwise an open decision and no fact', async () => {
   const site = { platform: 'script', hasCommand: true, namesrv: 'elsewhere', hidden: null } as const;
   const pageWith = async (image: string) => pageOf(await dryRunOf(filesOfSite({ ...site, image }), { to: '5.3.3' }));
-  const [read, assumed] = [await pageWith('mq:4.9.4'), await pageWith('mq')];
+  const read = await pageWith('mq:4.9.4');
+  const assumed = await pageWith('mq');
   assert.match(read, /upgrades from 4\.9\.4 to /);
   assert.doesNotMatch(decisionsIn(read), /Which release/);
   assert.match(assumed, /upgrades from 4\.9\.7 \(assumed\)[^]*Which release do you run now\?.* --from /);

@@ -71,7 +71,7 @@ export function pendingServers(move: Move, scene: Scene): string[] {
 
 /** A pod can stop and start between two polls. */
 function hasRestarted(move: Move, name: string, scene: Scene): boolean {
-  const seen = scene.brokers.find((one) => one.name === name && one.step === move.steps[0].number);
+  const seen = scene.brokers.find((broker) => broker.name === name && broker.step === move.steps[0].number);
   const isNewProcess = Number(brokerNamed(scene.now, name)?.bootMs) > (seen?.bootMs ?? Number.POSITIVE_INFINITY);
   const verdict = verdictFor(move, name, scene);
   return verdict === 'before' || (verdict === 'unknown' && isNewProcess);
@@ -79,7 +79,8 @@ function hasRestarted(move: Move, name: string, scene: Scene): boolean {
 
 /** How a server relates to the restart that a move undoes; null if it does not respond. */
 function verdictFor({ steps: [step] }: Move, name: string, { outline, now }: Scene): Verdict | null {
-  const [track, server] = [outline.track(name), serverNamed(now, name)];
+  const track = outline.track(name);
+  const server = serverNamed(now, name);
   const restart = track.restarts.find(({ stop, start }) => stop === step || start === step);
   if (restart === undefined || !responds(server)) return null;
   return verdictOn(track, restart, server!, new Position(outline, { done: 0 }));
@@ -106,7 +107,7 @@ export function startProblems(move: Move, scene: Scene): string[] {
     const verdict = verdictFor(move, name, scene);
     if (verdict === 'after' || verdict === 'mixed')
       return t`Do not continue: ${name} still runs with the release or the settings of the upgrade. Stop it, wait for its exit, revert its files as the runbook says, and start it again.`;
-    const before = scene.brokers.find((one) => one.name === name)?.logEnd;
+    const before = scene.brokers.find((broker) => broker.name === name)?.logEnd;
     const end = brokerNamed(scene.now, name)?.logEnd?.offset;
     const isReplaced = section.some((step) => replacesLog(step) && step.servers.includes(name));
     if (isReplaced || before == null || end === undefined || end >= before) return [];

@@ -35,10 +35,10 @@ export function movesOf({ steps }: StepsFile, entries: RollbackProgress['entries
     if (step.back === null) return [];
     const { verb = oppositeOf(step), before = [], after, tasks = [], hand } = step.back;
     const condition: Condition | null = step.back.condition ?? (step.condition === 'aligned' ? 'caught up' : null);
-    const own = { steps: [step], task: null, verb, condition, before, after, servers, isCertain } as const;
+    const undoing = { steps: [step], task: null, verb, condition, before, after, servers, isCertain } as const;
     return inTaskOrder(tasks, null).flatMap((task): Move[] => {
       if (task !== null) return [{ ...task, steps: [step], task, isCertain: true }];
-      return servers.length === 0 || hand.length === 0 ? [] : [own];
+      return servers.length === 0 || hand.length === 0 ? [] : [undoing];
     });
   });
   return runsOf(moves, (run, move) => isSameEdit(run.at(-1)!, move)).map((run) => run.reduce(joined));

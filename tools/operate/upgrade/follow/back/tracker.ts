@@ -63,7 +63,9 @@ export class RollbackTracker {
     this.#outline = new Outline(runbook);
     this.#upgrade = new Position(this.#outline, progress);
     this.#reachability = new Reachability(runbook);
-    [this.#progress, this.#quietMs, this.#hasBegun] = [progress, quietMs, progress.rollback !== undefined];
+    this.#progress = progress;
+    this.#quietMs = quietMs;
+    this.#hasBegun = progress.rollback !== undefined;
     this.#state = { ...(progress.rollback ?? { entries: [], done: 0, brokers: [] }) };
     this.#moves = movesOf(runbook, this.#state.entries);
   }
@@ -124,7 +126,8 @@ export class RollbackTracker {
       ...statuses.flatMap((status) => statusMessages(status, now, this.isInteractive)),
       ...(refusal === null && (this.isOver || this.isLeftToOperator) ? [closingMessage(this.isOver)] : []),
     ];
-    [this.#previous, this.#current] = [now, statuses.at(-1)];
+    this.#previous = now;
+    this.#current = statuses.at(-1);
     const messages = this.#filter.unprinted(lines, now.atMs);
     for (const { kind, text } of messages) if (kind === 'event') this.#record(now.atMs, text);
     return { statuses, messages };
@@ -199,7 +202,7 @@ export class RollbackTracker {
     }
     if (awaitsCondition(move) && !move.isCertain) return { kind: 'needless', move, isChecked: true };
     const awaited = awaitsCondition(move) ? [...move.before, move.condition!] : [];
-    const results = check('after', on([...awaited, ...move.after.filter((one) => one !== 'stopped')]));
+    const results = check('after', on([...awaited, ...move.after.filter((condition) => condition !== 'stopped')]));
     const problems = startProblems(move, scene);
     if (results.some(blocks) || problems.length > 0) return blocked('after', results, problems);
     return { kind: 'done', move, verify: results.filter(isManual) };
@@ -218,9 +221,13 @@ export class RollbackTracker {
     const section = this.#outline.sectionOf(step);
     const peers = this.#outline.tracks
       .filter(
-        (one) => one.group === group && one.role === role && one.runs && this.#nextChange(index, one.name) !== 'starts',
+        (track) =>
+          track.group === group &&
+          track.role === role &&
+          track.runs &&
+          this.#nextChange(index, track.name) !== 'starts',
       )
-      .flatMap(({ name, steps }) => (steps.some((one) => section.includes(one)) ? [] : name));
+      .flatMap(({ name, steps }) => (steps.some((step) => section.includes(step)) ? [] : name));
     return [{ condition: 'serves', step: { ...step, servers: peers } }, ...successorFor(this.#upgrade, step, servers)];
   }
 
@@ -248,7 +255,9 @@ export class RollbackTracker {
       isSettled: polls >= settlingPolls,
       quietMs: this.#quietMs,
     };
-    return requirements.map((one) => checkRequirement(one, { ...seen, now: withoutStaleRecords(polled) }));
+    return requirements.map((requirement) =>
+      checkRequirement(requirement, { ...seen, now: withoutStaleRecords(polled) }),
+    );
   }
 
   #noteOffer(move: Move, servers: readonly string[], now: Snapshot): void {
@@ -256,7 +265,7 @@ export class RollbackTracker {
     this.#hasBegun = true;
     for (const broker of stops(move) ? servers.map((name) => brokerNamed(now, name)).filter(responds) : []) {
       const { name, bootMs } = broker!;
-      const others = this.#state.brokers.filter((one) => one.name !== name);
+      const others = this.#state.brokers.filter((broker) => broker.name !== name);
       this.#state.brokers = [...others, { name, step, bootMs, logEnd: lastingEnd(now, broker) }];
     }
   }
@@ -264,7 +273,8 @@ export class RollbackTracker {
   /** The servers that the steps in effect leave stopped, and those that the operator stops next. */
   #dueToBeDown(): Set<string> {
     const { tracks, runbook } = this.#outline;
-    const [running, move] = [runningAfter(runbook, this.done), this.#current];
+    const running = runningAfter(runbook, this.done);
+    const move = this.#current;
     const stopping = move?.kind === 'due' && stops(move.move) ? move.servers : [];
     return new Set([...tracks.flatMap(({ name }) => (running.has(name) ? [] : name)), ...stopping]);
   }
@@ -272,7 +282,9 @@ export class RollbackTracker {
   #pass(): boolean {
     if (this.#current === undefined) return false;
     this.#recordMoves([this.#current], this.#previous!.atMs);
-    [this.#state.done, this.#current, this.#hasBegun] = [this.#moves.indexOf(this.#current.move) + 1, undefined, true];
+    this.#state.done = this.#moves.indexOf(this.#current.move) + 1;
+    this.#current = undefined;
+    this.#hasBegun = true;
     return true;
   }
 

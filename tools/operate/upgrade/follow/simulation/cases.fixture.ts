@@ -68,7 +68,7 @@ function mistakes(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
     },
   });
   const goOn = (run: SimulatedRun) => {
-    for (const one of later.slice(0, later.indexOf(next!) + 1)) run.type(one);
+    for (const step of later.slice(0, later.indexOf(next!) + 1)) run.type(step);
   };
   const isVisible = changesProcess(step) || leavesTrace(step, site);
   const isEdit = !changesProcess(step);
@@ -77,7 +77,10 @@ function mistakes(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
     isEdit &&
     site.script
       .slice(0, number)
-      .some((one) => one.action.verb === 'start' && step.members.some((member) => one.members.includes(member)));
+      .some(
+        (otherStep) =>
+          otherStep.action.verb === 'start' && step.members.some((member) => otherStep.members.includes(member)),
+      );
   const cases = [
     next && at('skipped', number - 1, goOn, !isVisible || !leavesTraces(site, next)),
     isEdit && isVisible && at('confirmed, but not done', 0, (run) => (run.forgets = number)),
@@ -96,13 +99,13 @@ function mistakes(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
         `${name} alone is rolled back and started`,
         number,
         (run) => {
-          for (const one of steps.toReversed()) run.type(one, true, [name]);
+          for (const step of steps.toReversed()) run.type(step, true, [name]);
         },
         true,
       ),
     ),
   ];
-  return cases.filter((one) => typeof one === 'object');
+  return cases.filter((otherCase) => typeof otherCase === 'object');
 }
 
 /** The brokers that are stopped after a step and can be rolled back, each with its steps since the stop. */
@@ -122,13 +125,14 @@ function stoppedAfter({ number }: ScriptStep, site: SimulatedSite): { name: stri
 
 /** Whether every edit and store operation on the servers of a step can be checked after their restart. */
 function leavesTraces(site: SimulatedSite, { members }: Pick<ScriptStep, 'members'>): boolean {
-  const isWork = (step: ScriptStep) => !changesProcess(step) && step.members.some((one) => members.includes(one));
+  const isWork = (step: ScriptStep) => !changesProcess(step) && step.members.some((member) => members.includes(member));
   return site.script.filter(isWork).every((step) => /wait|check/.test(step.action.verb) || leavesTrace(step, site));
 }
 
 function rollbacks(step: ScriptStep, { script }: SimulatedSite): SimulatedCase[] {
   if (script.slice(0, step.number).some(({ noReturn, harm }) => noReturn !== null || harm !== null)) return [];
-  const stage = script.findLast((one) => one.number < step.number && one.stage !== step.stage)?.number ?? 0;
+  const stage =
+    script.findLast((otherStep) => otherStep.number < step.number && otherStep.stage !== step.stage)?.number ?? 0;
   const attempt = (first: number, isWatched: boolean): SimulatedCase => ({
     name: `rolled back to step ${first} ${isWatched ? 'while follow runs' : 'as --back says'}, and tried again`,
     needsTerminal: !changesProcess(step),
@@ -194,7 +198,7 @@ function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
         (run) =>
           kill(
             run,
-            run.cluster.servers.filter((one) => one.hostsController),
+            run.cluster.servers.filter((server) => server.hostsController),
           ),
       ],
       [
@@ -228,8 +232,8 @@ function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
     needsTerminal: true,
     inject(run) {
       until(run, step.number - 1);
-      for (const one of script.slice(step.number - 1, step.number + 4)) {
-        run.type(one);
+      for (const otherStep of script.slice(step.number - 1, step.number + 4)) {
+        run.type(otherStep);
         run.idle(settlingTicks);
       }
       run.startFollow(resumed(run.tracker.progress, Math.min(step.number + 4, script.length)));

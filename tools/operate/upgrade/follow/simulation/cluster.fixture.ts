@@ -43,7 +43,7 @@ export class ModelCluster {
     const { members, plan, from, to } = site;
     this.#site = site;
     this.servers = members.map(
-      (one) => new ModelServer(one, plan.start[one.role] === 'from' && !one.joins ? from : to),
+      (member) => new ModelServer(member, plan.start[member.role] === 'from' && !member.joins ? from : to),
     );
     this.groups = Map.groupBy(
       this.servers.filter(({ group }) => group !== null),
@@ -203,7 +203,7 @@ export class ModelCluster {
   }
 
   #electInDledger(replicas: readonly ModelServer[]): void {
-    const members = replicas.filter((one) => this.isUp(one) && one.process!.mode === 'dledger');
+    const members = replicas.filter((replica) => this.isUp(replica) && replica.process!.mode === 'dledger');
     const longest = members.reduce((a, b) => (b.store.log.length > a.store.log.length ? b : a), members[0]!);
     const leader = members.find(({ process }) => process!.role === 'master') ?? longest;
     for (const member of members)
@@ -230,8 +230,8 @@ export class ModelCluster {
       if (candidate !== undefined) this.#elect(candidate);
     } else {
       const { process, store } = record.master;
-      const isInSync = (one: ModelServer) =>
-        one.process?.source === process && one.store.log.length === store.log.length;
+      const isInSync = (server: ModelServer) =>
+        server.process?.source === process && server.store.log.length === store.log.length;
       record.inSync = new Set([record.master, ...replicas.filter(isInSync)]);
     }
     if (record.master === null) return;
@@ -243,7 +243,8 @@ export class ModelCluster {
   #elect(broker: ModelServer): void {
     const record = this.records.get(broker.group!)!;
     assert.ok(record.inSync.has(broker), `${broker.name} cannot be elected`);
-    [record.master, record.inSync] = [broker, new Set([broker])];
+    record.master = broker;
+    record.inSync = new Set([broker]);
     record.masterEpoch++;
     broker.process!.source = null;
   }
@@ -251,7 +252,7 @@ export class ModelCluster {
   #serve(master: ModelServer, replicas: readonly ModelServer[]): void {
     const { process, store, group } = master;
     for (const id of store.log.slice(-3)) this.consumed.add(id);
-    const slaves = replicas.filter((one) => one !== master && this.#connect(one, master));
+    const slaves = replicas.filter((replica) => replica !== master && this.#connect(replica, master));
     const inSync = process!.mode === 'elected' ? [...(this.records.get(group!)?.inSync ?? [])] : [];
     const hasEnough = inSync.length === 0 || inSync.length >= Number(process!.settings.get('minInSyncReplicas') ?? 1);
     if (

@@ -22,7 +22,8 @@ export class ModelReader {
 
   /** @param named the servers in the runbook */
   constructor(cluster: ModelCluster, named: readonly string[]) {
-    [this.#cluster, this.#named] = [cluster, new Set(named)];
+    this.#cluster = cluster;
+    this.#named = new Set(named);
   }
 
   poll(): Snapshot {
@@ -96,8 +97,9 @@ export class ModelReader {
       server.controllerAddress!;
     return Array.from(byAddress.values(), (hosts) => {
       const own = hosts.find(({ role }) => role === 'controller');
-      const host = hosts.find((one) => one.process !== null && one.hostsController);
-      const [address, unreachable] = [addressOf(hosts[0]!), this.#failure(host ?? own)];
+      const host = hosts.find((host) => host.process !== null && host.hostsController);
+      const address = addressOf(hosts[0]!);
+      const unreachable = this.#failure(host ?? own);
       const led = { controllerLeaderId: leader?.name ?? null, controllerLeaderAddress: leader && addressOf(leader) };
       const metadata = unreachable === null ? { group: 'ctl', ...led, isLeader: host === leader, peers: [] } : null;
       const name = own !== undefined && this.#named.has(own.name) ? own.name : address;
@@ -106,7 +108,8 @@ export class ModelReader {
   }
 
   #broker(server: ModelServer): BrokerSnapshot {
-    const [common, previous] = [this.#common(server), this.#previous.get(server)];
+    const common = this.#common(server);
+    const previous = this.#previous.get(server);
     const process = common.unreachable === null ? server.process : null;
     const offset = process && server.store.log.length * messageBytes;
     const settings = process && new Map(process.settings);

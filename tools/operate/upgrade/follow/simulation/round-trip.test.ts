@@ -139,7 +139,8 @@ for (const isInteractive of [true, false]) {
     const run = upgraded(moving, isInteractive);
     const rowsOf = (progress: typeof initialProgress, row: RegExp) =>
       upgradeRecordMarkdown(moving.runbook, progress).match(row) ?? [];
-    const [step, undo] = [/^\| \d+ \|/gm, /^\| Undo step.*/gm];
+    const step = /^\| \d+ \|/gm;
+    const undo = /^\| Undo step.*/gm;
     const steps = rowsOf(run.tracker.progress, step);
     const progress = run.obeyRollback(run.tracker.progress);
     assert.deepEqual(rowsOf(progress, step), steps);

@@ -38,7 +38,9 @@ export class SimulatedRun {
   #reader!: ModelReader;
 
   constructor(site: SimulatedSite, reference: Reference, isInteractive: boolean) {
-    [this.site, this.#reference, this.#isInteractive] = [site, reference, isInteractive];
+    this.site = site;
+    this.#reference = reference;
+    this.#isInteractive = isInteractive;
     this.cluster = new ModelCluster(site);
     this.startFollow(initialProgress);
   }
@@ -95,7 +97,8 @@ export class SimulatedRun {
 
   /** Obeys `follow` until it is over, or until `isDue` holds. That is asked before and after the operator acts. */
   obeyUntil(isDue: () => boolean = () => false): void {
-    let [best, sinceTick] = [-1, this.cluster.tick];
+    let best = -1;
+    let sinceTick = this.cluster.tick;
     for (;;) {
       const { actions, assumedStopped } = this.poll();
       if (isDue()) return;
@@ -269,7 +272,8 @@ export class SimulatedRun {
     if (server.process !== null && !this.cluster.isUp(server)) return;
     const kept = new Set(this.cluster.mastersOf(server.group!)[0]?.store.log);
     if (this.#hasBlundered) for (const id of server.store.log) if (!kept.has(id)) this.destroyed.add(id);
-    [server.process, server.store] = [null, emptyStore()];
+    server.process = null;
+    server.store = emptyStore();
     this.cluster.start(server);
   }
 

@@ -47,7 +47,10 @@ export class ModelServer {
   cutOff: Unreachable | null = null;
 
   constructor(member: SiteMember, release: string) {
-    [this.name, this.role, this.group, this.installed] = [nameOf(member), member.role, member.group, release];
+    this.name = nameOf(member);
+    this.role = member.role;
+    this.group = member.group;
+    this.installed = release;
     this.address = member.labels.address ?? member.address;
     this.controllerAddress = member.controllerAddress;
     const given = Object.entries(member.settings ?? member.prepared.config);

@@ -55,7 +55,8 @@ export async function siteOf(
   [old, next]: readonly [from: string, to: string],
 ): Promise<SimulatedSite> {
   const plan = typeof named === 'string' ? readPlan(named) : named;
-  const [from, to] = [withoutLaunching(parseOneTarget(old)), withoutLaunching(parseOneTarget(next))];
+  const from = withoutLaunching(parseOneTarget(old));
+  const to = withoutLaunching(parseOneTarget(next));
   const planned = await planForServers(servers, plan, to, from);
   const sections = runbookSectionsOf(planned);
   const assessment = { ...sections, hazards: null, advice: null, ownServer: null, fixFirst: [], notes: [] };
@@ -81,7 +82,9 @@ function releasesFor({ from, to, start, name, stages }: UpgradePlan): [string, s
   const setsUsers = JSON.stringify(stages).includes('authenticationEnabled');
   const next = [start.accounts && !setsUsers ? '5.3.2' : '5.3.3', '5.5.1'].find((one) => satisfies(one, to));
   const candidates = upgrades ? ['4.9.7', '5.1.0', '5.1.4', '5.3.2'] : [next ?? ''];
-  const old = candidates.find((one) => satisfies(one, from) && (!upgrades || lt(one, next ?? one)));
+  const old = candidates.find(
+    (candidate) => satisfies(candidate, from) && (!upgrades || lt(candidate, next ?? candidate)),
+  );
   if (old === undefined || next === undefined) throw new Error(`The simulation has no releases for the plan ${name}.`);
   return [old, next];
 }
@@ -112,11 +115,11 @@ function filesFor({ start }: UpgradePlan, size: SiteSize): Record<string, string
       dledger: {
         enableDLegerCommitLog: true,
         dLegerGroup: group,
-        dLegerPeers: replicas.map((one) => `n${one}-${group}-${one}:40911`).join(';'),
+        dLegerPeers: replicas.map((replica) => `n${replica}-${group}-${replica}:40911`).join(';'),
         dLegerSelfId: `n${i}`,
       },
     })[start.roles];
-  const broker = (group: string, i: number, own: Settings): Settings => ({
+  const broker = (group: string, i: number, settings: Settings): Settings => ({
     brokerClusterName: 'production',
     brokerName: group,
     brokerIP1: `${group}-${i}`,
@@ -124,7 +127,7 @@ function filesFor({ start }: UpgradePlan, size: SiteSize): Record<string, string
     namesrvAddr: namesrvs.map((host) => `${host}:9876`).join(';'),
     storePathRootDir: '/data/store',
     ...(start.accounts && { aclEnable: true }),
-    ...own,
+    ...settings,
   });
   const files: Record<string, Settings> = {};
   for (const host of namesrvs)

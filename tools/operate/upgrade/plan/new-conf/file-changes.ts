@@ -85,17 +85,17 @@ function differences(old: ConfLines, lines: ConfLines): { removed: ConfLines; ad
 function changeSettings(changes: FileChanges, server: DeployedServer, removed: ConfLines, added: ConfLines): void {
   const { path, pairs, within, isPartial } = server.file.facts;
   const isHere = (pair: ConfLines[number]) => (pair.path ?? path) === path;
-  const own = pairs.filter(isHere);
+  const ofFile = pairs.filter(isHere);
   const isWhole = within == null || isGeneratedFromTemplate(server);
   // Do not insert after `namesrvAddr`, which may come from the command line rather than the file.
-  const after = isWhole ? null : own.findLast(({ key }) => key !== 'namesrvAddr');
+  const after = isWhole ? null : ofFile.findLast(({ key }) => key !== 'namesrvAddr');
   if (after === undefined || !removed.every(isHere)) return void (changes.isExact = false);
   for (const { line, key } of removed) changes.removed.set(line, key);
   const id = confIdOf(server);
   if (!changes.added.has(id)) changes.added.set(id, { after, settings: new Map() });
   for (const { key, value } of added) changes.added.get(id)!.settings.set(key, value);
   if (isGeneratedFromTemplate(server))
-    changes.isExact &&= isPartial !== true && !own.some(({ isUnresolved }) => isUnresolved);
+    changes.isExact &&= isPartial !== true && !ofFile.some(({ isUnresolved }) => isUnresolved);
 }
 
 /** Returns the lines of the changed file; null if a setting is not on a line of its own, as in a quoted YAML string. */

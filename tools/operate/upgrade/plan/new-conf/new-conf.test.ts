@@ -13,7 +13,8 @@ type Site = Record<string, string | Buffer>;
 
 async function written(files: Site, plan = 'fixed-roles', from?: string, to?: string) {
   await using folder = await temporaryFolder();
-  const [given, next] = [path.join(folder.path, 'site'), path.join(folder.path, 'new')];
+  const given = path.join(folder.path, 'site');
+  const next = path.join(folder.path, 'new');
   writeFiles(given, files);
   const release = (rocketmq?: string) => (rocketmq ? { ...parseOneTarget('reference:new'), rocketmq } : undefined);
   const upgrade = await planForServers(sampleServers([given]), plan, release(to), release(from));

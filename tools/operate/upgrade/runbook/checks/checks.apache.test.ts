@@ -35,7 +35,8 @@ const printed = skip ? [] : await printedChecks();
 const tuned = readProfile('tuned');
 const profile = { ...tuned, deadlines: { ...tuned.deadlines, ready: 180_000 } };
 const deadline = { deadlineMs: 120_000, pollMs: 1000 };
-const [topic, consumerGroup] = ['Orders', 'CG_billing'];
+const topic = 'Orders';
+const consumerGroup = 'CG_billing';
 /** A DLedger member with another group name: it runs, and replicates nothing. */
 const stray = 'dledger-2';
 
@@ -121,7 +122,7 @@ async function start(cluster: Cluster, runner: CheckRunner): Promise<CheckedGrou
   const groupNamed = async (name: string): Promise<CheckedGroup> => {
     const listed = await retried(() => observer.master(name));
     const master = cluster.server(listed.name);
-    const slave = cluster.replicas(name).find((one) => one !== master)!;
+    const slave = cluster.replicas(name).find((replica) => replica !== master)!;
     await reaches(cluster, 'listed with a master', { groups: [name], servers: [master.name, slave.name] });
     await retried(() =>
       observer.operator.createTopic(addressOf(master), {
@@ -192,13 +193,15 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
 /** Runs the checks with an open transaction, after its end, and with the first message of a delay level. */
 async function holdBack(cluster: Cluster, runner: CheckRunner, group: CheckedGroup): Promise<void> {
   const { operator } = cluster.observer;
-  const [address, queue] = [addressOf(group.master), { topic, brokerName: group.name, queueId: 0 }];
+  const address = addressOf(group.master);
+  const queue = { topic, brokerName: group.name, queueId: 0 };
   const body = Buffer.from('order');
   const sendDelayed = (level: number) =>
     operator.send(address, 'PG', queue, { body, properties: { DELAY: String(level) } });
   // `follow` and rehearsals count pending messages in this way.
   const count = async () => {
-    const [settings, runtime] = [await operator.config('broker', address), await operator.brokerRuntimeInfo(address)];
+    const settings = await operator.config('broker', address);
+    const runtime = await operator.brokerRuntimeInfo(address);
     return await fetchPendingMessages(operator, address, settings, runtime);
   };
   const expect = async (state: string, delayed: number, transactions: number) => {

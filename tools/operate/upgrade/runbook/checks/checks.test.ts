@@ -13,14 +13,16 @@ const upgrade = () =>
 test('the long test covers every mqadmin check that a plan prints, and no other', async () => {
   const printed = (await printedChecks()).map(({ claim, args }) => `${claim}: ${args.join(' ')}`);
   const covered = Object.entries(expectations).flatMap(([claim, { commands }]) =>
-    commands.map((one) => `${claim}: ${one}`),
+    commands.map((command) => `${claim}: ${command}`),
   );
   assert.deepEqual(new Set(printed), new Set(covered));
 });
 
 test('the preparation and the verification use only checks that the long test covers', async () => {
   const { preparation, verification } = runbookSectionsOf(await upgrade());
-  const parts = [...preparation, ...verification].flatMap(({ hand }) => hand.flatMap((one) => one.parts));
+  const parts = [...preparation, ...verification].flatMap(({ hand }) =>
+    hand.flatMap((instruction) => instruction.parts),
+  );
   const used = parts.flatMap((part) => {
     const at = part.kind === 'command' && part.readOnly ? part.argv.findIndex((word) => word.endsWith('mqadmin')) : -1;
     return part.kind === 'command' && at >= 0 ? [part.argv[at + 1]] : [];

@@ -22,7 +22,8 @@ function commandsOf({ preparation, files }: Awaited<ReturnType<typeof runbookFor
 
 test('the printed commands and the doctor find the files of controller mode at configured paths', async () => {
   await using folder = await temporaryFolder();
-  const [root, epochs] = [path.join(folder.path, "Bob's store"), path.join(folder.path, 'meta/the epochs')];
+  const root = path.join(folder.path, "Bob's store");
+  const epochs = path.join(folder.path, 'meta/the epochs');
   const broker = (id: number, role: string) =>
     `brokerName=a\nbrokerId=${id}\nbrokerRole=${role}\nbrokerIP1=mq${id}\nnamesrvAddr=ns:9876\nstorePathRootDir=${root}\nstorePathEpochFile=${epochs}\nstorePathBrokerIdentity=meta/id\n`;
   const controller = 'controllerDLegerGroup=c\ncontrollerDLegerPeers=n0-ctl:9878\ncontrollerDLegerSelfId=n0\n';

@@ -20,7 +20,9 @@ test('before a DLedger follower stops, the operator checks that it is not the le
 test('a rolling upgrade assumes no particular master, before its steps or after them', async () => {
   const { runbook } = await runbookFor({ paths: ['elected-pods'], plan: 'elected-roles', from: '5.1.4', to: '5.5.1' });
   assert.deepEqual(
-    runbook.verification.at(-1)!.hand.map((one) => /shows (\S+?)\.\S+ as MasterAddr/.exec(instructionText(one))?.[1]),
+    runbook.verification
+      .at(-1)!
+      .hand.map((instruction) => /shows (\S+?)\.\S+ as MasterAddr/.exec(instructionText(instruction))?.[1]),
     ['broker-a-0', 'broker-a-1'],
   );
   const servers = sampleServers(['elected-pods'], { base: casesFolder });

@@ -108,7 +108,8 @@ test('the runbook of one host does not grow with the cluster', () => {
     const notes = [`Ports: ${hosts.join(' 10911; ')}`, ...hosts.map((host) => `${host} has no file of its own here.`)];
     return runbookOfHost({ ...runbook(...hosts.map((host, i) => step(i + 1, host))), notes }, 'mq200');
   };
-  const [small, large] = [middleOf(400), middleOf(800)];
+  const small = middleOf(400);
+  const large = middleOf(800);
   assert.deepEqual(large, small);
   const { waitsFor, rollbackWaitsFor } = large.steps[0]!;
   assert.deepEqual(waitsFor, ['All steps up to 199 are done on the other hosts.']);

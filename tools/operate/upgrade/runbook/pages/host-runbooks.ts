@@ -32,12 +32,14 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
   const all = runbook.steps;
   const visits = all.flatMap(({ hand }, i) => [...new Set(hand.map(({ host }) => host))].map((host) => ({ host, i })));
   const visitsByHost = Map.groupBy(visits, ({ host }) => host);
-  const [preparation, verification] = [choresByHost(runbook.preparation), choresByHost(runbook.verification)];
+  const preparation = choresByHost(runbook.preparation);
+  const verification = choresByHost(runbook.verification);
   const warningsByStep = Map.groupBy(
     runbook.backWarnings.flatMap((warning) => warning.steps.map((number) => ({ number, warning }))),
     ({ number }) => number,
   );
-  const [beforeRollback, cleanup] = [byHost(runbook.beforeRollback), byHost(runbook.cleanup)];
+  const beforeRollback = byHost(runbook.beforeRollback);
+  const cleanup = byHost(runbook.cleanup);
   const shared = {
     ...runbook,
     dangers: abridged(runbook.dangers),
@@ -50,7 +52,7 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
   for (const host of hostsIn(runbook)) {
     const indexes = visitsByHost.get(host)!.map(({ i }) => i);
     const steps = indexes.map((i, n) => stepOfHost(all, host, indexes[n - 1] ?? -1, i, indexes[n + 1] ?? all.length));
-    const own = {
+    const ofHost = {
       title: `${runbook.title}: ${host}`,
       preparation: preparation(host),
       verification: verification(host),
@@ -61,7 +63,7 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
         ...new Set(steps.flatMap(({ number }) => warningsByStep.get(number) ?? []).map(({ warning }) => warning)),
       ],
     };
-    yield [host, { ...shared, ...own, steps }];
+    yield [host, { ...shared, ...ofHost, steps }];
   }
 }
 
@@ -86,7 +88,9 @@ function choresByHost(chores: readonly TaskSection[]): (host: string) => TaskSec
 
 function stepOfHost(all: readonly RunbookStep[], host: string, previous: number, i: number, next: number): RunbookStep {
   const step = all[i]!;
-  const [hand, rollback] = [step.hand, step.rollback].map((some) => some.filter((one) => one.host === host));
+  const [hand, rollback] = [step.hand, step.rollback].map((some) =>
+    some.filter((instruction) => instruction.host === host),
+  );
   const waitsFor = nearestOnOthers(all, i, previous, 'hand')
     ?.toSorted(([, a], [, b]) => a - b)
     .map(([other, number]) => t`Step ${number} is done on ${other}.`) ?? [

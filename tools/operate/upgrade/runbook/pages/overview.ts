@@ -59,7 +59,7 @@ function serversText(steps: readonly ScriptStep[], { masters }: OverviewInput): 
   const groups = groupsOf(members);
   if (groups.length === 1 && members.every(({ role }) => role === 'broker')) return t`group ${groups[0]}`;
   return [...Map.groupBy(members, ({ role }) => role)]
-    .map(([role, own]) => (own.length === 1 ? own[0]!.name : `${own.length} ${pluralRoleNames[role]}`))
+    .map(([role, ofRole]) => (ofRole.length === 1 ? ofRole[0]!.name : `${ofRole.length} ${pluralRoleNames[role]}`))
     .join(', ');
 }
 
@@ -81,7 +81,8 @@ function changeText(steps: readonly ScriptStep[], { to }: OverviewInput): string
 }
 
 function sendsText(steps: readonly ScriptStep[], { outages, rehearsed }: OverviewInput): string {
-  const [first, last] = [steps[0]!.number, steps.at(-1)!.number];
+  const first = steps[0]!.number;
+  const last = steps.at(-1)!.number;
   if (rehearsed !== null && rehearsed.steps.length < first) return t`not reached`;
   const planned = outages.filter(({ stops, resumes }) => stops <= last && first <= (resumes ?? stops));
   const kinds = distinct(planned.map(({ isUnconfirmed }) => (isUnconfirmed ? 'SLAVE_NOT_AVAILABLE' : t`refused`)));

@@ -53,13 +53,13 @@ export function taskBlocks(id: string, hand: readonly Instruction[]): RunbookBlo
     blocks: same[0]!.passages.flatMap((passage, i) => {
       const isCommon = (_: Sentence, n: number) =>
         same.every(({ passages }) => passages[i]!.prose[n]!.text === passage.prose[n]!.text);
-      const own = same.flatMap(({ host, passages }) => {
+      const ofHosts = same.flatMap(({ host, passages }) => {
         const rest = passages[i]!.prose.filter((sentence, n) => !isCommon(sentence, n));
         return rest.length === 0
           ? []
           : `${host}: ${rest.some(({ isManual }) => isManual) ? t`By hand: ` : ''}${joined(rest)}`;
       });
-      const prose = [proseBlocks(passage.prose.filter(isCommon)), list(own)];
+      const prose = [proseBlocks(passage.prose.filter(isCommon)), list(ofHosts)];
       const beginsCommon = passage.prose.slice(0, 1).every(isCommon);
       return (beginsCommon ? prose : prose.toReversed()).flat().concat(codeBlocks(passage));
     }),

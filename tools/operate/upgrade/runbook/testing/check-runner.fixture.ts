@@ -38,7 +38,9 @@ export class CheckRunner {
     checks: readonly PrintedCheck[],
     mqadmins: ReadonlyMap<string, readonly StockMqadmin[]>,
   ) {
-    [this.#cluster, this.#checks, this.#mqadmins] = [cluster, checks, mqadmins];
+    this.#cluster = cluster;
+    this.#checks = checks;
+    this.#mqadmins = mqadmins;
   }
 
   get commandCount(): number {
@@ -94,7 +96,8 @@ export class CheckRunner {
       outputs.push(output);
       return output.error === null ? output.stdout : null;
     };
-    const [master, slave] = [addressOf(group.master), addressOf(group.slave)];
+    const master = addressOf(group.master);
+    const slave = addressOf(group.slave);
     const store = String(cluster.configOf(group.master).storePathRootDir);
     const listStore = (folder: string) => readdirSync(path.join(store, folder));
     const view = { group: group.name, release: check.release, master, slave, controllers, run, listStore };

@@ -48,7 +48,8 @@ function consumerOffsets(output: string | null): Map<string, number> {
 }
 
 function hasOffsetsOf(wanted: string | null, output: string | null): boolean {
-  const [expected, actual] = [consumerOffsets(wanted), consumerOffsets(output)];
+  const expected = consumerOffsets(wanted);
+  const actual = consumerOffsets(output);
   return expected.size > 0 && [...expected].every(([queue, offset]) => (actual.get(queue) ?? -1) >= offset);
 }
 

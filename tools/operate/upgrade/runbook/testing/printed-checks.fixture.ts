@@ -107,8 +107,8 @@ async function checksOfPlan(plan: UpgradePlan, from: string, to: string): Promis
   const kindsOf = (claim: string, { argv }: CommandPart, step: ScriptStep, done: number): PrintedCheck[] => {
     const [, onHost, ...printed] = argv;
     const at = (text: string) =>
-      members.filter((one) =>
-        text.split(';').some((address) => [one.address, one.controllerAddress].includes(address)),
+      members.filter((member) =>
+        text.split(';').some((address) => [member.address, member.controllerAddress].includes(address)),
       );
     const args = printed.map((text, i) => {
       if (members.some(({ group }) => group === text)) return '{group}';
@@ -129,9 +129,9 @@ async function checksOfPlan(plan: UpgradePlan, from: string, to: string): Promis
   };
 
   const ofConditions = (step: ScriptStep, conditions: readonly Condition[], done: number) =>
-    conditions.flatMap((one) =>
-      checksOf(subjectOf(step, done < step.number ? 'before' : 'after'), [one]).flatMap(({ commands }) =>
-        commands.flatMap((query) => kindsOf(one, query, step, done)),
+    conditions.flatMap((condition) =>
+      checksOf(subjectOf(step, done < step.number ? 'before' : 'after'), [condition]).flatMap(({ commands }) =>
+        commands.flatMap((query) => kindsOf(condition, query, step, done)),
       ),
     );
   const ofInstructions = (step: ScriptStep, hand: readonly Instruction[], done: number) =>

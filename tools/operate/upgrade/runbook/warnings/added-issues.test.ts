@@ -45,7 +45,8 @@ test('an upgrade that adds a loss says so first in every output, also with a par
 test('a move into controller mode is warned of the losses of either release', async () => {
   const printedFor = async (to: string) =>
     (await dryRunOf(fixed, { from: '4.9.7', to, goal: 'controller-mode' })).printed;
-  const [older, newer] = [await printedFor('5.3.3'), await printedFor('5.5.1')];
+  const older = await printedFor('5.3.3');
+  const newer = await printedFor('5.5.1');
   assert.match(older, /^- This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
   assert.match(older, /\+timerEnableRetryUntilSuccess=true/);
   assert.deepEqual(older.match(/(?<=^- This upgrade adds a way to lose messages on 5\.3\.3, )[^.]*/gm), [

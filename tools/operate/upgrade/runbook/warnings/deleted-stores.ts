@@ -64,14 +64,14 @@ function deletingLines({ path: file, text }: SourceText, keeper: StoreOwner): nu
     key.replace(/Exec\w+/, 'ExecStart'),
   );
   return commandsIn(file, everyCommand).flatMap(({ words, line }) => {
-    const own = words.map((word) => word.text);
-    const call = own.join(' ');
+    const texts = words.map((word) => word.text);
+    const call = texts.join(' ');
     const deletes = /\bvolume (rm|remove)\b/.test(call)
-      ? own.some((word) => volumes.includes(word))
+      ? texts.some((word) => volumes.includes(word))
       : /\bvolume prune\b|\bsystem prune\b.*--volumes/.test(call)
         ? volumes.length > 0
         : /(^|[\s/])rm (\S+ )*?(-[a-z]*r|--recursive)/i.test(call) &&
-          own.slice(1).some((word) => !word.startsWith('-') && hasData(word));
+          texts.slice(1).some((word) => !word.startsWith('-') && hasData(word));
     return deletes ? [line] : [];
   });
 }
@@ -88,5 +88,5 @@ function isInFolderOfUnit(keeper: StoreOwner): boolean {
       `/var/run/${name}`,
     ]),
   ];
-  return dataFolders(keeper).some((folder) => removed.some((own) => isBelow(folder, own)));
+  return dataFolders(keeper).some((folder) => removed.some((removedFolder) => isBelow(folder, removedFolder)));
 }

@@ -22,9 +22,9 @@ export function earlySwitchDecisions({ members, script, serverOf }: PlannedFiles
     const sharesConf = confIdOf(serverOf(first)!) === confIdOf(serverOf(member)!);
     return [{ first, member, keys: sharesConf ? [] : keysLackingAt(switchOf(first), stepsOn(script, member)) }];
   });
-  return [...Map.groupBy(early, ({ first }) => first)].map(([first, own]) => {
-    const names = listText(own.map(({ member }) => member.name));
-    const keys = [...new Set(own.flatMap((one) => one.keys))];
+  return [...Map.groupBy(early, ({ first }) => first)].map(([first, switchedEarly]) => {
+    const names = listText(switchedEarly.map(({ member }) => member.name));
+    const keys = [...new Set(switchedEarly.flatMap((entry) => entry.keys))];
     const without = keys.length === 0 ? '' : t`, and without the settings that the steps add (${listText(keys)})`;
     const remedy =
       serverOf(first)!.container?.workload.pods === undefined

@@ -55,7 +55,7 @@ function leftOnNode(files: PlannedFiles): string[] {
     const { pods, mounts = [] } = server.container?.workload ?? {};
     if (pods?.keepsNode !== false) return [];
     const kept = dataFolders(keeper).map((folder) => persistentLocationOf(folder, mounts));
-    const onNode = kept.find((one) => one?.mount.kind === 'file');
+    const onNode = kept.find((location) => location?.mount.kind === 'file');
     return onNode ? [`${member.labels.name} (${onNode.source})`] : [];
   });
   if (places.length === 0) return [];
@@ -91,11 +91,11 @@ function inUnknownHome(files: PlannedFiles): string[] {
 export function backupInstructions(files: PlannedFiles): Instruction[] {
   const keepers = storeOwnersIn(files).filter(({ member }) => !member.joins);
   const groups = Map.groupBy(keepers, ({ member }) => member.group);
-  return [...groups].flatMap(([group, own]): Instruction[] => {
-    const master = own.find(({ member }) => isConfiguredMaster(member.prepared.config)) ?? own[0]!;
+  return [...groups].flatMap(([group, replicas]): Instruction[] => {
+    const master = replicas.find(({ member }) => isConfiguredMaster(member.prepared.config)) ?? replicas[0]!;
     const { member, server, store } = master;
     const { host } = operationsOf(member);
-    if (own.length === 1) {
+    if (replicas.length === 1) {
       const all = t`all data of ${member.labels.name} after the step that stops it, because it has no replica`;
       const folders = [store, ...logFolders(server).filter((log) => !isBelow(log, store))];
       return [

@@ -66,12 +66,12 @@ export function volumeLossDangers(files: PlannedFiles): string[] {
   });
   const byAdvice = Map.groupBy(
     found,
-    (one) => `${one.isAssumed} ${one.unseen.length > 0} ${one.keeper.member.joins} ${one.loss}`,
+    (finding) => `${finding.isAssumed} ${finding.unseen.length > 0} ${finding.keeper.member.joins} ${finding.loss}`,
   );
-  return [...byAdvice.values()].map((own) => {
-    const { loss, keeper, isAssumed: isGuess } = own[0]!;
-    const places = own.map((one) => `${one.keeper.member.labels.name} (${one.folder})`).join(', ');
-    const unseen = [...new Set(own.flatMap((one) => one.unseen))].join(', ');
+  return [...byAdvice.values()].map((sameAdvice) => {
+    const { loss, keeper, isAssumed: isGuess } = sameAdvice[0]!;
+    const places = sameAdvice.map((finding) => `${finding.keeper.member.labels.name} (${finding.folder})`).join(', ');
+    const unseen = [...new Set(sameAdvice.flatMap((finding) => finding.unseen))].join(', ');
     const doubt = t`This assumes that -Duser.home is not set in ${unseen}. First run "env" in the container; if it shows that option, add it to your files and rehearse again.`;
     const danger = `${losses()[loss][0]}: ${places}.${unseen === '' ? '' : ` ${doubt}`}`;
     const remedy =

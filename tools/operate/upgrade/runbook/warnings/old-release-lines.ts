@@ -28,7 +28,7 @@ export function oldReleaseDecisions(files: UserFiles): string[] {
   if (upgraded.length === 0 || from.rocketmq === null || from.rocketmq === to.rocketmq) return [];
   const release = new RegExp(`(?<![\\d.])${from.rocketmq.replaceAll('.', '\\.')}(?!\\.?\\d)`);
   const namesRelease = (text: string) => release.test(text.replace(/(^|\s)#.*/, ''));
-  const changes = new Map(fileChangesOf(files).map((one) => [one.file, one]));
+  const changes = new Map(fileChangesOf(files).map((change) => [change.file, change]));
   // The files of servers that stay on the old release are meant to name it.
   const startFiles = (servers: readonly DeployedServer[]) =>
     new Set(servers.map(({ container, file }) => (container?.workload ?? file.facts.start)?.path));

@@ -12,7 +12,8 @@ import { operationsOf } from '../../../../lab/upgrade/site.ts';
 export function portCheckInstructions({ members, serverOf, to }: PlannedFiles & Pick<Upgrade, 'to'>): Instruction[] {
   const byHost = new Map<string, Set<number>>();
   for (const member of members) {
-    const [host, file] = [operationsOf(member).host, serverOf(member)?.file];
+    const host = operationsOf(member).host;
+    const file = serverOf(member)?.file;
     if (host === null || file === undefined) continue;
     const ports = byHost.get(host) ?? new Set();
     for (const { port } of portsOf(new ConfFile({ ...file.facts, version: to.rocketmq ?? file.version })))

@@ -53,7 +53,7 @@ function triggeredIssues(planned: UserFiles, deployment: Deployment) {
     if (issue.trigger !== failoverTrigger) return [];
     const paths = new Set(files.map(({ path }) => path));
     const first = failovers.find(({ replicas }) =>
-      replicas.some((one) => paths.has(planned.serverOf(one)?.file.path ?? '')),
+      replicas.some((replica) => paths.has(planned.serverOf(replica)?.file.path ?? '')),
     );
     return first === undefined ? [] : { issue, isConditional, step: first.step, release: files[0]!.version };
   });
@@ -73,6 +73,6 @@ function failoversOf({ members, script }: UserFiles): { step: ScriptStep; replic
     const runs = (replica: SiteMember) => step.states.after(replica).process !== null;
     return [...new Set(step.members.map(({ group }) => group))]
       .map((group) => ({ step, replicas: groups.get(group) ?? [] }))
-      .filter(({ replicas }) => replicas.every((one) => stopped.has(one)) && replicas.some(runs));
+      .filter(({ replicas }) => replicas.every((replica) => stopped.has(replica)) && replicas.some(runs));
   });
 }

@@ -40,7 +40,8 @@ function oldMasters({ script }: PlannedFiles): RollbackWarning[] {
 /** Warns about the old release's known issues with stores that the new release has written to. */
 function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
   const first = firstOwnMessages(script);
-  const [old, next] = [from.rocketmq, to.rocketmq];
+  const old = from.rocketmq;
+  const next = to.rocketmq;
   if (first === null || old === null || next === null) return [];
   const issues = knownIssues().filter(
     ({ hits, affected }) => hits.during === 'way-back' && satisfies(old, affected) && !satisfies(next, affected),

@@ -42,7 +42,7 @@ export function adminsIn(files: readonly ParsedAccountsFile[]): Account[] {
   const all = files.flatMap(({ accounts }) => accounts);
   return all.flatMap(({ accessKey, secretKey, admin, isBound }, i) => {
     if (accessKey === null || secretKey === null || !admin || isBound) return [];
-    const isFirst = all.findIndex((one) => one.accessKey?.text === accessKey.text) === i;
+    const isFirst = all.findIndex((candidate) => candidate.accessKey?.text === accessKey.text) === i;
     if (!isFirst || isCoercedByYaml(accessKey) || isCoercedByYaml(secretKey)) return [];
     return [{ accessKey: accessKey.text, secretKey: secretKey.text }];
   });

@@ -26,7 +26,9 @@ export function rewriteAllowList(given: readonly ScalarAtLine[], hosts: readonly
   });
   return {
     entries: [...new Set(replaced.flatMap(({ to }) => to ?? []))],
-    changes: replaced.flatMap((one) => (one.to === one.from ? [] : [{ ...one, to: one.to ?? '(removed)' }])),
+    changes: replaced.flatMap((change) =>
+      change.to === change.from ? [] : [{ ...change, to: change.to ?? '(removed)' }],
+    ),
   };
 }
 

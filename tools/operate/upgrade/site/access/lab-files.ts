@@ -17,7 +17,7 @@ const white = 'globalWhiteRemoteAddresses';
  */
 export function labAccountsFiles(
   accounts: readonly ParsedAccountsFile[],
-  own: Account | null,
+  labAccount: Account | null,
   hosts: readonly string[],
 ) {
   const homeFiles: Record<string, string> = {};
@@ -33,10 +33,10 @@ export function labAccountsFiles(
   }
   // If all accounts are in `acl`, the main file is empty, like the one that the broker would create.
   homeFiles[mainFile] ??= accounts.length === 0 ? `${white}:\n- ${serverAddress}\n` : '';
-  if (own !== null) {
-    homeFiles[mainFile] = edited(homeFiles[mainFile], (document) => addAccount(document, own));
+  if (labAccount !== null) {
+    homeFiles[mainFile] = edited(homeFiles[mainFile], (document) => addAccount(document, labAccount));
     const key = `accounts in ${accounts.at(-1)?.path ?? mainFile}`;
-    changes.push({ key, line: null, from: null, to: `${own.accessKey}, with full permissions` });
+    changes.push({ key, line: null, from: null, to: `${labAccount.accessKey}, with full permissions` });
   }
   const inHome = Object.entries(homeFiles).map(([name, text]) => [`conf/${name}`, text] as const);
   return { homeFiles: Object.fromEntries(inHome) as HomeFiles, changes };

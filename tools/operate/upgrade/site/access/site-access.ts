@@ -81,10 +81,10 @@ export function siteAccessOf({
   const known = [...ofTools.filter((account) => account !== null), ...checking.flatMap(knownTo)];
   const fitting = known.find((account) => checking.every((broker) => lets(broker, account)));
   const account = fitting ?? newAccount();
-  const own = fitting === undefined ? account : null;
+  const labAccount = fitting === undefined ? account : null;
   const hosts = hostsOf(servers);
-  const access = new Map(checking.map((broker) => [broker.server, accessOf(broker, own, hosts)]));
-  return { account, notes: notesOf(checking, own, hosts), of: (server) => access.get(server) ?? nothing };
+  const access = new Map(checking.map((broker) => [broker.server, accessOf(broker, labAccount, hosts)]));
+  return { account, notes: notesOf(checking, labAccount, hosts), of: (server) => access.get(server) ?? nothing };
 }
 
 /**
@@ -99,7 +99,7 @@ function knownTo({ settings, accounts, hasStore }: Checking): Account[] {
 function lets(broker: Checking, { accessKey, secretKey }: Account): boolean {
   const { settings, accounts, hasStore } = broker;
   const isIn = (some: readonly (Account | null)[]) =>
-    some.some((one) => one?.accessKey === accessKey && one.secretKey === secretKey);
+    some.some((account) => account?.accessKey === accessKey && account.secretKey === secretKey);
   const byFile = !isOn(settings.aclEnable) || isIn(adminsIn(accounts));
   const byUser = !hasUsers(settings) || (!hasStore && isIn([initialUser(settings), innerUser(settings)]));
   return byFile && byUser;
@@ -110,13 +110,20 @@ function hasUsers({ authenticationEnabled, authorizationEnabled }: Settings): bo
 }
 
 /** @param own the lab user to add to the broker; null if the broker already knows the signing account */
-function accessOf({ settings, accounts }: Checking, own: Account | null, hosts: readonly string[]): BrokerAccess {
+function accessOf(
+  { settings, accounts }: Checking,
+  labAccount: Account | null,
+  hosts: readonly string[],
+): BrokerAccess {
   const key = 'initAuthenticationUser';
-  const user = own === null || !hasUsers(settings) ? null : { username: own.accessKey, password: own.secretKey };
+  const user =
+    labAccount === null || !hasUsers(settings)
+      ? null
+      : { username: labAccount.accessKey, password: labAccount.secretKey };
   const value = JSON.stringify(user);
   // A 5.3 broker can import the accounts of a file even when `aclEnable` is off.
   const readsFiles = isOn(settings.aclEnable) || accounts.length > 0;
-  const { homeFiles, changes } = readsFiles ? labAccountsFiles(accounts, own, hosts) : nothing;
+  const { homeFiles, changes } = readsFiles ? labAccountsFiles(accounts, labAccount, hosts) : nothing;
   return {
     config: user === null ? {} : { [key]: value },
     homeFiles,
@@ -125,16 +132,16 @@ function accessOf({ settings, accounts }: Checking, own: Account | null, hosts: 
 }
 
 /** Returns notes on how access control in the rehearsal differs from production. */
-function notesOf(checking: readonly Checking[], own: Account | null, hosts: readonly string[]): string[] {
+function notesOf(checking: readonly Checking[], labAccount: Account | null, hosts: readonly string[]): string[] {
   const inFile = checking.filter(({ settings }) => isOn(settings.aclEnable));
   const lacking = inFile.filter(({ accounts }) => accounts.length === 0).map(({ server }) => server.file.path);
   const files = inFile.flatMap(({ accounts }) => accounts);
   const white = [...new Set(files.flatMap((file) => file.white.entries.map(({ text }) => text)))];
   const outside = white.length === 0 ? [] : hostsOutsideAllowList(white, hosts);
   return [
-    own === null
+    labAccount === null
       ? []
-      : t`Your files define no user with full permissions on every broker, so the rehearsal adds one: ${own.accessKey}.`,
+      : t`Your files define no user with full permissions on every broker, so the rehearsal adds one: ${labAccount.accessKey}.`,
     lacking.length === 0
       ? []
       : t`No plain_acl.yml was found next to ${lacking.join(', ')}, so the rehearsal writes one that allows the servers and its own clients.`,

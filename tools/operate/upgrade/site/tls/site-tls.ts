@@ -20,7 +20,9 @@ export function siteTlsOf(servers: readonly DeployedServer[], base: string, fold
   const given = new Map(options.filter(([, { size }]) => size > 0));
   if (given.size === 0) return plaintextSiteTls;
   const { client, optionsOf, unusable } = prepareTls(given, folder);
-  const lacking = [...given.values()].map((own) => own.get(settingsFile)).find((file) => file && !existsSync(file));
+  const lacking = [...given.values()]
+    .map((homeFiles) => homeFiles.get(settingsFile))
+    .find((file) => file && !existsSync(file));
   return {
     client,
     optionsOf,

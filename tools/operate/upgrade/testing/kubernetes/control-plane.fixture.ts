@@ -32,7 +32,8 @@ export class ControlPlane implements AsyncDisposable {
   #url = '';
 
   private constructor(around: Surroundings) {
-    [this.#around, this.#folder] = [around, path.join(around.scratch, 'control-plane')];
+    this.#around = around;
+    this.#folder = path.join(around.scratch, 'control-plane');
   }
 
   static async start(around: Surroundings): Promise<ControlPlane> {
@@ -100,8 +101,11 @@ export class ControlPlane implements AsyncDisposable {
 
   async #start(): Promise<void> {
     const { ports } = this.#around;
-    const [clientPort, peerPort, port] = [await ports.reserve(), await ports.reserve(), await ports.reserve()];
-    const [etcd, peer] = [`http://127.0.0.1:${clientPort}`, `http://127.0.0.1:${peerPort}`];
+    const clientPort = await ports.reserve();
+    const peerPort = await ports.reserve();
+    const port = await ports.reserve();
+    const etcd = `http://127.0.0.1:${clientPort}`;
+    const peer = `http://127.0.0.1:${peerPort}`;
     this.#url = `https://127.0.0.1:${port}`;
     this.#writeCredentials();
     await this.#run('etcd', {

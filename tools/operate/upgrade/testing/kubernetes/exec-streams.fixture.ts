@@ -7,7 +7,11 @@
 import type { Duplex } from 'node:stream';
 import { constants, deflateRawSync } from 'node:zlib';
 
-const [controlMark, synStream, synReply, fin, headBytes] = [0x8003, 1, 2, 1, 8];
+const controlMark = 0x8003;
+const synStream = 1;
+const synReply = 2;
+const fin = 1;
+const headBytes = 8;
 const streamCount = 3;
 
 const upgraded = [

@@ -13,7 +13,7 @@ export function containerOf(pod: Pod, volumes: PodVolumes): SimulatedService {
   const expanded = (text: string) => text.replaceAll(/\$\((\w+)\)/g, (all, key: string) => environment[key] ?? all);
   for (const variable of env) environment[variable.name] = expanded(valueOf(variable, pod));
   const mounts = volumeMounts.map((mount) => {
-    const volume = pod.spec.volumes!.find((one) => one.name === mount.name)!;
+    const volume = pod.spec.volumes!.find((volume) => volume.name === mount.name)!;
     return { source: path.join(volumes.folderOf(pod, volume), mount.subPath ?? ''), target: mount.mountPath };
   });
   const words = afterShell([...command, ...args].map(expanded), { HOSTNAME: name, ...environment });

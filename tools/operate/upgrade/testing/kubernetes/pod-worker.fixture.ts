@@ -41,7 +41,8 @@ export class PodWorker {
   #isShutdownAsked = false;
 
   constructor(pod: Pod, around: PodSurroundings) {
-    [this.pod, this.#around] = [pod, around];
+    this.pod = pod;
+    this.#around = around;
   }
 
   /** Throws if a server cannot start, or ends in a way that no runbook intends. */

@@ -12,7 +12,8 @@ import {
   type Workload,
 } from './objects.fixture.ts';
 
-const [apiGroup, apiVersion] = ['rocketmq.apache.org', 'v1alpha1'];
+const apiGroup = 'rocketmq.apache.org';
+const apiVersion = 'v1alpha1';
 const kinds = ['NameService', 'Controller', 'Broker'];
 
 interface NameService extends KubernetesObject {
@@ -37,7 +38,7 @@ interface Broker extends KubernetesObject {
 
 /** Defines the operator's kinds that a manifest uses, and creates their StatefulSets. */
 export async function installOperator(objects: readonly KubernetesObject[], plane: ControlPlane): Promise<void> {
-  for (const kind of kinds.filter((one) => ofKind(objects, one).length > 0)) {
+  for (const kind of kinds.filter((kind) => ofKind(objects, kind).length > 0)) {
     const plural = `${kind.toLowerCase()}s`;
     const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
     const versions = [{ name: apiVersion, served: true, storage: true, schema }];
@@ -63,7 +64,7 @@ export async function assertNoBrokerRestarts(objects: readonly KubernetesObject[
 export function operatorStatefulSets(objects: readonly KubernetesObject[]): Workload[] {
   const services = ofKind<NameService>(objects, 'NameService');
   const controllers = ofKind<Controller>(objects, 'Controller');
-  const NAMESRV_ADDR = services.flatMap((one) => podsOf(one).map((pod) => `${pod}:9876`)).join(';');
+  const NAMESRV_ADDR = services.flatMap((service) => podsOf(service).map((pod) => `${pod}:9876`)).join(';');
   // The real operator also prepends the name of a Service to these addresses.
   const controllerAddr = controllers.flatMap(addressesOf).join(';');
   return [

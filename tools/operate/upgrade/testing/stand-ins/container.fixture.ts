@@ -31,7 +31,9 @@ export class SimulatedContainer {
   #service: SimulatedService;
 
   constructor(options: ContainerOptions, around: StandInEnvironment) {
-    [this.#options, this.#around, this.#service] = [options, around, options.service];
+    this.#options = options;
+    this.#around = around;
+    this.#service = options.service;
     this.process = new StandInServerProcess(options.name, this.#program(), options.joins, around);
   }
 

@@ -45,7 +45,9 @@ class Machine {
   #entered: keyof Releases = 'old';
 
   constructor(host: string, releases: Releases) {
-    [this.host, this.#releases, this.#hasNew] = [host, releases, releases.old === releases.new];
+    this.host = host;
+    this.#releases = releases;
+    this.#hasNew = releases.old === releases.new;
   }
 
   /** The release whose folder is the shell's working folder. */
@@ -77,7 +79,8 @@ class Distributions implements StandIn {
   readonly #files: UsersFiles;
 
   constructor(machines: ReadonlyMap<string, Machine>, files: UsersFiles) {
-    [this.#machines, this.#files] = [machines, files];
+    this.#machines = machines;
+    this.#files = files;
   }
 
   get processes(): StandInServerProcess[] {

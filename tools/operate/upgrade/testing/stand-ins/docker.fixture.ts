@@ -42,7 +42,8 @@ class Docker implements StandIn {
 
   /** @param containers keyed by project and service, such as `mq1/broker` */
   constructor(files: UsersFiles, containers: ReadonlyMap<string, SimulatedContainer>) {
-    [this.#files, this.#containers] = [files, containers];
+    this.#files = files;
+    this.#containers = containers;
   }
 
   get processes(): StandInServerProcess[] {

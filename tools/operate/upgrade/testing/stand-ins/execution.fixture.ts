@@ -45,7 +45,8 @@ export interface UpgradeToExecute {
 export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<MessageCheck> {
   const { files, setUp, misprint = (part) => [part], work } = upgrade;
   await using temporary = await temporaryFolder();
-  const [folder, scratch] = [path.join(temporary.path, 'user'), path.join(temporary.path, 'lab')];
+  const folder = path.join(temporary.path, 'user');
+  const scratch = path.join(temporary.path, 'lab');
   cpSync(files, folder, { recursive: true });
   const printed = await printRunbook(folder, upgrade);
   const runbook = stepsFileSchema.parse(JSON.parse(readFileSync(path.join(printed, stepsFileName), 'utf8')));
@@ -76,7 +77,8 @@ export async function executeAndRollBack(upgrade: Omit<UpgradeToExecute, 'work'>
   const { lost, violations, skipped, text } = await executeUpgrade({
     ...upgrade,
     async work(operator, machines) {
-      const [lines, versions] = [linesOf(machines.folder, upgrade.lastingEdit), versionsOf(machines)];
+      const lines = linesOf(machines.folder, upgrade.lastingEdit);
+      const versions = versionsOf(machines);
       const steps = operator.steps.slice(0, part?.steps);
       await operator.forward(steps);
       const reached = versionsOf(machines);

@@ -30,7 +30,8 @@ export interface MachinesOptions {
 
 export async function createMachines({ folder, setUp, profile, scratch }: MachinesOptions): Promise<Machines> {
   await using resources = new AsyncDisposableStack();
-  const [addresses, ports] = [new SimulatedAddresses(), clusterPorts()];
+  const addresses = new SimulatedAddresses();
+  const ports = clusterPorts();
   const timeline = createTimeline(path.join(scratch, 'timeline.ndjson'));
   const mqadmin = (version: string, words: readonly string[]) => runMqadmin(version, words, addresses);
   const standIn = await setUp({ folder, scratch, addresses, ports, profile, note: timeline.note, mqadmin });

@@ -57,8 +57,13 @@ export class RunbookExecutor {
   #done = 0;
 
   constructor(runbook: StepsFile, { machines, load, deadline, misprint }: ExecutorOptions) {
-    [this.steps, this.#chosen, this.#runbook] = [runbook.steps, runbook.steps, runbook];
-    [this.#machines, this.#load, this.#deadline, this.#misprint] = [machines, load, deadline, misprint];
+    this.steps = runbook.steps;
+    this.#chosen = runbook.steps;
+    this.#runbook = runbook;
+    this.#machines = machines;
+    this.#load = load;
+    this.#deadline = deadline;
+    this.#misprint = misprint;
     this.#editor = new Editor(machines.folder);
     this.#check = new StepCheck(runbook, machines);
   }
@@ -125,7 +130,9 @@ export class RunbookExecutor {
     const { processes } = this.#machines.standIn;
     const members = step === undefined ? [] : this.#membersOf(step);
     await this.#wait(before, members);
-    const running = new Map(processes.filter(({ isRunning }) => isRunning).map((one) => [one.member, one.pid]));
+    const running = new Map(
+      processes.filter(({ isRunning }) => isRunning).map((otherProcess) => [otherProcess.member, otherProcess.pid]),
+    );
     const hasEnded = ({ member, pid, isRunning }: StandInServerProcess) =>
       running.has(member) && (!isRunning || running.get(member) !== pid);
     const own = processes.filter(({ member }) => members.includes(member));
@@ -180,15 +187,15 @@ export async function execute(
     }
 }
 
-async function run(own: CommandPart, { standIn, folder }: Machines): Promise<void> {
-  const [program = '', ...args] = own.argv;
-  if (program === 'cp' && own.beside !== undefined)
-    return void (await execa(program, args, { cwd: path.join(folder, path.dirname(own.beside)) }));
+async function run(part: CommandPart, { standIn, folder }: Machines): Promise<void> {
+  const [program = '', ...args] = part.argv;
+  if (program === 'cp' && part.beside !== undefined)
+    return void (await execa(program, args, { cwd: path.join(folder, path.dirname(part.beside)) }));
   // Skip file commands: the simulated machines have no release folders, and no stores at the user's paths. The tests
   // with real tools run them.
   if (['cp', 'rm', 'ls', 'diff', 'find', 'chown'].includes(program) || (program === 'sed' && args[0] === '-i')) return;
-  const output = await standIn.run(own);
+  const output = await standIn.run(part);
   // A server that has just been started may not answer a query yet.
-  const failure = own.readOnly ? /sub command .* not exist|^usage:/m : /sub command .* not exist|^usage:|Exception/m;
-  if (failure.test(output)) throw new Error(`${own.argv.join(' ')}: ${output.trim()}`);
+  const failure = part.readOnly ? /sub command .* not exist|^usage:/m : /sub command .* not exist|^usage:|Exception/m;
+  if (failure.test(output)) throw new Error(`${part.argv.join(' ')}: ${output.trim()}`);
 }

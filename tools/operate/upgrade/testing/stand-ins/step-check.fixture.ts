@@ -17,7 +17,8 @@ export class StepCheck {
   readonly #stores = new Map<StandInServerProcess, (string | null)[]>();
 
   constructor(runbook: StepsFile, machines: Machines) {
-    [this.#runbook, this.#machines] = [runbook, machines];
+    this.#runbook = runbook;
+    this.#machines = machines;
     this.#first = new Map(machines.standIn.processes.map((process) => [process, process.program]));
     this.#noteStores();
   }
@@ -34,7 +35,9 @@ export class StepCheck {
       const { process, program, cause, releaseSource } = restart;
       const plan = plans.get(process)!;
       const windowsOf = (shares: (other: Restart) => boolean): Start[] =>
-        restarts.flatMap((one) => (one.process !== process && shares(one) ? plans.get(one.process)!.window(done) : []));
+        restarts.flatMap((restart) =>
+          restart.process !== process && shares(restart) ? plans.get(restart.process)!.window(done) : [],
+        );
       const deviation = plan.deviationOf(
         program,
         isRunning ? [plan.at(done)] : plan.window(done),
@@ -49,7 +52,7 @@ export class StepCheck {
     };
     const problems = [
       ...started.flatMap((process) => problemsOf({ process, program: process.program, cause: 'the step' }, true)),
-      ...restarts.flatMap((one) => (plans.get(one.process)!.hasRun(done) ? problemsOf(one, false) : [])),
+      ...restarts.flatMap((restart) => (plans.get(restart.process)!.hasRun(done) ? problemsOf(restart, false) : [])),
     ];
     if (problems.length > 0) throw new Error(problems.join('\n'));
     this.#noteStores();

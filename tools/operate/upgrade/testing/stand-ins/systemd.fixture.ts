@@ -26,7 +26,9 @@ class Unit {
   #execStart = '';
 
   constructor(file: string, host: string, files: UsersFiles) {
-    [this.file, this.host, this.#files] = [file, host, files];
+    this.file = file;
+    this.host = host;
+    this.#files = files;
     this.reload();
   }
 
@@ -68,7 +70,8 @@ class Systemd implements StandIn {
   readonly #installed: Set<string>;
 
   constructor(units: readonly Unit[], files: UsersFiles) {
-    [this.#units, this.#files] = [units, files];
+    this.#units = units;
+    this.#files = files;
     this.#installed = new Set(units.map(({ host, release }) => host + release));
   }
 

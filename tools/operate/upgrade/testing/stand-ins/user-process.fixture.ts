@@ -51,7 +51,8 @@ export class StandInServerProcess {
 
   /** @param joins the process does not run until the upgrade starts it */
   constructor(name: string, program: StandInProgram, joins: boolean, around: StandInEnvironment) {
-    [this.#program, this.#around] = [program, around];
+    this.#program = program;
+    this.#around = around;
     const { role, pairs, listens } = program;
     const config = this.#config();
     const prepared = new PreparedProcess({
