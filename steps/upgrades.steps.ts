@@ -1,11 +1,15 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { upgradeServers } from '../tools/lab/actions/upgrades.ts';
-import type { SiteShape } from '../tools/lab/upgrade/cluster-site.ts';
-import { type UpgradeAction, type UpgradeOutcome, upgradeOutcomes } from '../tools/lab/upgrade/plan-phrases.ts';
+import type { SiteShape } from '../tools/lab/upgrade/scenarios/cluster-site.ts';
+import {
+  type UpgradeAction,
+  type UpgradeOutcome,
+  upgradeOutcomes,
+} from '../tools/lab/upgrade/scenarios/plan-phrases.ts';
 import { assertReportsBacklog } from '../tools/lab/upgrade/reported-backlog.ts';
-import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/upgrade/spelled-plan.ts';
-import { assertLogIsUnread } from '../tools/lab/upgrade/unread-log.ts';
-import { awaitUnusedMetadata, createUnusedMetadata } from '../tools/lab/upgrade/unused-metadata.ts';
+import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/upgrade/scenarios/spelled-plan.ts';
+import { assertLogIsUnread } from '../tools/lab/upgrade/stores/unread-log.ts';
+import { awaitUnusedMetadata, createUnusedMetadata } from '../tools/lab/upgrade/stores/unused-metadata.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { allOf, declares, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';

@@ -19,8 +19,8 @@ import { formerValues } from '../../tools/lab/settings/former-steps.ts';
 import { areaExamples, areaPattern } from '../../tools/lab/trial/areas.ts';
 import { pluralVerb } from '../../tools/lab/trial/plural.ts';
 import { countedWords, listedWords, serversByPosition, whoWords } from '../../tools/lab/trial/who.ts';
-import { upgradeActions } from '../../tools/lab/upgrade/plan-phrases.ts';
-import type { SiteShape } from '../../tools/lab/upgrade/cluster-site.ts';
+import { upgradeActions } from '../../tools/lab/upgrade/scenarios/plan-phrases.ts';
+import type { SiteShape } from '../../tools/lab/upgrade/scenarios/cluster-site.ts';
 import { stockClientNames } from '../../tools/lab/stock-clients/stock-client.ts';
 import { groups } from './groups.ts';
 

@@ -13,8 +13,8 @@ import {
 } from '../operate/upgrade/follow/progress.ts';
 import { readRunbook } from '../operate/upgrade/follow/read-runbook.ts';
 import { upgradeRecordMarkdown } from '../operate/upgrade/follow/record.ts';
-import { rollbackInstructions } from '../operate/upgrade/follow/rollback.ts';
-import { wrapMessage } from '../operate/upgrade/follow/operator-message.ts';
+import { rollbackInstructions } from '../operate/upgrade/follow/decide/rollback.ts';
+import { wrapMessage } from '../operate/upgrade/follow/text/operator-message.ts';
 import { SetupError } from '../base/errors.ts';
 import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';

@@ -6,8 +6,8 @@ import { checkCondition } from '../../lab/upgrade/conditions/conditions.ts';
 import { addressOf, stoppedServerFields, healthySnapshot, replica } from '../../model/cluster/snapshot.fixture.ts';
 import { Deployment } from '../../model/deployment/deployment.ts';
 import { diagnose } from '../../operate/doctor/diagnose.ts';
-import type { StoredStep } from '../../operate/upgrade/follow/expected-state.ts';
-import { checkRequirement } from '../../operate/upgrade/follow/step-conditions.ts';
+import type { StoredStep } from '../../operate/upgrade/follow/observe/expected-state.ts';
+import { checkRequirement } from '../../operate/upgrade/follow/decide/step-conditions.ts';
 import { renderSnapshot } from '../../operate/watch/render-snapshot.ts';
 
 const [servers, groups] = [[addressOf(0)], ['broker-a']];

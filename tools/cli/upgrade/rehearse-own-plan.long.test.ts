@@ -4,7 +4,7 @@ import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { stringify } from 'yaml';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import type { MeasuredOutage } from '../../operate/upgrade/rehearsal/measured-outages.ts';
+import type { MeasuredOutage } from '../../operate/upgrade/rehearsal/result/measured-outages.ts';
 import { type RehearsalJson, rehearse, writeCluster } from './rehearse.fixture.ts';
 
 /** Rehearses the steps on the master of a pair, and rolls them back. */

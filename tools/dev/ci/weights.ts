@@ -12,7 +12,7 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   'tools/cli/conformance/conformance-program.apache.test.ts': weights.machine,
   '**/*.apache.test.ts': weights.core,
   // This file runs several clusters at a time.
-  'tools/lab/upgrade/round-trip.long.test.ts': weights.machine,
+  'tools/lab/upgrade/scenarios/round-trip.long.test.ts': weights.machine,
   // These files run three or more clusters at a time.
   '**/{cells,scenario-mistakes}.long.test.ts': weights.core + weights.cluster,
   // This file runs two clusters at a time.

@@ -5,7 +5,7 @@ import type { PlanVerb } from '../../lab/upgrade/action.ts';
 import { conditionMeanings } from '../../lab/upgrade/conditions/condition.ts';
 import { endRules } from '../../lab/upgrade/rules/end-rules.ts';
 import { endlessWait } from '../../lab/upgrade/rules/wait-rule.ts';
-import { stageSelectors, stepSelectors } from '../../lab/upgrade/selectors.ts';
+import { stageSelectors, stepSelectors } from '../../lab/upgrade/format/selectors.ts';
 import { verbFamilies, verbs } from '../../lab/upgrade/verbs/verbs.ts';
 import { invariants } from '../../lab/upgrade/rules/invariants.ts';
 

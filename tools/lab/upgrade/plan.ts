@@ -2,7 +2,7 @@ import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
 import type { PlanHeader, PlanStart } from './format/plan-header.ts';
 import type { InstructionTemplate } from './instructions/instruction-schema.ts';
-import type { StageSelector, Selection } from './selectors.ts';
+import type { StageSelector, Selection } from './format/selectors.ts';
 
 /** One action on the members that `on` selects. Its verb supplies the instruction, conditions and undo that it lacks. */
 export interface PlanStep extends Selection {

@@ -51,7 +51,7 @@ function signatureProse(): Prose[] {
 function codeProse(): Prose[] {
   const files = filesOf(
     'tools/operate/{doctor,explain,watch,convert}/**/*.ts',
-    'tools/operate/upgrade/follow/*.ts',
+    'tools/operate/upgrade/follow/**/*.ts',
     'tools/model/cluster/*.ts',
     'reference-impl/{ha/*,store/*,base/errors}.ts',
   ).filter((file) => !/\.(?:test|fixture)\.ts$/.test(file));

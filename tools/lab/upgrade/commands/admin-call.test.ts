@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { readProfile } from '../../settings/profile.ts';
 import { referenceTarget } from '../../targets/reference.ts';
-import { prepareClusterSite } from '../cluster-site.ts';
+import { prepareClusterSite } from '../scenarios/cluster-site.ts';
 import { parsePlan, readPlan } from '../plan-file.ts';
-import { scriptOf } from '../script.ts';
+import { scriptOf } from '../script/script.ts';
 import { adminCallOf, runAdminCall } from './admin-call.ts';
 import { localSetting } from './local-values.ts';
 

@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { readProfile } from '../../settings/profile.ts';
 import { referenceTarget } from '../../targets/reference.ts';
-import { prepareClusterSite } from '../cluster-site.ts';
+import { prepareClusterSite } from '../scenarios/cluster-site.ts';
 import { command } from '../instructions/instruction.ts';
 import { parsePlan, readPlan } from '../plan-file.ts';
-import { scriptOf } from '../script.ts';
+import { scriptOf } from '../script/script.ts';
 import { operationsOf } from '../site.ts';
 
 const account = 'mqadmin: updateAclConfig -c {cluster} -a orders-app -s 12345678';

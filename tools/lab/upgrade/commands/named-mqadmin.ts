@@ -6,7 +6,7 @@ import type { AdminCommand } from '../../../../reference-impl/admin/command.ts';
 import { commonOptions, parseOptions } from '../../../../reference-impl/admin/options.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
-import type { PlannedState } from '../planned-state.ts';
+import type { PlannedState } from '../state/planned-state.ts';
 import { operationsOf, type SiteMember } from '../site.ts';
 import { adminCallOf } from './admin-call.ts';
 import type { Effects } from '../effects.ts';

@@ -1,6 +1,6 @@
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import type { SiteMember } from '../site.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import { localCallOf, brokersUpdatedBy } from './admin-call.ts';
 
 /** The subcommands that change only the routes of a group, each with the one that undoes it. */

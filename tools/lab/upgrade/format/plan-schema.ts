@@ -7,7 +7,7 @@ import { requirement, versionRange } from '../../../base/input/settings-file.ts'
 import { type PlanVerb, planActionSchema, verbArguments } from '../action.ts';
 import { conditionSchema } from '../conditions/condition.ts';
 import { instructionTemplateSchema } from '../instructions/instruction-schema.ts';
-import { stageSelectors } from '../selectors.ts';
+import { stageSelectors } from './selectors.ts';
 import { verbs } from '../verbs/verbs.ts';
 import { selectorWords } from './server-names.ts';
 

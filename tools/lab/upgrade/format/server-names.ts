@@ -3,7 +3,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
 import type { Role } from '../../settings/role.ts';
 import type { Effects } from '../effects.ts';
-import { type StepSelector, selectorSynonyms, stepSelectors, type Selection, rolesOn } from '../selectors.ts';
+import { type StepSelector, selectorSynonyms, stepSelectors, type Selection, rolesOn } from './selectors.ts';
 
 /** A server that a plan can name. */
 export interface NameableServer {

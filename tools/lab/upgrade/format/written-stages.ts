@@ -4,7 +4,7 @@ import { runsOf } from '../../../base/runs.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
 import type { Role } from '../../settings/role.ts';
 import type { PlanStage, PlanStep } from '../plan.ts';
-import { type StepSelector, type StageSelector, rolesOn, stageSelectors, isForOneServer } from '../selectors.ts';
+import { type StepSelector, type StageSelector, rolesOn, stageSelectors, isForOneServer } from './selectors.ts';
 import type { WrittenPlan } from './plan-schema.ts';
 import { type NameableServer, selectorWords, selectionsOf } from './server-names.ts';
 import { stepsOf, atPlace } from './written-steps.ts';

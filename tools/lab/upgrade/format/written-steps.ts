@@ -5,7 +5,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { type PlanAction, isVerb, wordsOf } from '../action.ts';
 import { adminCallOf, needsShell } from '../commands/admin-call.ts';
 import type { PlanStep } from '../plan.ts';
-import { rolesOn, type Selection } from '../selectors.ts';
+import { rolesOn, type Selection } from './selectors.ts';
 import { verbs, effectsOf } from '../verbs/verbs.ts';
 import { type WrittenStep, type WrittenUndo, takesServers } from './plan-schema.ts';
 import { type NameableServer, selectionsOf } from './server-names.ts';

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { SendAttempt } from '../../judge/history/ledger.ts';
-import type { ScriptStep } from '../script-step.ts';
+import type { ScriptStep } from '../script/script-step.ts';
 import { writeGaps } from './write-gaps.ts';
 
 const times = [{ step: { number: 1 } as ScriptStep, fromMs: 0, untilMs: 10_000 }];

@@ -1,5 +1,5 @@
 import type { SendAttempt } from '../../judge/history/ledger.ts';
-import type { StepTime } from '../planned-stops.ts';
+import type { StepTime } from '../script/planned-stops.ts';
 
 /** A measured period in which a group acknowledged no message. */
 export interface WriteGap {

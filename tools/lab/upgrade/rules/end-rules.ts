@@ -1,12 +1,12 @@
 import { t } from '../../../base/text/language.ts';
-import { type PlannedState, permitsWrites } from '../planned-state.ts';
+import { type PlannedState, permitsWrites } from '../state/planned-state.ts';
 import { type SiteMember, raftIdOf } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import { undrained } from './store-rules.ts';
 import type { Effects } from '../effects.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
-import { replicasNeeded } from '../synchronous-replication.ts';
+import { replicasNeeded } from '../script/synchronous-replication.ts';
 
 /** A rule about the state after the last step. Its warning names the member's last step with the effects that caused it. */
 interface EndRule extends OrderRule {

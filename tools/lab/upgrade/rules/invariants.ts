@@ -1,9 +1,9 @@
 // What must be true of the whole cluster after every step. Downtime that the cluster cannot avoid, or that the plan
 // declares by stopping the producers, is announced instead.
 import { t } from '../../../base/text/language.ts';
-import { type PlannedState, permitsWrites, writesOldRecords } from '../planned-state.ts';
+import { type PlannedState, permitsWrites, writesOldRecords } from '../state/planned-state.ts';
 import { type SiteMember, hostsController } from '../site.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import type { Rule, Breach } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
 

@@ -1,6 +1,6 @@
-import type { ScriptStep } from '../script-step.ts';
+import type { ScriptStep } from '../script/script-step.ts';
 import { type SiteMember, groupsOf } from '../site.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import type { OrderMistake, PlanWarning } from './warning.ts';
 
 export interface Rule {

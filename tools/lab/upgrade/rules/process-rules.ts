@@ -5,7 +5,7 @@ import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import type { SiteMember } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
-import type { PlannedState } from '../planned-state.ts';
+import type { PlannedState } from '../state/planned-state.ts';
 
 export const noSuccessor: OrderRule = {
   id: 'no-successor',

@@ -4,9 +4,9 @@ import { temporaryFolder } from '../../machine/folders.ts';
 import { readProfile } from '../../settings/profile.ts';
 import { referenceTarget } from '../../targets/reference.ts';
 import type { Target } from '../../targets/target.ts';
-import { prepareClusterSite } from '../cluster-site.ts';
+import { prepareClusterSite } from '../scenarios/cluster-site.ts';
 import { parsePlan } from '../plan-file.ts';
-import { scriptOf } from '../script.ts';
+import { scriptOf } from '../script/script.ts';
 import { warningsOf } from './order-rule.ts';
 
 const release = (rocketmq: string): Target => ({

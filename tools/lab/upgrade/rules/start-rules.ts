@@ -3,14 +3,14 @@ import { isOn, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { fillPlaceholders, storePaths } from '../instructions/placeholders.ts';
-import { type PlannedState, writesOldRecords } from '../planned-state.ts';
+import { type PlannedState, writesOldRecords } from '../state/planned-state.ts';
 import { type SiteMember, isConfiguredMaster, roleModeOf } from '../site.ts';
-import { roleOf, waitsForSlave } from '../synchronous-replication.ts';
+import { roleOf, waitsForSlave } from '../script/synchronous-replication.ts';
 import { missingForSynchronous } from '../verbs/missing-settings.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import type { OrderRule } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
-import { isInVersionRange } from '../release-ranges.ts';
+import { isInVersionRange } from '../script/release-ranges.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { takesOver } from '../state/transitions.ts';
 

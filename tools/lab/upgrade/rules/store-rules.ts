@@ -1,7 +1,7 @@
 import { t } from '../../../base/text/language.ts';
-import type { PlannedState } from '../planned-state.ts';
+import type { PlannedState } from '../state/planned-state.ts';
 import type { SiteMember } from '../site.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import type { OrderRule } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
 import { removesLog, removes } from '../state/store-transitions.ts';

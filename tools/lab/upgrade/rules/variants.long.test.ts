@@ -14,9 +14,9 @@ import { prepareTargets } from '../../cluster/prepare-targets.ts';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { readProfile } from '../../settings/profile.ts';
 import { parseTargets } from '../../targets/targets.ts';
-import type { SiteShape } from '../cluster-site.ts';
+import type { SiteShape } from '../scenarios/cluster-site.ts';
 import { type Site, isRunning, processOf } from '../site.ts';
-import { isSynchronous } from '../synchronous-replication.ts';
+import { isSynchronous } from '../script/synchronous-replication.ts';
 import { UpgradeTrial } from '../upgrade-trial.ts';
 import { warningsOf } from './order-rule.ts';
 

@@ -1,7 +1,7 @@
 import { isOn } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import type { Condition } from '../conditions/condition.ts';
-import type { PlannedState } from '../planned-state.ts';
+import type { PlannedState } from '../state/planned-state.ts';
 import type { SiteMember } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { type SiteMember, raftIdOf } from '../site.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from './step-context.ts';
 
 export function changeStore(member: SiteMember, step: StepContext): void {
   const { effects, state } = step;

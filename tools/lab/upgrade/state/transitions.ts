@@ -1,12 +1,12 @@
 // How the effects of a step change the planned state. No other code changes a process, a file or a store in it.
 import { isOn } from '../../../base/input/settings-file.ts';
 import { plannedCall, routeOpposites } from '../commands/planned-call.ts';
-import type { PlannedState } from '../planned-state.ts';
+import type { PlannedState } from './planned-state.ts';
 import { type SiteMember, isConfiguredMaster, hostsController } from '../site.ts';
-import type { StepContext } from '../step-context.ts';
-import { roleOf } from '../synchronous-replication.ts';
+import type { StepContext } from './step-context.ts';
+import { roleOf } from '../script/synchronous-replication.ts';
 import { changeStore } from './store-transitions.ts';
-import { isFolderRenamed } from '../release-ranges.ts';
+import { isFolderRenamed } from '../script/release-ranges.ts';
 import type { MemberState } from './member-state.ts';
 
 /** Applies a step to one of its members. Edits of the member's configuration have been applied already. */

@@ -1,7 +1,7 @@
 import { notRunning } from '../rules/process-rules.ts';
 import { type Verbs, applying, areServed, query } from './verb.ts';
 import { t } from '../../../base/text/language.ts';
-import { copyUsers, copyRules } from '../copy-users.ts';
+import { copyUsers, copyRules } from '../run/copy-users.ts';
 
 const onBoth = (subcommand: string) =>
   ['{master.address}', '{address}'].map((address) => query(subcommand, '-b', address));

@@ -2,7 +2,7 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Profile } from '../../settings/profile.ts';
 import type { PlanVerb, VerbArguments } from '../action.ts';
 import type { Load } from '../load/load.ts';
-import type { Masters } from '../script-step.ts';
+import type { Masters } from '../script/script-step.ts';
 import { type Site, type SiteMember } from '../site.ts';
 
 /** What a verb needs to carry a step out in the lab. */

@@ -2,13 +2,13 @@ import { t } from '../../../base/text/language.ts';
 import type { PlanAction } from '../action.ts';
 import { adminCallOf, brokersUpdatedBy, isQuery, localCallOf, runAdminCall } from '../commands/admin-call.ts';
 import { type Condition, conditionMeanings } from '../conditions/condition.ts';
-import { liveDefaults } from '../initial-state.ts';
+import { liveDefaults } from '../run/initial-state.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import { adminTargetStopped } from '../rules/process-rules.ts';
 import type { SiteMember } from '../site.ts';
 import { type Template, type Verbs, applying, areOpen, areServed, query } from './verb.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import { routeOpposites, plannedCall } from '../commands/planned-call.ts';
 import type { ActionContext } from './action-context.ts';
 

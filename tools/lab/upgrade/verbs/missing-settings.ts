@@ -1,8 +1,8 @@
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { VerbArguments } from '../action.ts';
-import type { PlannedState } from '../planned-state.ts';
+import type { PlannedState } from '../state/planned-state.ts';
 import type { SiteMember } from '../site.ts';
-import { affordableSettings, synchronousSettings } from '../synchronous-replication.ts';
+import { affordableSettings, synchronousSettings } from '../script/synchronous-replication.ts';
 
 /** The settings that a broker lacks for its group to stay synchronous on the new release. Existing values are kept. */
 export function missingForSynchronous(state: PlannedState, member: SiteMember): Settings {

@@ -3,9 +3,9 @@ import { noSuccessor, notRunning } from '../rules/process-rules.ts';
 import { startRules } from '../rules/start-rules.ts';
 import { type SiteMember, isRunning, processOf } from '../site.ts';
 import { type Template, type Verbs, applying, areOpen, areServed, areWhole, query } from './verb.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import { t } from '../../../base/text/language.ts';
-import { electBroker, forgetGroup } from '../group-record.ts';
+import { electBroker, forgetGroup } from '../run/group-record.ts';
 import { serverStartRules } from '../rules/server-start-rules.ts';
 
 const stopTexts = { namesrv: 'Stop the NameServer:', controller: 'Stop the controller:', broker: 'Stop {name}:' };

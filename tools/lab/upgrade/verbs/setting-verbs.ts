@@ -1,5 +1,5 @@
 import type { Template, Verb, Verbs } from './verb.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { maskedSettingValue } from '../../../base/secrets.ts';
 import { t } from '../../../base/text/language.ts';

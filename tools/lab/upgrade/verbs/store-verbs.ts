@@ -16,7 +16,7 @@ import {
 } from '../rules/store-rules.ts';
 import type { SiteMember } from '../site.ts';
 import { type Template, type Verbs, applying, query } from './verb.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import { assert } from '../../../../reference-impl/base/assert.ts';
 import { setAsideSuffix, setLeftoversAside } from '../stores/leftovers.ts';
 import { unconvertStore } from '../stores/store-conversion.ts';

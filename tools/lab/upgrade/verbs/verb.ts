@@ -4,10 +4,10 @@ import type { Condition } from '../conditions/condition.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import type { OrderRule } from '../rules/order-rule.ts';
 import type { SiteMember } from '../site.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { VerbEffects, ArgumentEffects } from '../effects.ts';
-import type { PlannedState } from '../planned-state.ts';
+import type { PlannedState } from '../state/planned-state.ts';
 import type { ActionContext } from './action-context.ts';
 
 export type Template = readonly TemplatePart[];

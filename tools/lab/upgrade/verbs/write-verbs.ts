@@ -1,8 +1,8 @@
 import { frozenTimers, notRunning } from '../rules/process-rules.ts';
 import { type SiteMember, type Site, isRunning } from '../site.ts';
-import { roleOf } from '../synchronous-replication.ts';
+import { roleOf } from '../script/synchronous-replication.ts';
 import { type Verbs, applying, areOpen, areServed } from './verb.ts';
-import type { StepContext } from '../step-context.ts';
+import type { StepContext } from '../state/step-context.ts';
 import { t } from '../../../base/text/language.ts';
 
 const forbid = { run: ['mqadmin', 'updateBrokerConfig', '-b', '{address}', '-k', 'brokerPermission', '-v', '4'] };

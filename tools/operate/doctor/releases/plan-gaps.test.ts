@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { upgradedRoles } from '../../../lab/upgrade/plan-requirements.ts';
+import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { folderWith } from '../../../model/deployment/folder.fixture.ts';

@@ -9,10 +9,10 @@ import { responds, serverNamed, type Snapshot } from '../../../model/cluster/sna
 import { uncheckedKey } from '../../../model/cluster/unchecked.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
-import type { OperatorMessage } from './operator-message.ts';
-import { equalOrUnknown } from './expected-state.ts';
+import type { OperatorMessage } from './text/operator-message.ts';
+import { equalOrUnknown } from './observe/expected-state.ts';
 import type { UpgradeProgress } from './progress.ts';
-import { hasContainers, ServerNames } from './server-names.ts';
+import { hasContainers, ServerNames } from './observe/server-names.ts';
 import type { RollbackEnd } from './back/result.ts';
 import { RollbackTracker } from './back/tracker.ts';
 

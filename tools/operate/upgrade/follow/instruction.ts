@@ -1,6 +1,6 @@
 // This is the only file of `follow` that looks inside the instructions of a step.
 import { t } from '../../../base/text/language.ts';
-import { isEdit, type StoredStep } from './expected-state.ts';
+import { isEdit, type StoredStep } from './observe/expected-state.ts';
 import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 import { byHost } from '../runbook/entries.ts';

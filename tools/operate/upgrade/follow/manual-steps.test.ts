@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { changesAccounts, changesServerState, type StoredStep } from './expected-state.ts';
+import { changesAccounts, changesServerState, type StoredStep } from './observe/expected-state.ts';
 import { initialProgress } from './progress.ts';
 import { simulateUpgrade, runbookFor, clusterWithControllers } from './simulated-upgrade.fixture.ts';
 import { storedRunbook } from './stored.fixture.ts';

@@ -13,7 +13,7 @@ import {
   launches,
   forbidsWrites,
   allowsWrites,
-} from './expected-state.ts';
+} from './observe/expected-state.ts';
 
 /** One planned start of a server, with the steps that lead up to it. */
 export interface Restart {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { wrapMessage } from './operator-message.ts';
+import { wrapMessage } from './text/operator-message.ts';
 import { readProgress } from './progress.ts';
 import { upgradeRecordMarkdown } from './record.ts';
-import { rollbackInstructions } from './rollback.ts';
+import { rollbackInstructions } from './decide/rollback.ts';
 import { simulateUpgrade } from './simulated-upgrade.fixture.ts';
 import { storedFolder, storedRunbook } from './stored.fixture.ts';
 

@@ -1,5 +1,5 @@
 import type { StepsFile } from '../runbook/steps-file.ts';
-import type { StoredStep } from './expected-state.ts';
+import type { StoredStep } from './observe/expected-state.ts';
 import type { BrokerData } from '../../../../reference-impl/remoting/bodies/broker-data.ts';
 import type { ServerIdentity } from '../../../model/cluster/server.ts';
 import { controllerAt, namesrvWith, recordOf } from '../../../model/cluster/snapshot.fixture.ts';

@@ -2,27 +2,27 @@ import { groupOf, lagOf } from '../../../model/cluster/groups.ts';
 import { allServers, brokerNamed, responds, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { type Action, laterEditsOf, needsAnswer, type Wait } from './action.ts';
-import { promptFor } from './action-text.ts';
-import { currentSection } from './current-section.ts';
-import type { Completion, Decision, Situation } from './decision.ts';
-import { changesServerState, starts, stops } from './expected-state.ts';
-import { uncomparedBrokerMessages, withBaseline } from './live-guarantees.ts';
-import { RestartedLogs } from './lost-store.ts';
-import { Narrator } from './narrator.ts';
-import { nextAction } from './next-action.ts';
-import type { OperatorMessage } from './operator-message.ts';
+import { type Action, laterEditsOf, needsAnswer, type Wait } from './decide/action.ts';
+import { promptFor } from './text/action-text.ts';
+import { currentSection } from './decide/current-section.ts';
+import type { Completion, Decision, Situation } from './decide/decision.ts';
+import { changesServerState, starts, stops } from './observe/expected-state.ts';
+import { uncomparedBrokerMessages, withBaseline } from './observe/live-guarantees.ts';
+import { RestartedLogs } from './observe/lost-store.ts';
+import { Narrator } from './text/narrator.ts';
+import { nextAction } from './decide/next-action.ts';
+import type { OperatorMessage } from './text/operator-message.ts';
 import { Outline } from './outline.ts';
-import { Position } from './position.ts';
+import { Position } from './observe/position.ts';
 import type { Baseline, UpgradeProgress } from './progress.ts';
-import { Reachability } from './reachability.ts';
-import { reconcile } from './reconcile.ts';
-import { adviceDelayMs } from './remedies.ts';
-import { isPassed } from './requirements.ts';
-import { leftoverWarnings, withoutStaleRecords } from './stale-records.ts';
-import { restartProblems } from './restart-problems.ts';
-import { checkRequirement, isManualStep } from './step-conditions.ts';
-import { StepTimes } from './step-times.ts';
+import { Reachability } from './observe/reachability.ts';
+import { reconcile } from './observe/reconcile.ts';
+import { adviceDelayMs } from './text/remedies.ts';
+import { isPassed } from './decide/requirements.ts';
+import { leftoverWarnings, withoutStaleRecords } from './observe/stale-records.ts';
+import { restartProblems } from './observe/restart-problems.ts';
+import { checkRequirement, isManualStep } from './decide/step-conditions.ts';
+import { StepTimes } from './observe/step-times.ts';
 
 /** The runbook asks for a minute without writes. Producers refresh their routes every 30 s. */
 export const defaultQuietMs = 60_000;
@@ -45,8 +45,8 @@ interface Checked {
 }
 
 /**
- * Guides an upgrade. For each snapshot it corrects the position (`reconcile.ts`), and derives the next action from it
- * (`next-action.ts`). It does no I/O.
+ * Guides an upgrade. For each snapshot it corrects the position (`observe`), and derives the next action from it
+ * (`decide`). It does no I/O.
  */
 export class UpgradeTracker {
   /** If true, the operator can answer, so manual steps are offered one at a time. */

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { conclusionOf } from '../rehearsal/conclusion.ts';
+import { conclusionOf } from '../rehearsal/result/conclusion.ts';
 import { dryRunOf } from '../testing/dry-run.fixture.ts';
 import { settle, settlementNotes } from './acceptance.ts';
 

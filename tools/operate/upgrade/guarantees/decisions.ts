@@ -1,6 +1,6 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { minimumInSync } from '../../../lab/upgrade/synchronous-replication.ts';
+import { minimumInSync } from '../../../lab/upgrade/script/synchronous-replication.ts';
 import { threeReplicaCaveat, twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';

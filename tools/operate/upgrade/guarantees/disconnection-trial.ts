@@ -18,7 +18,7 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import type { Topology } from '../../../lab/settings/topology-nodes.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { Trial } from '../../../lab/trial/trial.ts';
-import { upgradeTargets } from '../../../lab/upgrade/cluster-site.ts';
+import { upgradeTargets } from '../../../lab/upgrade/scenarios/cluster-site.ts';
 import { type Site, type SiteMember, isRunning, roleModeOf } from '../../../lab/upgrade/site.ts';
 import { scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
 import { withOwnTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';

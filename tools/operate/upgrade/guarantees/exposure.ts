@@ -1,7 +1,7 @@
 // What the cluster can lose after the upgrade, according to its settings and the known issues of its release.
 import { isGrave } from '../../../model/known-issues/known-issue.ts';
 import { translated, translatedCount, t } from '../../../base/text/language.ts';
-import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
+import { isSynchronous } from '../../../lab/upgrade/script/synchronous-replication.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { upgradePrefix } from '../../doctor/accepted.ts';

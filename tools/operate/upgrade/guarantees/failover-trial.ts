@@ -8,7 +8,7 @@ import { topic } from '../../../lab/upgrade/load/load-topic.ts';
 import type { Load } from '../../../lab/upgrade/load/load.ts';
 import { isRunning, processOf, roleModeOf, type Site, type SiteMember, nextMaster } from '../../../lab/upgrade/site.ts';
 import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
-import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
+import { isSynchronous } from '../../../lab/upgrade/script/synchronous-replication.ts';
 import type { Disconnection } from './disconnection-trial.ts';
 import type { Election } from './election-trial.ts';
 import { absentKeys } from '../../../lab/judge/account.ts';

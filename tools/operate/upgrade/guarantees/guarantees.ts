@@ -4,7 +4,7 @@ import { accessControlOf } from '../../../model/deployment/access-control.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { portsOf } from '../../../model/deployment/ports.ts';
 import { isConfiguredMaster, roleModeOf } from '../../../lab/upgrade/site.ts';
-import { copiesGuaranteed, waitsForSlave } from '../../../lab/upgrade/synchronous-replication.ts';
+import { copiesGuaranteed, waitsForSlave } from '../../../lab/upgrade/script/synchronous-replication.ts';
 
 /**
  * The properties of a broker that an upgrade should preserve. These names and the values from `guaranteesOf` are stored

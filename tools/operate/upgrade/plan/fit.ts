@@ -8,7 +8,7 @@ import {
   type ClusterFacts,
   unmetRequirements,
   upgradedRoles,
-} from '../../../lab/upgrade/plan-requirements.ts';
+} from '../../../lab/upgrade/script/plan-requirements.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { planAddsControllers, missingFiles, whyControllersCannotMove, whyAddedFilesDoNotFit } from '../site/joining.ts';

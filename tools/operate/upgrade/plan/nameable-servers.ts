@@ -1,6 +1,6 @@
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import type { NameableServer } from '../../../lab/upgrade/format/server-names.ts';
-import type { StepSelector } from '../../../lab/upgrade/selectors.ts';
+import type { StepSelector } from '../../../lab/upgrade/format/selectors.ts';
 import { standaloneFileOf, standaloneNameOf } from '../site/joining.ts';
 import type { DeployedServer } from '../site/server.ts';
 

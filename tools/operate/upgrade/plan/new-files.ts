@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { stepsOn } from './steps-on.ts';

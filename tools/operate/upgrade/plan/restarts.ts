@@ -1,5 +1,5 @@
 import type { PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { type StageSelector, type StepSelector, namesSingleReplicas } from '../../../lab/upgrade/selectors.ts';
+import { type StageSelector, type StepSelector, namesSingleReplicas } from '../../../lab/upgrade/format/selectors.ts';
 import { templateOf, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import type { PlatformContext } from '../platforms/platform.ts';
 import type { DeployedServer } from '../site/server.ts';

@@ -1,4 +1,4 @@
-import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 
 const indexes = new WeakMap<readonly ScriptStep[], ReadonlyMap<SiteMember, readonly ScriptStep[]>>();

@@ -5,7 +5,7 @@ import { type Settings, isOn } from '../../../base/input/settings-file.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
 import type { PlanStage, PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { replicaKeys, scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
-import { upgradedRoles } from '../../../lab/upgrade/plan-requirements.ts';
+import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { laterReleases } from '../../doctor/releases/compared-releases.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
@@ -18,7 +18,7 @@ import {
 } from '../../doctor/releases/upgraded-files.ts';
 import { hazardTexts, unsafeChangesOf } from './store-changes.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
-import { namesSingleReplicas } from '../../../lab/upgrade/selectors.ts';
+import { namesSingleReplicas } from '../../../lab/upgrade/format/selectors.ts';
 
 /**
  * Adds steps to a plan that give each broker the recommended settings, and those that the user chose, before it starts.

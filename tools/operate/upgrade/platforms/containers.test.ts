@@ -9,7 +9,7 @@ import {
   statefulSet,
 } from '../testing/containers.fixture.ts';
 import { assertRunnableOnOwnServer, runningRelease } from '../site/running-release.ts';
-import { generalRunbookNotes } from '../rehearsal/notes.ts';
+import { generalRunbookNotes } from '../rehearsal/notes/notes.ts';
 import { type Files, serversIn } from '../testing/planned.fixture.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { command } from '../../../lab/upgrade/instructions/instruction.ts';

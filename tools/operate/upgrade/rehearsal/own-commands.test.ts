@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { instructionBlock } from '../follow/instruction.ts';
-import { wrapMessage } from '../follow/operator-message.ts';
+import { wrapMessage } from '../follow/text/operator-message.ts';
 import { displayTextLines } from '../runbook/pages/display-text.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { type DryRun, dryRunOf, outputsWith } from '../testing/dry-run.fixture.ts';

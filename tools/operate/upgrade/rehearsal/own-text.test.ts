@@ -9,8 +9,8 @@ import { writeGaps } from '../../../lab/upgrade/load/write-gaps.ts';
 import { settle } from '../guarantees/acceptance.ts';
 import { runbookForFiles } from '../testing/cases.fixture.ts';
 import { dryRunOf } from '../testing/dry-run.fixture.ts';
-import { conclusionOf } from './conclusion.ts';
-import { measuredOutages, surprisesIn } from './measured-outages.ts';
+import { conclusionOf } from './result/conclusion.ts';
+import { measuredOutages, surprisesIn } from './result/measured-outages.ts';
 
 const broker = (id: number, role: string) =>
   `brokerName=a\nbrokerIP1=mq${id}\nbrokerId=${id}\nbrokerRole=${role}\nnamesrvAddr=ns:9876\nflushDiskType=ASYNC_FLUSH\n`;

@@ -1,19 +1,19 @@
 import path from 'node:path';
 import { writeFileSync } from 'node:fs';
 import { inLanguage, t } from '../../../base/text/language.ts';
-import type { PlanEvent } from '../../../lab/upgrade/plan-result.ts';
+import type { PlanEvent } from '../../../lab/upgrade/run/plan-result.ts';
 import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import type { RehearsalPosition } from './interrupted.ts';
-import { measuredOutages } from './measured-outages.ts';
+import { measuredOutages } from './result/measured-outages.ts';
 import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
-import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { estimateText } from '../../../base/text/estimates.ts';
 import { readWorkDurations } from '../../../lab/targets/work-durations.ts';
-import { phasesOf, RehearsalProgress } from './progress.ts';
+import { phasesOf, RehearsalProgress } from './terminal/progress.ts';
 import { assessUpgrade } from './assessment.ts';
 import { settlementOffer } from '../guarantees/acceptance.ts';
-import { mistakeLines, obstacleLines, rehearsalResult, stepLine } from './summary.ts';
-import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
+import { mistakeLines, obstacleLines, rehearsalResult, stepLine } from './terminal/summary.ts';
+import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal/terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { createScratch } from '../../../lab/machine/ownership.ts';
 import { displayText } from '../runbook/pages/display-text.ts';
@@ -24,7 +24,7 @@ import { runbookOf } from '../runbook/runbook.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { startWatcher } from '../../../lab/machine/watcher.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
-import { dryRunScope, rehearsalScopeOf, rehearsedParts } from './scope.ts';
+import { dryRunScope, rehearsalScopeOf, rehearsedParts } from './result/scope.ts';
 import { within } from '../../../base/waiting/within.ts';
 import { writeRunbooks } from '../runbook/pages/write-runbooks.ts';
 import { writeSteps } from '../runbook/steps-file.ts';
@@ -37,10 +37,10 @@ import {
   unfinishedParts,
   isProcedureComplete,
   shownRisks,
-} from './verdict.ts';
+} from './result/verdict.ts';
 import { resultText } from '../../../base/text/result.ts';
 import { actionText } from '../../../lab/upgrade/verbs/verbs.ts';
-import { exposureLines } from './answers.ts';
+import { exposureLines } from './result/answers.ts';
 
 export interface RehearsalDialogue {
   readonly say: (text: string) => void;

@@ -5,10 +5,10 @@ import { downtimes } from '../../../lab/upgrade/load/load.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 import type { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { WriteGap } from '../../../lab/upgrade/load/write-gaps.ts';
-import type { PlanRunner } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanRunner } from '../../../lab/upgrade/run/plan-runner.ts';
 import { type Election, runElectionTrial } from '../guarantees/election-trial.ts';
 import type { UserSite } from '../site/user-site.ts';
-import type { RehearsalPhase } from './progress.ts';
+import type { RehearsalPhase } from './terminal/progress.ts';
 import type { SiteAudit } from '../../../lab/upgrade/site-audit.ts';
 
 export interface RollbackResult {

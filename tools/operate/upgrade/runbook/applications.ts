@@ -2,7 +2,7 @@ import { t } from '../../../base/text/language.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
-import type { ScriptStep } from '../../../lab/upgrade/script-step.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script/script-step.ts';
 
 const stoppedSlave = () =>
   t`While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.`;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
 import type { PlanAction } from '../../../lab/upgrade/action.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';

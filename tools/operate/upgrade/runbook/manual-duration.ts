@@ -1,7 +1,7 @@
 import { t } from '../../../base/text/language.ts';
 import { isFileChange } from '../../../lab/upgrade/instructions/instruction.ts';
-import { resumesWrites } from '../../../lab/upgrade/planned-stops.ts';
-import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import { resumesWrites } from '../../../lab/upgrade/script/planned-stops.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /** Installing a prepared file takes one pasted command. */

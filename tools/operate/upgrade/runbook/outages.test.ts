@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { measuredOutages } from '../rehearsal/measured-outages.ts';
+import { measuredOutages } from '../rehearsal/result/measured-outages.ts';
 import { runbookFor, runbookForFiles } from '../testing/cases.fixture.ts';
 import { pauseSummary } from './outages.ts';
 import type { Runbook } from './runbook.ts';

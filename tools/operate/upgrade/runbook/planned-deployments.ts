@@ -7,7 +7,7 @@ import type { Upgrade } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded, runsAtEnd } from '../plan/steps-on.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
-import { namesrvKeys } from '../../../lab/upgrade/move-controller.ts';
+import { namesrvKeys } from '../../../lab/upgrade/run/move-controller.ts';
 
 export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
   /** Files other than server configurations, such as account files. */

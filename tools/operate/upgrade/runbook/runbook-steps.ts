@@ -8,15 +8,15 @@ import {
   textPart,
   distinct,
 } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
+import type { Masters, ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
-import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/plan-result.ts';
+import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/run/plan-result.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import { withholdGuessesOf, type WithholdGuesses } from '../platforms/withhold-guesses.ts';
 import { checksBeforeStop, routeWaits } from './checks/stop-checks.ts';
 import { displayText } from './pages/display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import type { RollbackTask } from '../../../lab/upgrade/rollback-task.ts';
+import type { RollbackTask } from '../../../lab/upgrade/script/rollback-task.ts';
 import { skipText } from './task-triggers.ts';
 import type { Effects } from '../../../lab/upgrade/effects.ts';
 import { verbs, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';

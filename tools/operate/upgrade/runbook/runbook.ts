@@ -1,11 +1,11 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
-import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/conclusion.ts';
-import { type MeasuredOutage, surprisesIn } from '../rehearsal/measured-outages.ts';
+import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/result/conclusion.ts';
+import { type MeasuredOutage, surprisesIn } from '../rehearsal/result/measured-outages.ts';
 import type { RollbackResult } from '../rehearsal/rollback.ts';
-import type { Masters } from '../../../lab/upgrade/script.ts';
+import type { Masters } from '../../../lab/upgrade/script/script.ts';
 import { type Outage, outagesOf, overlapEverywhere } from './outages.ts';
-import type { PlanResult } from '../../../lab/upgrade/plan-result.ts';
+import type { PlanResult } from '../../../lab/upgrade/run/plan-result.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';
@@ -13,7 +13,7 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 import { overviewOf } from './pages/overview.ts';
 import { groupsOf } from '../../../lab/upgrade/site.ts';
-import { type ProcedureAnswer, procedureAnswerOf } from '../rehearsal/answers.ts';
+import { type ProcedureAnswer, procedureAnswerOf } from '../rehearsal/result/answers.ts';
 import { type RunbookStep, runbookStepsOf } from './runbook-steps.ts';
 
 /**

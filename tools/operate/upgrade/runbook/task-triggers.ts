@@ -1,5 +1,5 @@
 import { t } from '../../../base/text/language.ts';
-import type { TaskTrigger } from '../../../lab/upgrade/rollback-task.ts';
+import type { TaskTrigger } from '../../../lab/upgrade/script/rollback-task.ts';
 
 /** Tells the operator when a task of the rollback is not needed. */
 export function skipText(trigger: TaskTrigger, master: string): string {

@@ -6,7 +6,7 @@ import { readDeployment } from '../../../model/deployment/read/read-deployment.t
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { leftOutNotes, generalRunbookNotes } from '../rehearsal/notes.ts';
+import { leftOutNotes, generalRunbookNotes } from '../rehearsal/notes/notes.ts';
 import { readAsOneCluster } from './one-cluster.ts';
 import { serversOf } from './servers.ts';
 import { serversIn } from '../testing/planned.fixture.ts';

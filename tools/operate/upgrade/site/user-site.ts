@@ -10,7 +10,7 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { createTimeline } from '../../../lab/run/timeline.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { standaloneControllerOf, namesrvWithControllerKeys } from '../../../lab/upgrade/move-controller.ts';
+import { standaloneControllerOf, namesrvWithControllerKeys } from '../../../lab/upgrade/run/move-controller.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { changesOf, type SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
@@ -29,7 +29,7 @@ import { platformsOf } from '../platforms/platform-of.ts';
 import { replicaCounts, storePaths } from '../../../lab/upgrade/instructions/placeholders.ts';
 import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { controllerFolderName } from '../../../model/deployment/home-folder.ts';
-import { finalControllers } from '../../../lab/upgrade/final-controllers.ts';
+import { finalControllers } from '../../../lab/upgrade/run/final-controllers.ts';
 
 export interface UserSiteOptions {
   readonly servers: readonly DeployedServer[];

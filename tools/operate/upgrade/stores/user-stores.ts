@@ -1,6 +1,6 @@
 import { groupBy } from '../../../lab/judge/history/ledger.ts';
 import { closedLogEnd } from '../../../lab/upgrade/stores/closed-store.ts';
-import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { commitLogFolders, hasDledgerLog } from '../../../lab/upgrade/stores/stores.ts';
 import { SetupError } from '../../../base/errors.ts';

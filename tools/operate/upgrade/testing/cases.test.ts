@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { casesFolder, commandsAmong, editsAmong, runbookFor } from './cases.fixture.ts';
 import { diagnose } from '../../doctor/diagnose.ts';
-import { doctorNotes } from '../rehearsal/doctor-notes.ts';
+import { doctorNotes } from '../rehearsal/notes/doctor-notes.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';

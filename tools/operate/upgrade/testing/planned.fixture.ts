@@ -4,7 +4,7 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { type Masters, scriptOf, expectedMasters } from '../../../lab/upgrade/script.ts';
+import { type Masters, scriptOf, expectedMasters } from '../../../lab/upgrade/script/script.ts';
 import { writeFiles } from './containers.fixture.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import { runningRelease } from '../site/running-release.ts';

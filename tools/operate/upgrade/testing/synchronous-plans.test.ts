@@ -4,7 +4,7 @@ import { satisfies } from 'semver';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { upgradedRoles } from '../../../lab/upgrade/plan-requirements.ts';
+import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { writeFiles } from './containers.fixture.ts';
 import { confLinesAtLastStart } from '../plan/new-files.ts';

@@ -1,7 +1,7 @@
 // What one snapshot says about a move of the rollback.
 
 import { t } from '../../../../base/text/language.ts';
-import { isTriggered } from '../../../../lab/upgrade/rollback-task.ts';
+import { isTriggered } from '../../../../lab/upgrade/script/rollback-task.ts';
 import { evaluate } from '../../../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../../../model/cluster/groups.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type Snapshot,
 } from '../../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../../model/cluster/unreachable.ts';
-import { type Verdict, verdictOn } from '../evidence.ts';
+import { type Verdict, verdictOn } from '../observe/evidence.ts';
 import {
   liveSwitches,
   replacesLog,
@@ -22,13 +22,13 @@ import {
   forbidsWrites,
   awaitsCondition,
   storedEffects,
-} from '../expected-state.ts';
+} from '../observe/expected-state.ts';
 import type { Outline, Section } from '../outline.ts';
-import { Position } from '../position.ts';
+import { Position } from '../observe/position.ts';
 import type { RollbackProgress } from '../progress.ts';
-import { isManualStep } from '../step-conditions.ts';
+import { isManualStep } from '../decide/step-conditions.ts';
 import type { Move } from './moves.ts';
-import { takesNoRole } from '../stale-records.ts';
+import { takesNoRole } from '../observe/stale-records.ts';
 
 export interface Scene {
   readonly outline: Outline;

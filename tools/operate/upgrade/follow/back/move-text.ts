@@ -1,18 +1,18 @@
 import { t } from '../../../../base/text/language.ts';
-import { firstBrokerId } from '../../../../lab/upgrade/rollback-task.ts';
+import { firstBrokerId } from '../../../../lab/upgrade/script/rollback-task.ts';
 import { replicasAt } from '../../../../model/cluster/conditions/record-conditions.ts';
 import { groupOf } from '../../../../model/cluster/groups.ts';
 import { addressNamed, serverNamed, type Snapshot } from '../../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../../model/cluster/unreachable.ts';
 import { instructionBlock } from '../instruction.ts';
-import type { OperatorMessage } from '../operator-message.ts';
+import type { OperatorMessage } from '../text/operator-message.ts';
 import type { Outline } from '../outline.ts';
-import { adviceDelayMs, remedyFor } from '../remedies.ts';
-import { isHopeless, meaningOf, reasonsText, type RequirementResult } from '../step-conditions.ts';
+import { adviceDelayMs, remedyFor } from '../text/remedies.ts';
+import { isHopeless, meaningOf, reasonsText, type RequirementResult } from '../decide/step-conditions.ts';
 import { isManualMove } from './move-state.ts';
 import { type Move, moveInstructions, moveTitle } from './moves.ts';
-import { afterStopNotice, beforeStartNotice } from '../exit-notices.ts';
-import { stops, storedEffects, launches, awaitsCondition } from '../expected-state.ts';
+import { afterStopNotice, beforeStartNotice } from '../text/exit-notices.ts';
+import { stops, storedEffects, launches, awaitsCondition } from '../observe/expected-state.ts';
 
 /** `verify` lists the conditions that only the operator can check. */
 export type MoveStatus = { readonly move: Move } & (

@@ -1,10 +1,10 @@
 import { t } from '../../../../base/text/language.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import type { Instruction } from '../../../../lab/upgrade/instructions/instruction.ts';
-import { inTaskOrder } from '../../../../lab/upgrade/rollback-task.ts';
+import { inTaskOrder } from '../../../../lab/upgrade/script/rollback-task.ts';
 import { runsOf } from '../../../../base/runs.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { isEdit, type StoredStep, storedEffects } from '../expected-state.ts';
+import { isEdit, type StoredStep, storedEffects } from '../observe/expected-state.ts';
 import { mergedInstructions } from '../instruction.ts';
 import type { RollbackProgress } from '../progress.ts';
 

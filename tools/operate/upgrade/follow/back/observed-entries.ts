@@ -1,10 +1,10 @@
 import type { Snapshot } from '../../../../model/cluster/snapshot.ts';
-import { changesServerState, type StoredStep } from '../expected-state.ts';
+import { changesServerState, type StoredStep } from '../observe/expected-state.ts';
 import type { Outline, Section } from '../outline.ts';
-import { Position } from '../position.ts';
+import { Position } from '../observe/position.ts';
 import type { RollbackProgress, UpgradeProgress } from '../progress.ts';
-import { reconcile } from '../reconcile.ts';
-import { withoutStaleRecords } from '../stale-records.ts';
+import { reconcile } from '../observe/reconcile.ts';
+import { withoutStaleRecords } from '../observe/stale-records.ts';
 
 /**
  * Returns the steps to undo, from the recorded position as a snapshot corrects it: an interrupted section first, and

@@ -1,6 +1,6 @@
 import { t } from '../../../../base/text/language.ts';
 import type { CommandResult } from '../../../../base/text/result.ts';
-import { refusedRollback } from '../rollback.ts';
+import { refusedRollback } from '../decide/rollback.ts';
 import type { RollbackTracker } from './tracker.ts';
 
 export type RollbackEnd = Pick<RollbackTracker, 'progress' | 'isOver' | 'isLeftToOperator' | 'refusal'>;

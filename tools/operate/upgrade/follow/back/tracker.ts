@@ -2,23 +2,23 @@ import { t } from '../../../../base/text/language.ts';
 import { groupOf } from '../../../../model/cluster/groups.ts';
 import { brokerNamed, responds, serverNamed, type Snapshot, takesWrites } from '../../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { runningAfter, storedEffects, awaitsCondition, launches, stops } from '../expected-state.ts';
-import { lastingEnd } from '../live-guarantees.ts';
-import { MessageFilter, type OperatorMessage } from '../operator-message.ts';
+import { runningAfter, storedEffects, awaitsCondition, launches, stops } from '../observe/expected-state.ts';
+import { lastingEnd } from '../observe/live-guarantees.ts';
+import { MessageFilter, type OperatorMessage } from '../text/operator-message.ts';
 import { Outline } from '../outline.ts';
-import { Position } from '../position.ts';
+import { Position } from '../observe/position.ts';
 import { progressAfter, type RollbackProgress, type UpgradeProgress } from '../progress.ts';
-import { Reachability } from '../reachability.ts';
-import { successorFor } from '../requirements.ts';
-import { rollbackIntroduction, whyNoRollback } from '../rollback.ts';
-import { withoutStaleRecords } from '../stale-records.ts';
+import { Reachability } from '../observe/reachability.ts';
+import { successorFor } from '../decide/requirements.ts';
+import { rollbackIntroduction, whyNoRollback } from '../decide/rollback.ts';
+import { withoutStaleRecords } from '../observe/stale-records.ts';
 import {
   blocks,
   checkRequirement,
   isManual,
   type RequirementResult,
   type StepRequirement,
-} from '../step-conditions.ts';
+} from '../decide/step-conditions.ts';
 import { defaultQuietMs, settlingPolls } from '../tracker.ts';
 import {
   dangersOf,

@@ -1,6 +1,6 @@
 // The faults of the simulation. Each is injected at every step to which it applies.
 import assert from 'node:assert/strict';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import type { Unreachable } from '../../../../model/cluster/unreachable.ts';
 import { initialProgress, progressAfter, type UpgradeProgress } from '../progress.ts';
 import { referenceOf, settlingTicks } from './hazards.fixture.ts';

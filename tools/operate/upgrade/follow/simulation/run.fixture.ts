@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
-import { changesAccounts } from '../expected-state.ts';
-import { type Action, laterEditsOf, needsAnswer } from '../action.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
+import { changesAccounts } from '../observe/expected-state.ts';
+import { type Action, laterEditsOf, needsAnswer } from '../decide/action.ts';
 import { initialProgress, progressAfter, type UpgradeProgress } from '../progress.ts';
-import { rollbackOf } from '../rollback.ts';
+import { rollbackOf } from '../decide/rollback.ts';
 import { type Guidance, UpgradeTracker } from '../tracker.ts';
 import { ModelCluster } from './cluster.fixture.ts';
 import { hazardsOf, lostMessages, type Reference, settlingTicks, shorterLog, stateOf } from './hazards.fixture.ts';

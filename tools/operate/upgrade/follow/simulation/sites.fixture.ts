@@ -8,7 +8,7 @@ import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { withoutLaunching } from '../../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../../lab/targets/targets.ts';
 import { readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { runbookSectionsOf } from '../../runbook/around-steps.ts';
 import { outagesOf } from '../../runbook/outages.ts';

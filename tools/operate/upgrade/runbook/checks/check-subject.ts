@@ -1,7 +1,7 @@
 import { isOn } from '../../../../base/input/settings-file.ts';
 import { t } from '../../../../base/text/language.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script-step.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script-step.ts';
 import { type SiteMember, isConfiguredMaster, operationsOf } from '../../../../lab/upgrade/site.ts';
 import type { MemberState } from '../../../../lab/upgrade/state/member-state.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';

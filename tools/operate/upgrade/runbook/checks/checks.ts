@@ -2,7 +2,7 @@ import { t } from '../../../../base/text/language.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { type Condition, conditionMeanings } from '../../../../lab/upgrade/conditions/condition.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script-step.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script-step.ts';
 import type { CheckRows, CheckRow } from './check-row.ts';
 import { CheckSubject, type Moment, type CheckedFiles } from './check-subject.ts';
 import { controllerChecks } from './controller-checks.ts';

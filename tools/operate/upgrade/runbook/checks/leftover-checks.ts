@@ -1,8 +1,8 @@
 import { t } from '../../../../base/text/language.ts';
 import { type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { findLeftovers } from '../../../../lab/upgrade/instructions/leftover-commands.ts';
-import { enteringControllerMode } from '../../../../lab/upgrade/leaving-controller-mode.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import { enteringControllerMode } from '../../../../lab/upgrade/script/leaving-controller-mode.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { operationsOf } from '../../../../lab/upgrade/site.ts';
 
 /** Checks that the brokers that enter controller mode have no files from an earlier time in it. */

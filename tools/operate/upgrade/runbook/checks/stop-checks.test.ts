@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readPlan } from '../../../../lab/upgrade/plan-file.ts';
-import { generalRunbookNotes } from '../../rehearsal/notes.ts';
+import { generalRunbookNotes } from '../../rehearsal/notes/notes.ts';
 import { casesFolder, runbookFor } from '../../testing/cases.fixture.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
 import { instructionText } from '../instruction-text.ts';

@@ -1,7 +1,7 @@
 // Checks that the runbook adds before a step. The plan omits them because a rehearsal knows these facts, but an operator must look them up.
 import { t } from '../../../../base/text/language.ts';
 import { changesProcess } from '../../../../lab/upgrade/effects.ts';
-import type { Masters, ScriptStep } from '../../../../lab/upgrade/script-step.ts';
+import type { Masters, ScriptStep } from '../../../../lab/upgrade/script/script-step.ts';
 import { roleModeOf } from '../../../../lab/upgrade/site.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
 import { tested } from './check-row.ts';

@@ -6,13 +6,13 @@ import { conditionWaitMs } from '../checks/checks.ts';
 import type { Runbook } from '../runbook.ts';
 import { chapter, list, paragraph, type RunbookBlock, step, titled } from './blocks.ts';
 import { displayText } from './display-text.ts';
-import { dryRunScope } from '../../rehearsal/scope.ts';
+import { dryRunScope } from '../../rehearsal/result/scope.ts';
 import { outageSummary, outageText, pauseSummary } from '../outages.ts';
 import { type TaskSection, taskTitles } from '../../platforms/platform.ts';
 import { forwardBlocks, rollbackBlocks } from './step-blocks.ts';
 import { taskBlocks } from './task-blocks.ts';
 import { exposureSentences } from '../../guarantees/exposure.ts';
-import { procedureLine } from '../../rehearsal/answers.ts';
+import { procedureLine } from '../../rehearsal/result/answers.ts';
 
 /** The whole runbook as one page, as each host gets it. */
 export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {

@@ -2,7 +2,7 @@
 import { runsOf } from '../../../../base/runs.ts';
 import { t } from '../../../../base/text/language.ts';
 import { distinct } from '../../../../lab/upgrade/instructions/instruction.ts';
-import { inTaskOrder } from '../../../../lab/upgrade/rollback-task.ts';
+import { inTaskOrder } from '../../../../lab/upgrade/script/rollback-task.ts';
 import { type RunbookEntry, entriesOf } from '../entries.ts';
 import type { PrintedCheck, PrintedTask } from '../runbook-steps.ts';
 import type { Runbook } from '../runbook.ts';

@@ -3,7 +3,7 @@ import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { apacheTarget } from '../../../../lab/targets/apache.ts';
 import { withoutLaunching } from '../../../../lab/targets/target.ts';
-import { prepareClusterSite } from '../../../../lab/upgrade/cluster-site.ts';
+import { prepareClusterSite } from '../../../../lab/upgrade/scenarios/cluster-site.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import {
   type CommandPart,
@@ -12,8 +12,8 @@ import {
   type Instruction,
 } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
-import { upgradedRoles } from '../../../../lab/upgrade/plan-requirements.ts';
-import { type ScriptStep, scriptOf } from '../../../../lab/upgrade/script.ts';
+import { upgradedRoles } from '../../../../lab/upgrade/script/plan-requirements.ts';
+import { type ScriptStep, scriptOf } from '../../../../lab/upgrade/script/script.ts';
 import { operationsOf, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
 import { stepsOn } from '../../plan/steps-on.ts';

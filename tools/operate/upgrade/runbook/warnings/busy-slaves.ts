@@ -1,7 +1,7 @@
 // Stopping a slave while it replicates can hide a message. It is not among the added issues, because the cluster
 // already has the issue.
 import { t } from '../../../../base/text/language.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { type SiteMember, groupsOf } from '../../../../lab/upgrade/site.ts';
 import { isFixedMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';

@@ -1,5 +1,5 @@
 import { t } from '../../../../base/text/language.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { listText } from '../../../../base/text/list.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';

@@ -1,7 +1,7 @@
 // A plan that restarts a group's replicas in turn causes a failover itself, and so does its rollback. An issue that needs
 // nothing more is then part of the plan. It is not among the added issues, because the cluster already has it.
 import { t, translated } from '../../../../base/text/language.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';

@@ -1,7 +1,7 @@
 import { satisfies } from 'semver';
 import { t, translated } from '../../../../base/text/language.ts';
 import { knownIssues } from '../../../../model/known-issues/known-issue.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { Upgrade } from '../../plan/fit.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';

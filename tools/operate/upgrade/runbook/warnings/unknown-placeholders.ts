@@ -1,5 +1,5 @@
 import { t } from '../../../../base/text/language.ts';
-import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 
 const braced = (name: string) => `{${name}}`;
 

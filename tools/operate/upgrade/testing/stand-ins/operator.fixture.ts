@@ -13,8 +13,8 @@ import { StepCheck } from './step-check.fixture.ts';
 import type { StandInServerProcess } from './user-process.fixture.ts';
 import type { CommandPart, Instruction, InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { isTaskNeeded } from '../../../../lab/upgrade/group-record.ts';
-import { inTaskOrder } from '../../../../lab/upgrade/rollback-task.ts';
+import { isTaskNeeded } from '../../../../lab/upgrade/run/group-record.ts';
+import { inTaskOrder } from '../../../../lab/upgrade/script/rollback-task.ts';
 
 type Step = StepsFile['steps'][number];
 

@@ -1,0 +1,39 @@
+import { parseAddress } from '../../../../reference-impl/base/address.ts';
+import type { SiteMember } from '../site.ts';
+
+/** NameServer keys that a standalone controller does not need. */
+export const namesrvKeys = ['listenPort', 'kvConfigPath', 'enableControllerInNamesrv'];
+
+/** The standalone process that an embedded controller can become, with the same address and data. */
+export function standaloneControllerOf(namesrv: SiteMember, name: string): SiteMember {
+  const controllerSettings = Object.entries(namesrv.prepared.config).filter(([key]) => !namesrvKeys.includes(key));
+  const address = namesrv.controllerAddress!;
+  const serves = [{ role: 'controller' as const, listens: listenAddress(address) }];
+  const prepared = namesrv.prepared.cloneWith({
+    name,
+    role: 'controller',
+    serves,
+    config: Object.fromEntries(controllerSettings),
+  });
+  return { ...namesrv, name, role: 'controller', joins: true, address, prepared };
+}
+
+/** Adds a standalone controller's keys to a NameServer. They take effect only with enableControllerInNamesrv. */
+export function namesrvWithControllerKeys(
+  { address, storeFolder, prepared }: SiteMember,
+  namesrv: SiteMember,
+): SiteMember {
+  namesrv.prepared.reconfigure({
+    config: { ...prepared.config, ...namesrv.prepared.config },
+    serves: [
+      { role: 'namesrv', listens: listenAddress(namesrv.address) },
+      { role: 'controller', listens: listenAddress(address) },
+    ],
+  });
+  return { ...namesrv, controllerAddress: address, storeFolder };
+}
+
+/** Every server of the lab listens on loopback, regardless of its announced host name. */
+function listenAddress(address: string): string {
+  return `127.0.0.1:${parseAddress(address).port}`;
+}

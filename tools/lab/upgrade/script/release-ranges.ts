@@ -1,0 +1,27 @@
+import { satisfies } from 'semver';
+import { lt } from 'semver';
+import { gte } from 'semver';
+import type { Target } from '../../targets/target.ts';
+import { type SiteMember, type Site, hostsController } from '../site.ts';
+
+/** The first release with a different default folder for controller data. */
+const withOtherFolder = '5.2.0';
+
+/**
+ * Whether a target's release is in a range such as `>=5.1.1 <5.2.0`. A target without a declared release is in every
+ * range.
+ */
+export function isInVersionRange({ rocketmq }: Target, range: string): boolean {
+  return rocketmq === null || satisfies(rocketmq, range);
+}
+
+/** Whether a controller keeps its data in the default folder, and the new release has a different default. */
+export function isFolderRenamed(member: SiteMember, { from, to }: Site): boolean {
+  const { controllerStorePath } = member.settings ?? member.prepared.config;
+  if (!hostsController(member) || controllerStorePath !== undefined) return false;
+  return from.rocketmq !== null && lt(from.rocketmq, withOtherFolder) && isFrom(withOtherFolder, to);
+}
+
+export function isFrom(release: string, { rocketmq }: Target): boolean {
+  return rocketmq !== null && gte(rocketmq, release);
+}

@@ -1,0 +1,336 @@
+import { SetupError } from '../../../base/errors.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import { t, translated } from '../../../base/text/language.ts';
+import type { Role } from '../../settings/role.ts';
+import type { PlanAction } from '../action.ts';
+import { localCallOf } from '../commands/admin-call.ts';
+import { localSettings } from '../commands/local-values.ts';
+import { assertNamedMqadminRuns } from '../commands/named-mqadmin.ts';
+import { unrehearsedPrograms } from '../commands/unrehearsed.ts';
+import { unknownPlaceholdersOf } from '../instructions/unknown-placeholders.ts';
+import type { Condition } from '../conditions/condition.ts';
+import { type ConditionsAfterStep, withDeferredAcknowledgements } from './deferred-acknowledgements.ts';
+import { type StepContexts, withDeliveredSettings } from '../instructions/delivered-settings.ts';
+import type { InstructionContext } from '../instructions/instruction-context.ts';
+import { instructionOf } from '../instructions/instruction-template.ts';
+import { type Instruction, distinct, textPart } from '../instructions/instruction.ts';
+import { changedSettings, keyChanges } from '../instructions/key-changes.ts';
+import { type PlaceholderValues, displayValuesOf, placeholderValuesOf } from '../instructions/placeholders.ts';
+import { withPreparedFiles } from '../instructions/prepared-files.ts';
+import { withSharedSettingsKept } from '../instructions/shared-rollback.ts';
+import { withRollbackTasks } from './leaving-controller-mode.ts';
+import type { PlanStep } from '../plan.ts';
+import { type PlannedState, permitsWrites } from '../state/planned-state.ts';
+import { rollbackPreconditions } from './rollback-conditions.ts';
+import { endRules } from '../rules/end-rules.ts';
+import { type Breach, withoutConsequences, firstBreach } from '../rules/order-rule.ts';
+import type { PlanWarning } from '../rules/warning.ts';
+import { endlessWait } from '../rules/wait-rule.ts';
+import type { Masters, ScriptStep } from './script-step.ts';
+import type { StageRun } from './selection.ts';
+import { type Site, type SiteMember, operationsOf, groupsOf } from '../site.ts';
+import { roleOf } from './synchronous-replication.ts';
+import type { Template } from '../verbs/verb.ts';
+import type { StepContext } from '../state/step-context.ts';
+import { templateOf, verbs, effectsOf } from '../verbs/verbs.ts';
+import type { Effects } from '../effects.ts';
+import { applyEffects } from '../state/transitions.ts';
+import { atPlace } from '../format/written-steps.ts';
+import { invariants, brokenInvariants } from '../rules/invariants.ts';
+import { namesSingleReplicas } from '../format/selectors.ts';
+
+interface Entry {
+  readonly step: ScriptStep & { readonly warnings: PlanWarning[] };
+  readonly place: () => string;
+  readonly context: StepContext;
+  readonly instructionContexts: StepContexts;
+  readonly forward: ConditionsAfterStep;
+  readonly back: ConditionsAfterStep;
+}
+
+/** Follows the planned state through the steps of a plan, and lets each verb complete and check its step. */
+export class ScriptBuilder {
+  readonly #state: PlannedState;
+  readonly #masters: Masters;
+  readonly #upgraded: ReadonlySet<SiteMember>;
+  readonly #entries: Entry[] = [];
+  readonly #byMember = new Map<SiteMember, Entry[]>();
+  readonly #passes = new Map<object, number>();
+  readonly #breaches: Breach[] = [];
+  /** The groups that have passed their point of no return. */
+  readonly #committed = new Set<string | null>();
+  /** The preconditions of an omitted step, which the next one takes over. */
+  #inherited: readonly Condition[] = [];
+
+  /** @param upgraded the members whose release the plan switches */
+  constructor(state: PlannedState, masters: Masters, upgraded: ReadonlySet<SiteMember>) {
+    this.#state = state;
+    this.#masters = masters;
+    this.#upgraded = upgraded;
+  }
+
+  /** Throws `SetupError` with the step's line. */
+  add(run: StageRun, step: PlanStep, selected: readonly SiteMember[], isOmitted: boolean): void {
+    const state = this.#state;
+    const masters = this.#masters;
+    const eligible = selected.filter((member) => appliesTo(member, step, state));
+    atPlace(step.place, () => {
+      if (effectsOf(step.do).files === 'restores' && step.hand === undefined)
+        throw new SetupError('"restore" is only for a rollback. Use "set" or "unset".');
+      for (const { action, members } of resolved(step.do, eligible, state)) {
+        const touched = groupsOf(members);
+        const number = this.#entries.length + 1;
+        const groups = touched.length > 0 ? touched : run.place.groups;
+        const context = {
+          of: action.of,
+          effects: effectsOf(action),
+          number,
+          members,
+          groups,
+          state,
+          masters,
+          isRolling: run.place.member !== null || namesSingleReplicas(step),
+          isUndo: false,
+        };
+        state.step = number;
+        for (const group of touched) state.passTime(group, number);
+        const before = [
+          ...new Set([...this.#inherited, ...(step.before ?? verbs[action.verb].before?.(context) ?? [])]),
+        ];
+        this.#inherited = isOmitted ? before : [];
+        if (!isOmitted) this.#append(this.#entryOf(run, { ...step, before }, action, context));
+      }
+    });
+  }
+
+  finish(): ScriptStep[] {
+    const entries = this.#entries;
+    for (const { rule, mistake, number } of withoutConsequences([...this.#breaches, ...this.#breachesAtEnd()])) {
+      const { step, place } = entries[number - 1]!;
+      step.warnings.push({ ...mistake, rule: rule.id, place });
+    }
+    const contexts = entries.map(({ instructionContexts }) => instructionContexts);
+    const after = withDeferredAcknowledgements(entries.map(({ forward }) => forward));
+    const afterRollback = withDeferredAcknowledgements(entries.map(({ back }) => back).reverse()).reverse();
+    const script = entries.map(
+      ({ step }, i): ScriptStep =>
+        Object.assign(step, {
+          after: after[i]!,
+          rollback: step.rollback && { ...step.rollback, after: afterRollback[i]! },
+        }),
+    );
+    const delivered = withDeliveredSettings(withSharedSettingsKept(script, contexts), contexts);
+    return withRollbackTasks(withPreparedFiles(delivered), contexts, this.#masters);
+  }
+
+  #breachesAtEnd(): Breach[] {
+    const number = this.#entries.length + 1;
+    return endRules.flatMap((rule) =>
+      [...this.#byMember.keys()].flatMap((member) => {
+        const cause = this.#lastOn(member, (effects) => rule.isCause(effects, this.#state.of(member)));
+        if (cause === undefined) return [];
+        const [breach] = firstBreach([rule], { ...cause.context, members: [member], number });
+        return breach === undefined ? [] : { ...breach, number: cause.step.number };
+      }),
+    );
+  }
+
+  #append(entry: Entry): void {
+    const { members, noReturn } = entry.step;
+    this.#entries.push(entry);
+    for (const member of members) this.#byMember.set(member, [...(this.#byMember.get(member) ?? []), entry]);
+    if (noReturn !== null) for (const group of groupsOf(members)) this.#committed.add(group);
+  }
+
+  #lastOn(member: SiteMember, isWanted: (effects: Effects) => boolean): Entry | undefined {
+    return this.#byMember.get(member)?.findLast(({ step }) => isWanted(step.effects));
+  }
+
+  #entryOf({ stage, place, pass }: StageRun, written: PlanStep, action: PlanAction, context: StepContext): Entry {
+    const { effects, number, members, groups, state } = context;
+    const verb = verbs[action.verb];
+    const touched = groupsOf(members);
+    const { before = [], harm } = written;
+    const group = [place.groups, touched].find(({ length }) => length === 1)?.[0] ?? null;
+    const checkpoint = (after: readonly Condition[] = []) => ({
+      after,
+      group,
+      lacksReplicas: group !== null && state.lacksReplicas(group),
+    });
+
+    const required = effects.condition === undefined ? before : [...before, effects.condition];
+    this.#breaches.push(...firstBreach([...(verb.rules ?? []), endlessWait(required)], context));
+    const held = invariants.filter((invariant) => invariant.holds(state));
+    for (const condition of required) state.learn(condition, members, touched);
+    const noReturn = written.noReturn ?? (written.rollback === undefined ? verb.noReturn?.(context) : undefined);
+    const undo = noReturn === undefined ? this.#undoOf(written, action, context) : null;
+    const back = checkpoint(undo?.after);
+    const open = touched.filter((name) => state.sendsTo(name) === 'acknowledged');
+    const pausing = open.filter((name) => pausesWrites(name, context));
+
+    const instructionContexts = new Map(members.map((member) => [member, this.#apply(written, member, context)]));
+
+    const isDrained = touched.length > 0 && touched.every((name) => state.isReadOnly(state.group(name).master));
+    // The same block can run on a group that accepts writes, and on one that an earlier step has closed.
+    const wanted = written.after?.filter(
+      (condition) => condition !== 'acknowledged' || !isDrained || effects.writes !== undefined,
+    );
+    const after = wanted ?? verb.after?.(context) ?? [];
+    this.#breaches.push(...brokenInvariants(held, context), ...firstBreach([endlessWait(after)], context));
+    for (const condition of after) state.learn(condition, members, touched);
+    const sends = new Map(touched.map((name) => [name, state.sendsTo(name)]));
+    const isOpen = (name: string) => sends.get(name) === 'acknowledged';
+    const instructions = (template: (role: Role) => Template) =>
+      withEditsOnce(
+        distinct(
+          [...instructionContexts].map(([{ role }, memberContext]) => instructionOf(template(role), memberContext)),
+        ),
+      );
+    const memberValues = Array.from(instructionContexts.values(), ({ values }) => values);
+    if (!this.#passes.has(pass)) this.#passes.set(pass, number);
+    const step = {
+      number,
+      pass: this.#passes.get(pass),
+      stage: translated(stage.title),
+      action,
+      effects,
+      states: state.history.around(number),
+      members,
+      groups,
+      before,
+      after,
+      hand: instructions((role) => templateOf(written, role)),
+      rollback: undo && {
+        action: undo.action,
+        before: rollbackPreconditions(
+          { effects, before, after },
+          this.#lastOn(members[0]!, ({ process }) => process === 'stops')?.step,
+        ),
+        after: undo.after,
+        hand: instructions(undo.template),
+        tasks: [],
+      },
+      noReturn: noReturn === undefined ? null : translated(noReturn),
+      harm: harm === undefined ? null : { ...harm, what: translated(harm.what) },
+      closes: open.filter((name) => !isOpen(name)),
+      opens: touched.filter((name) => !open.includes(name) && isOpen(name)),
+      pauses: pausing.filter(isOpen),
+      sends,
+      warnings: [],
+      isInserted: effectsOf(written.do).files === 'advises',
+      unrehearsed: { place: written.place, programs: unrehearsedPrograms(written, members[0]!.role) },
+      unknownPlaceholders: { place: written.place, found: unknownPlaceholdersOf(written, memberValues) },
+    };
+    return { step, place: written.place, context, instructionContexts, forward: checkpoint(after), back };
+  }
+
+  /** Call this before the step is applied: its rollback restores that state. */
+  #undoOf({ rollback }: PlanStep, forward: PlanAction, context: StepContext) {
+    const {
+      members: [first],
+      state: { site },
+      masters,
+    } = context;
+    if (rollback === null || (rollback === undefined && this.#committed.has(first!.group))) return null;
+    const undo = rollback?.do === undefined ? verbs[forward.verb].undo?.(context) : { ...rollback.do, hand: undefined };
+    if (!undo) return null;
+    const { hand, ...action } = undo;
+    const effects = effectsOf(action);
+    assertLocal(effects, site, () => placeholderValuesOf(site, first!, masters));
+    assertNamedMqadminRuns(effects, first!, context.state, this.#upgraded.has(first!));
+    return {
+      action,
+      after: rollback?.after ?? verbs[action.verb].after?.({ ...context, of: action.of, effects, isUndo: true }) ?? [],
+      template: (role: Role) =>
+        (rollback?.hand === undefined && hand) || templateOf({ do: action, hand: rollback?.hand }, role),
+    };
+  }
+
+  #apply({ isPrecaution }: PlanStep, member: SiteMember, context: StepContext): InstructionContext {
+    const { effects, state, masters, groups, isRolling } = context;
+    assertLocal(effects, state.site, () => placeholderValuesOf(state.site, member, masters));
+    assertNamedMqadminRuns(effects, member, state, this.#upgraded.has(member));
+    const changes = keyChanges(effects, state.of(member).settings);
+    if (changes.length > 0 && !isPrecaution)
+      state.change(member, { settings: changedSettings(state.of(member).settings, changes) });
+    applyEffects(member, context);
+    return {
+      effects,
+      changes,
+      state: { isSwitched: state.of(member).isSwitched, isWholeGroup: !isRolling },
+      operations: operationsOf(member),
+      // Commands for a NameServer or controller use the first group.
+      values: { ...displayValuesOf(state.site, member, masters), group: member.group ?? groups[0] ?? '' },
+      isUpgraded: this.#upgraded.has(member),
+      givenPermission: member.settings?.brokerPermission?.toString().trim() ?? null,
+      givenRole: roleOf(member.settings ?? member.prepared.config),
+    };
+  }
+}
+
+/** Refuses an address outside the copy before any server starts. */
+function assertLocal({ setKeys, adminArguments }: Effects, site: Site, values: () => PlaceholderValues): void {
+  if (setKeys !== undefined) localSettings(setKeys, site, values());
+  if (adminArguments !== undefined) localCallOf(adminArguments, site, values());
+}
+
+/** Whether a step takes away an elected master, or a slave that such a master waits for. */
+function pausesWrites(group: string, { effects, members, state }: StepContext): boolean {
+  if (effects.record === 'elects' || effects.fault === 'injects' || effects.adminArguments?.[0] === 'electMaster')
+    return true;
+  const { master } = state.group(group);
+  if (effects.process !== 'stops' || state.modeOf(master) === 'fixed') return false;
+  return members.includes(master) || isOn(state.of(master).process?.settings.allAckInSyncStateSet);
+}
+
+function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boolean {
+  const { onlyOn, onlyWith, isShipped } = step;
+  // A built-in plan must not open a group that the user keeps read-only.
+  if (isShipped && effectsOf(step.do).writes === 'allows' && !permitsWrites(state.initialOf(member).settings))
+    return false;
+  const settings = member.settings ?? member.prepared.config;
+  const isSet = (key: string) => !/^\s*(false)?\s*$/i.test(String(settings[key] ?? ''));
+  return (onlyOn === undefined || state.seriesOf(member) === onlyOn) && (onlyWith?.some(isSet) ?? true);
+}
+
+/**
+ * Expands an action into steps: none if it has no members, and for `keep synchronous` and `configure` one per distinct set
+ * of missing settings.
+ */
+function resolved(
+  action: PlanAction,
+  members: readonly SiteMember[],
+  state: PlannedState,
+): { readonly action: PlanAction; readonly members: readonly SiteMember[] }[] {
+  if (members.length === 0) return [];
+  const verb = verbs[action.verb];
+  if (verb.isForBrokers && members.some(({ group }) => group === null))
+    throw new SetupError(`"${action.verb}" applies only to brokers.`);
+  if (verb.effects.waits === 'for time') return [{ action, members: members.slice(0, 1) }];
+  if (verb.missingSettings === undefined) return [{ action, members }];
+  const missing = members
+    .map((member) => ({
+      member,
+      settings: verb.missingSettings!(member, action.of, state),
+    }))
+    .filter(({ settings }) => Object.keys(settings).length > 0);
+  return [...Map.groupBy(missing, ({ settings }) => JSON.stringify(settings)).values()].map((same) => ({
+    action: { verb: 'set', of: same[0]!.settings },
+    members: same.map(({ member }) => member),
+  }));
+}
+
+/** Shows a shared edit only once, since several servers of a step can be defined by the same lines of a file. */
+function withEditsOnce(instructions: readonly Instruction[]): Instruction[] {
+  const seen = new Set<string>();
+  return instructions.map(({ host, parts }) => ({
+    host,
+    parts: parts.map((part) => {
+      const key = JSON.stringify([host, { ...part, onHost: undefined }]);
+      if (part.kind === 'edit' && seen.has(key))
+        return textPart(t`The edit of ${part.file} above already includes this change.`);
+      seen.add(key);
+      return part;
+    }),
+  }));
+}

@@ -1,0 +1,102 @@
+import { satisfies } from 'semver';
+import { SetupError } from '../../../base/errors.ts';
+import { type BrokerFacts, brokerFacts, type ClusterFacts, unmetRequirement } from './plan-requirements.ts';
+import type { PlanStep, UpgradePlan } from '../plan.ts';
+import { PlannedState } from '../state/planned-state.ts';
+import { ScriptBuilder } from './script-builder.ts';
+import type { Masters, ScriptStep } from './script-step.ts';
+import { membersOf, stageRunsOf } from './selection.ts';
+import { hostsController, type Site, type SiteMember } from '../site.ts';
+import type { Effects } from '../effects.ts';
+import { effectsOf } from '../verbs/verbs.ts';
+
+export type { Masters, ScriptStep } from './script-step.ts';
+
+/** Masters of all groups that run before the upgrade, and the leading controller. Throws while a group has none. */
+export async function mastersOf(site: Site): Promise<Masters> {
+  const groups = site.groups(false);
+  const masters = await Promise.all(groups.map(async (group) => [group, await site.masterOf(group)] as const));
+  return Object.assign(new Map(masters), { leader: await site.leadingController() });
+}
+
+/** Expands a plan into its steps for a site. Throws `SetupError` if the plan does not fit the site. */
+export function scriptOf(plan: UpgradePlan, site: Site, masters: Masters): ScriptStep[] {
+  const unmet = unmetRequirement(plan, factsOf(site));
+  if (unmet !== null) throw new SetupError(`The plan "${plan.name}" does not fit: ${unmet}`);
+  const runs = stageRunsOf(plan.stages, site, masters);
+  const hasOtherGroups = site.groups(false).length > 1;
+  const keepsRelease = plan.mayKeepRelease && site.from.name === site.to.name;
+  // A group that enters controller mode needs other settings to stay synchronous, even on the same release.
+  const isNeedless = ({ accounts, files }: Effects) =>
+    accounts === 'copies files' || (files === 'completes' && plan.start.roles === 'elected');
+  const applies = ({ do: action, onlyTo, onlyWithOtherGroups }: PlanStep) =>
+    (hasOtherGroups || !onlyWithOtherGroups) &&
+    !(keepsRelease && isNeedless(effectsOf(action))) &&
+    (onlyTo === undefined || site.to.rocketmq === null || satisfies(site.to.rocketmq, onlyTo));
+  const steps = withRepeatedUpgrades(
+    runs.flatMap((run) =>
+      run.stage.steps
+        .filter(applies)
+        .map((step) => ({ run, step, selected: membersOf(step, run.place, site, masters) })),
+    ),
+    keepsRelease,
+  );
+  const upgraded = new Set(
+    steps.flatMap(({ step, selected, isRepeated }) =>
+      effectsOf(step.do).release !== undefined && !isRepeated ? selected : [],
+    ),
+  );
+  const builder = new ScriptBuilder(new PlannedState(plan, site, masters), masters, upgraded);
+  for (const { run, step, selected, isRepeated } of steps) builder.add(run, step, selected, isRepeated);
+  return builder.finish();
+}
+
+/** Marks each step that switches servers to the release that they already have, from the start or from an included plan. */
+function withRepeatedUpgrades<S extends { readonly step: PlanStep; readonly selected: readonly SiteMember[] }>(
+  steps: readonly S[],
+  keepsRelease: boolean,
+): (S & { readonly isRepeated: boolean })[] {
+  const releases = new Map<SiteMember, 'from' | 'to'>();
+  return steps.map((otherStep) => {
+    const { step, selected } = otherStep;
+    const release = selected.length > 0 ? (effectsOf(step.do).release ?? null) : null;
+    const isRepeated =
+      release !== null && (keepsRelease || selected.every((member) => releases.get(member) === release));
+    if (release !== null) for (const member of selected) releases.set(member, release);
+    return { ...otherStep, isRepeated };
+  });
+}
+
+function factsOf(site: Site): ClusterFacts {
+  const running = site.members.filter(({ joins }) => !joins);
+  const controllers = running.filter((member) => hostsController(member));
+  const count = (role: SiteMember['role'], among: readonly SiteMember[]) =>
+    among.filter((member) => member.role === role).length;
+  const replicas = (group: string): BrokerFacts[] =>
+    site.replicas(group).map(({ name, prepared: { config } }) => brokerFacts(name, config));
+  return {
+    from: site.from,
+    to: site.to,
+    namesrvs: count('namesrv', running),
+    controllers: {
+      apart: count('controller', controllers),
+      within: count('namesrv', controllers),
+      joining: site.members.filter(({ joins, controllerAddress }) => joins && controllerAddress !== null).length,
+    },
+    groups: new Map(site.groups(false).map((group) => [group, replicas(group)])),
+    joining: site.groups(true).flatMap(replicas),
+  };
+}
+
+/** The masters before any server runs. Where they are elected, the first replica stands in. */
+export function expectedMasters(site: Site): Masters {
+  return new Map(
+    site.groups(false).map((group) => {
+      const replicas = site.replicas(group).filter(({ joins }) => !joins);
+      const configured = replicas.find(({ prepared: { config } }) =>
+        String(config.brokerRole ?? 'ASYNC_MASTER').endsWith('_MASTER'),
+      );
+      return [group, configured ?? replicas[0]!] as const;
+    }),
+  );
+}

@@ -1,0 +1,250 @@
+import { lt } from 'semver';
+import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import type { Target } from '../../targets/target.ts';
+import type { Condition } from '../conditions/condition.ts';
+import type { UpgradePlan } from '../plan.ts';
+import type { Masters, Sends } from '../script/script-step.ts';
+import { type Site, type SiteMember, hostsController, roleModeOf, isConfiguredMaster } from '../site.ts';
+import { replicasNeeded, roleOf } from '../script/synchronous-replication.ts';
+import type { MemberState, Setup } from './member-state.ts';
+import { StateHistory } from './state-history.ts';
+
+export interface GroupState {
+  /** The replica that is the master, or was the last one. */
+  readonly master: SiteMember;
+  /** The controllers know the group. Otherwise they elect the first broker that starts. */
+  readonly isRecorded: boolean;
+  /** The NameServers list no writable queue, whatever the brokers permit. */
+  readonly isUnrouted: boolean;
+  /** What steps have waited for since the group last accepted writes. */
+  readonly shown: readonly Condition[];
+  /** The last steps before which the master could append, consumers could fall behind, and the master ran. */
+  readonly lastAppend: number;
+  readonly lastBacklog: number;
+  readonly lastServed: number;
+}
+
+/** What is certain about every server and group at one point of a plan. `transitions.ts` changes it; nothing runs. */
+export class PlannedState {
+  readonly site: Site;
+  hasProducers = true;
+  /** The number of the step that the next changes belong to. */
+  step = 0;
+  readonly history = new StateHistory();
+  readonly #groups = new Map<string, GroupState>();
+
+  constructor({ start }: UpgradePlan, site: Site, masters: Masters) {
+    const initial = (member: SiteMember): MemberState => {
+      const { joins, settings = member.prepared.config } = member;
+      const setup = { settings, target: start[member.role] === 'from' && !joins ? site.from : site.to };
+      const mode = roleModeOf(settings);
+      return {
+        ...setup,
+        process: joins ? null : setup,
+        isSwitched: false,
+        store: joins ? 'empty' : mode === 'dledger' ? 'dledger' : 'plain',
+        hasTopics: !joins,
+        hasBackup: false,
+        hasOldRecords: (mode === 'elected' || hostsController(member)) && writesOldRecords(setup.target),
+        hasEpochs: mode === 'elected' && !joins,
+        hasRecords:
+          member.controllerAddress !== null &&
+          site.withControllerAddress.some(
+            (other) => !other.joins && other.controllerAddress === member.controllerAddress,
+          ),
+        isAligned: false,
+        isInSync: !joins,
+        behindSince: null,
+        hasConfBackup: false,
+      };
+    };
+    this.site = site;
+    for (const member of site.members) this.history.record(0, member, initial(member));
+    for (const name of [...site.groups(false), ...site.groups(true)]) {
+      const master = masters.get(name) ?? site.replicas(name)[0]!;
+      const isRecorded = !master.joins && this.modeOf(master) === 'elected';
+      this.#groups.set(name, {
+        master,
+        isRecorded,
+        isUnrouted: false,
+        shown: [],
+        lastAppend: 0,
+        lastBacklog: 0,
+        lastServed: 0,
+      });
+    }
+  }
+
+  of(member: SiteMember): MemberState {
+    return this.history.after(this.step, member);
+  }
+
+  initialOf(member: SiteMember): MemberState {
+    return this.history.after(0, member);
+  }
+
+  group(name: string): GroupState {
+    return this.#groups.get(name)!;
+  }
+
+  change(member: SiteMember, changes: Partial<MemberState>): void {
+    this.history.record(this.step, member, { ...this.of(member), ...changes });
+  }
+
+  changeGroup(name: string, changes: Partial<GroupState>): void {
+    this.#groups.set(name, { ...this.group(name), ...changes });
+  }
+
+  /** Changes settings of the process, if one runs. */
+  changeLive(member: SiteMember, settings: Settings): void {
+    const { process } = this.of(member);
+    if (process !== null)
+      this.change(member, { process: { ...process, settings: { ...process.settings, ...settings } } });
+  }
+
+  /** Lets any amount of time pass before a step, so that what traffic can undo is no longer certain. */
+  passTime(name: string, step: number): void {
+    if (this.isOpen(name)) this.changeGroup(name, { shown: [], lastBacklog: step });
+    if (!this.hasMaster(name)) return;
+    this.changeGroup(name, { lastServed: step });
+    const { master, shown } = this.group(name);
+    const isDue = shown.includes('drained') && !shown.includes('nothing pending');
+    if (isDue) this.changeGroup(name, { lastBacklog: step });
+    if (this.isFrozen(master) || shown.includes('not written') || shown.includes('nothing pending')) return;
+    this.changeGroup(name, { lastAppend: step });
+
+    for (const replica of this.site.replicas(name)) this.change(replica, { isAligned: false });
+  }
+
+  /** Records that a condition has been seen to hold. */
+  learn(condition: Condition, members: readonly SiteMember[], groups: readonly string[]): void {
+    if (condition === 'in the SyncStateSet') for (const member of members) this.change(member, { isInSync: true });
+    for (const name of groups) {
+      const compared =
+        condition === 'aligned' ? this.site.replicas(name) : condition === 'caught up' ? this.running(name) : [];
+      for (const replica of compared) this.change(replica, { isAligned: true, isInSync: true });
+      if (!this.isOpen(name)) this.changeGroup(name, { shown: [...this.group(name).shown, condition] });
+    }
+  }
+
+  runs(member: SiteMember): boolean {
+    return this.of(member).process !== null;
+  }
+
+  running(group: string): SiteMember[] {
+    return this.site.replicas(group).filter((replica) => this.runs(replica));
+  }
+
+  /** The mode of the process, or else of the next start. */
+  modeOf(member: SiteMember): ReturnType<typeof roleModeOf> {
+    return roleModeOf(this.#setupOf(member).settings);
+  }
+
+  /** The release series that a member is set up to run at this point. */
+  seriesOf(member: SiteMember): '4.x' | '5.x' {
+    return this.of(member).target.release === 'old' ? '4.x' : '5.x';
+  }
+
+  isController(member: SiteMember): boolean {
+    const { settings, target } = this.#setupOf(member);
+    return member.role === 'controller' || (isOn(settings.enableControllerInNamesrv) && target.release === 'new');
+  }
+
+  get runningControllers(): SiteMember[] {
+    return this.site.withControllerAddress.filter((member) => this.runs(member) && this.isController(member));
+  }
+
+  /** Whether the next leader has the records of the groups. A majority without them can elect one of its own. */
+  get hasRecords(): boolean {
+    const running = this.runningControllers;
+    if (this.canElect && !running.some((member) => this.of(member).hasRecords)) return false;
+    const original = this.site.withControllerAddress.filter((member) => !member.joins && hostsController(member));
+    return original.filter((member) => !this.of(member).hasRecords).length <= original.length / 2;
+  }
+
+  /** Whether a majority of the controllers runs. New controllers count once the others know them. */
+  get canElect(): boolean {
+    const running = this.runningControllers;
+    const peers = running.map((member) => String(this.#setupOf(member).settings.controllerDLegerPeers ?? '{peers}'));
+    const size = this.site.finalControllers.length;
+    return peers.some(
+      (list) => running.length > (list === '{peers}' ? size : list.split(';').filter(Boolean).length) / 2,
+    );
+  }
+
+  /** Whether controllers would elect this running replica. */
+  isElectable(member: SiteMember): boolean {
+    return this.of(member).isInSync && !isOn(this.#setupOf(member).settings.asyncLearner);
+  }
+
+  hasMaster(group: string): boolean {
+    const { master } = this.group(group);
+    const lacksMajority =
+      this.modeOf(master) === 'dledger' && this.running(group).length <= this.site.replicas(group).length / 2;
+    const isDemoted = this.modeOf(master) === 'fixed' && !this.runsAsFixedMaster(master);
+    return this.runs(master) && !lacksMajority && !isDemoted;
+  }
+
+  /** A frozen master has the role SLAVE, but keeps the id 0. */
+  runsAsFixedMaster(member: SiteMember): boolean {
+    const { settings } = this.#setupOf(member);
+    return (
+      this.runs(member) &&
+      this.modeOf(member) === 'fixed' &&
+      (isConfiguredMaster(settings) || Number(settings.brokerId ?? 0) === 0)
+    );
+  }
+
+  isReadOnly(member: SiteMember): boolean {
+    return !permitsWrites(this.#setupOf(member).settings);
+  }
+
+  isFrozen(master: SiteMember): boolean {
+    return this.runs(master) && this.modeOf(master) === 'fixed' && roleOf(this.#setupOf(master).settings) === 'SLAVE';
+  }
+
+  /** Whether producers reach a master that permits writes. It may still lack replicas. */
+  isOpen(group: string): boolean {
+    const { master, isUnrouted } = this.group(group);
+    return (
+      this.hasProducers && this.hasMaster(group) && !isUnrouted && !this.isReadOnly(master) && !this.isFrozen(master)
+    );
+  }
+
+  /** What producers get once any election is over. */
+  sendsTo(group: string): Sends {
+    if (!this.isOpen(group)) return 'refused';
+    if (!this.lacksReplicas(group)) return 'acknowledged';
+    return this.#setupOf(this.group(group).master).target.release === 'old' ? 'unconfirmed' : 'refused';
+  }
+
+  /** Whether a group has a running master that cannot acknowledge messages until more of its replicas run. */
+  lacksReplicas(group: string): boolean {
+    const { length: size } = this.site.replicas(group);
+    const running = this.running(group);
+    return running
+      .map((replica) => this.#setupOf(replica))
+      .some(
+        ({ settings, target }) =>
+          roleModeOf(settings) !== 'dledger' && replicasNeeded(settings, target, size) > running.length,
+      );
+  }
+
+  isAligned(member: SiteMember): boolean {
+    return this.of(member).isAligned || this.group(member.group!).master === member;
+  }
+
+  /** Whether consumers are known to have every message of the group, including those that were not due yet. */
+  isDrained(group: string): boolean {
+    const { shown } = this.group(group);
+    return shown.includes('nothing pending') && shown.lastIndexOf('drained') > shown.indexOf('nothing pending');
+  }
+
+  #setupOf(member: SiteMember): Setup {
+    return this.of(member).process ?? this.of(member);
+  }
+}
+
+export const writesOldRecords = ({ rocketmq }: Target) => rocketmq !== null && lt(rocketmq, '5.1.1');
+
+export const permitsWrites = ({ brokerPermission = 6 }: Settings) => (Number(brokerPermission) & 2) !== 0;

@@ -1,0 +1,24 @@
+import { ConditionFailure } from '../../../base/errors.ts';
+import { type Deadline, until } from '../../../base/waiting/until.ts';
+import { processOf } from '../site.ts';
+import type { UpgradeTrial } from '../upgrade-trial.ts';
+
+/** Starts a stopped replica of each group, and asserts that it makes no use of its log: it exits, or reports an empty one. */
+export async function assertLogIsUnread(
+  { site, load, runner }: UpgradeTrial,
+  formerRole: 'master' | 'follower',
+  deadline: Deadline,
+): Promise<void> {
+  // New messages would extend an empty log.
+  await load.off();
+  for (const [group, master] of runner.masters) {
+    const replica = formerRole === 'master' ? master : site.replicas(group).find((member) => member !== master)!;
+    await processOf(replica).start(true);
+    const logEnd = async () =>
+      processOf(replica).state === 'ended'
+        ? 0
+        : Number((await site.operator.brokerRuntimeInfo(replica.address)).commitLogMaxOffset);
+    const end = await until(`${replica.name} exits or reports the end of its log`, logEnd, Number.isFinite, deadline);
+    if (end > 0) throw new ConditionFailure(`${replica.name} runs with a commit log of ${end} bytes.`);
+  }
+}

@@ -1,0 +1,165 @@
+import { t } from '../../../../base/text/language.ts';
+import type { CommandResult } from '../../../../base/text/result.ts';
+import { type Condition, conditionMeanings } from '../../../../lab/upgrade/conditions/condition.ts';
+import type { StepsFile } from '../../runbook/steps-file.ts';
+import { leavesNoTrace } from '../observe/evidence.ts';
+import { beforeStartNotice } from '../text/exit-notices.ts';
+import { changesServerState, starts, type StoredStep, launches } from '../observe/expected-state.ts';
+import { instructionBlock } from '../instruction.ts';
+import { Outline, type Track } from '../outline.ts';
+import { Position } from '../observe/position.ts';
+import type { RollbackProgress, UpgradeProgress } from '../progress.ts';
+import { isManualStep } from './step-conditions.ts';
+import { skipText } from '../../runbook/task-triggers.ts';
+import { type Move, moveInstructions, movesOf, moveTitle } from '../back/moves.ts';
+import { lacksRollbackTasks } from '../observe/stale-records.ts';
+
+type Progress = Pick<UpgradeProgress, 'done' | 'executed' | 'position' | 'rollback'>;
+type Entries = RollbackProgress['entries'];
+
+export interface RollbackEntry {
+  readonly step: StoredStep;
+  readonly servers: readonly string[];
+  /** False for steps that may have been run while `follow` was not looking. */
+  readonly isCertain: boolean;
+}
+
+export interface Rollback {
+  /** The steps to undo, in order. */
+  readonly entries: readonly RollbackEntry[];
+  /** Whether the rollback includes steps that leave no trace, so that a second attempt needs `--done`. */
+  readonly needsDone: boolean;
+}
+
+/** Returns the way back from the recorded position: the section that is under way, and then the others, latest first. */
+export function rollbackOf(runbook: StepsFile, progress: Progress): Rollback {
+  const outline = new Outline(runbook);
+  const position = new Position(outline, progress);
+  const current = [position.current ?? [], ...outline.sections].find((section) => !position.isFinished(section)) ?? [];
+  const open = [...current, ...runbook.steps.slice(current.at(-1)?.number)].filter(
+    (step) => !position.isComplete(step),
+  );
+  const next = open.slice(0, open.findIndex((step) => !isManualStep(step)) + 1 || undefined);
+  const order = [
+    ...runbook.steps.filter((step) => !current.includes(step) && !next.includes(step)),
+    ...new Set([...current, ...next]),
+  ];
+  const entries = order.toReversed().flatMap((step): RollbackEntry[] => {
+    const ran = step.servers.filter((name) => position.hasRun(step, name));
+    if (next.includes(step)) return [{ step, servers: step.servers, isCertain: position.pending(step).length === 0 }];
+    if (ran.length > 0) return [{ step, servers: ran, isCertain: true }];
+    const isPassed =
+      current.includes(step) && current.some((later) => later.number > step.number && position.hasRun(later));
+    const mayHaveRun = position.isUncertain(step) || (isPassed && isManualStep(step));
+    return mayHaveRun ? [{ step, servers: step.servers, isCertain: false }] : [];
+  });
+  const isSeen = (step: StoredStep, track: Track) =>
+    track.restarts.some(
+      (restart) =>
+        [restart.stop, ...restart.work, restart.start].includes(step) &&
+        (restart.stop === null || !leavesNoTrace(track, restart)),
+    );
+  const needsDone = entries.some(
+    ({ step, servers }) =>
+      (isManualStep(step) || starts(step)) &&
+      step.condition === null &&
+      !servers.every((name) => isSeen(step, outline.track(name))),
+  );
+  return { entries, needsDone };
+}
+
+/** What `follow --back` prints without `--live`. Its details are the warnings and the entries. */
+export function rollbackInstructions(
+  runbook: StepsFile,
+  progress: Progress,
+): CommandResult & { readonly details: readonly string[] } {
+  const { entries: recorded, needsDone } = rollbackOf(runbook, progress);
+  const entries =
+    progress.rollback?.entries ??
+    recorded.map(({ step: { number }, servers, isCertain }) => ({ number, servers: [...servers], isCertain }));
+  const refusal = whyNoRollback(runbook, entries);
+  const notTested = [t`the state of the cluster (--live)`];
+  if (refusal !== null) return { details: [], notTested, ...refusedRollback(refusal) };
+  const blocks = movesOf(runbook, entries).slice(progress.rollback?.done).map(moveText);
+  const unrecorded =
+    progress.done === 0 && progress.rollback === undefined
+      ? [
+          t`WARNING: No completed step is recorded. If you have run steps without follow, this rollback is incomplete: add --live, or use the rollback in the runbook.`,
+        ]
+      : [];
+  if (blocks.length === 0)
+    return {
+      details: unrecorded,
+      verdict: t`No step has changed anything: there is nothing to roll back.`,
+      notTested,
+      next: [t`Add --live to check that on the cluster.`],
+    };
+  const again = needsDone
+    ? t`It cannot see the rollback of every step, so add --done with the last step that you have not undone, or 0.`
+    : t`It finds its position from the cluster.`;
+  return {
+    details: [...unrecorded, ...rollbackIntroduction(runbook, entries), ...blocks],
+    verdict: t`The rollback from the recorded position is above. follow has run none of it.`,
+    evidence: [t`For another attempt, run follow again. ${again}`],
+    notTested,
+    next: [t`Read it from the top, and do the entries in order. With --live, follow checks each one.`],
+  };
+}
+
+export function refusedRollback(refusal: string): Pick<CommandResult, 'verdict' | 'next'> {
+  return { verdict: refusal, next: [t`Run follow without --back to finish the upgrade.`] };
+}
+
+export function whyNoRollback(runbook: StepsFile, entries: Entries): string | null {
+  const end = stepsIn(
+    runbook,
+    entries.filter(({ isCertain }) => isCertain),
+  ).find(({ noReturn }) => noReturn !== null);
+  return end === undefined ? null : t`Rollback is not possible after step ${end.number}: ${end.noReturn}`;
+}
+
+/** The warnings and the work that come before the first entry. */
+export function rollbackIntroduction(runbook: StepsFile, entries: Entries): string[] {
+  const steps = stepsIn(runbook, entries);
+  const end = steps.find(({ noReturn }) => noReturn !== null);
+  const { beforeRollback = [] } = runbook;
+  const outdated = t`WARNING: This runbook is from an older version of Switchlab. Its rollback is unsafe after a failover, and leaves files with which another upgrade can erase a commit log. Run rehearse --dry-run on your files from before the upgrade, and roll back with the new runbook.`;
+  return [
+    ...(end === undefined ? [] : [t`If you have run step ${end.number}, rollback is not possible: ${end.noReturn}`]),
+    ...warnings(runbook, steps),
+    ...(steps.some(lacksRollbackTasks) ? [outdated] : []),
+    ...(beforeRollback.length === 0 ? [] : [t`Before the rollback:${instructionBlock(beforeRollback)}`]),
+  ];
+}
+
+const stepsIn = ({ steps }: StepsFile, entries: Entries) =>
+  entries.flatMap(({ number, servers }) => (servers.length === 0 ? [] : steps[number - 1]!)).toReversed();
+
+function moveText(move: Move): string {
+  const { task, before, after, servers } = move;
+  const line = (words: string, conditions: readonly Condition[]) =>
+    conditions.length === 0
+      ? ''
+      : `\n  ${words} ${conditions.map((condition) => conditionMeanings()[condition]).join('; ')}.`;
+  const skip = task?.onlyIf == null ? '' : `\n  ${skipText(task.onlyIf, task.master)}`;
+  const first = task === null ? t`Unless the step itself has failed, first check that` : t`First check that`;
+  const exit = launches(move) ? `\n  ${beforeStartNotice(servers)}` : '';
+  const hand = instructionBlock(moveInstructions(move, servers));
+  return `${moveTitle(move)}:${skip}${line(first, before)}${exit}${hand}${line(t`Continue when`, after)}`;
+}
+
+function warnings({ rollbackWarnings, steps: all }: StepsFile, steps: readonly StoredStep[]): string[] {
+  if (rollbackWarnings !== undefined)
+    return rollbackWarnings
+      .filter((warning) => steps.some(({ number }) => warning.steps.includes(number)))
+      .map(({ hand }) => t`WARNING:${instructionBlock(hand)}`);
+  // Older versions wrote the warnings as sentences, or only into the pages of the runbook.
+  if (all.every(({ backWarnings }) => backWarnings === undefined))
+    return steps.some(changesServerState)
+      ? [t`WARNING: A rollback can lose messages. First read "To go back" in runbook.html.`]
+      : [];
+  return Array.from(
+    new Set(steps.flatMap(({ backWarnings = [] }) => backWarnings)),
+    (warning) => t`WARNING: ${warning}`,
+  );
+}

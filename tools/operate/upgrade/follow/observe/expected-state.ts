@@ -1,0 +1,92 @@
+// What the steps of a stored runbook do. `steps.json` names only their verbs, whose rows declare the effects.
+import { type VerbEffects, editsFiles } from '../../../../lab/upgrade/effects.ts';
+import { effectsOfStoredVerb } from '../../../../lab/upgrade/verbs/verbs.ts';
+import { type ServerSnapshot, takesWrites } from '../../../../model/cluster/snapshot.ts';
+import type { StepsFile } from '../../runbook/steps-file.ts';
+
+export type StoredStep = StepsFile['steps'][number];
+
+/** A step, or its rollback. */
+interface HasVerb {
+  readonly verb: string;
+}
+
+/** A verb that this version does not know is treated as one that replaces a store. */
+export const storedEffects = ({ verb }: HasVerb): VerbEffects => effectsOfStoredVerb(verb) ?? { store: 'copies' };
+
+/** A property of a running broker that steps switch without a restart. */
+export interface LiveSwitch {
+  /** Null if the broker does not show it. */
+  readonly isOn: (server: ServerSnapshot) => boolean | null;
+  /** Its state after a step; undefined if the step does not change it. */
+  readonly after: (step: HasVerb) => boolean | undefined;
+}
+
+export const liveSwitches: readonly LiveSwitch[] = [
+  {
+    isOn: takesWrites,
+    after(step) {
+      const { writes } = storedEffects(step);
+      return writes && writes === 'allows';
+    },
+  },
+  {
+    isOn: isFrozen,
+    after(step) {
+      const { appends } = storedEffects(step);
+      return appends && appends === 'freezes';
+    },
+  },
+];
+
+/** Whether a master has been given the role SLAVE, which stops it from appending. */
+export function isFrozen({ settings }: Pick<ServerSnapshot, 'settings'>): boolean | null {
+  return settings && settings.get('brokerRole') === 'SLAVE' && settings.get('brokerId') === '0';
+}
+
+export const stops = (step: HasVerb): boolean => storedEffects(step).process === 'stops';
+
+export const launches = (step: HasVerb): boolean => storedEffects(step).process === 'starts';
+
+/** Whether a step leaves its servers running. A plan can also launch a server to show that it refuses its store. */
+export const starts = (step: StoredStep): boolean => launches(step) && !step.after.includes('does not serve');
+
+export const forbidsWrites = (step: HasVerb): boolean => storedEffects(step).writes === 'forbids';
+
+export const allowsWrites = (step: HasVerb): boolean => storedEffects(step).writes === 'allows';
+
+export const switchesRelease = (step: HasVerb): boolean => storedEffects(step).files === 'switches release';
+
+export const awaitsCondition = (step: HasVerb): boolean => storedEffects(step).waits === 'until condition';
+
+/** Whether the effect of a step shows in a cluster snapshot. */
+export function changesServerState(step: StoredStep): boolean {
+  return stops(step) || starts(step) || liveSwitches.some(({ after }) => after(step) !== undefined);
+}
+
+/** Whether a step changes what a server reads at its next start: its release or its configuration. */
+export const isEdit = (step: HasVerb): boolean => editsFiles(storedEffects(step));
+
+export const changesAccounts = (step: HasVerb): boolean => storedEffects(step).accounts !== undefined;
+
+export const usesStore = (step: HasVerb): boolean => storedEffects(step).store !== undefined;
+
+/** Whether offsets from before the step say nothing about the commit log after it. */
+export function replacesLog(step: HasVerb): boolean {
+  const { store } = storedEffects(step);
+  return store !== undefined && store !== 'backs up' && store !== 'deletes files';
+}
+
+/** The servers that run after step `number`, if the steps were run in their order; 0 means before the first step. */
+export function runningAfter({ servers, steps }: StepsFile, number: number): Set<string> {
+  const running = new Set(servers.flatMap(({ name, runs }) => (runs ? [name] : [])));
+  for (const step of steps.slice(0, number))
+    for (const name of step.servers)
+      if (stops(step)) running.delete(name);
+      else if (starts(step)) running.add(name);
+  return running;
+}
+
+export function equalOrUnknown<T>(expected: T | null, seen: T | null): boolean {
+  return expected === null || seen === null || expected === seen;
+}

@@ -1,0 +1,45 @@
+import { t } from '../../../../base/text/language.ts';
+import type { Target } from '../../../../lab/targets/target.ts';
+import { isReleaseAssumed } from '../../site/running-release.ts';
+import { rehearsalCommand } from '../command-line.ts';
+
+/** A notice that the rehearsal runs Switchlab's own server, with the command that rehearses Apache RocketMQ instead. */
+export interface OwnServerNotice {
+  readonly said: string;
+  readonly command: string;
+}
+
+/**
+ * Returns null if neither target is Switchlab's own server.
+ * @param example the new release for the command, in place of the one that Switchlab's own server imitates
+ */
+export function ownServerNoticeOf(
+  from: Target,
+  to: Target,
+  argv: readonly string[],
+  example?: string,
+): OwnServerNotice | null {
+  const standIns = [from, to].filter(({ isReference }) => isReference);
+  if (standIns.length === 0) return null;
+  const what = from === to || standIns.length === 2 ? '' : t` as ${standIns[0]!.name}`;
+  const real = (target: Target, version = target.rocketmq) => (target.isReference ? `apache:${version}` : target.name);
+  // A pasted guess would count as the user's answer, and close the runbook's open decision.
+  const running = isReleaseAssumed(from) ? 'YOUR_RELEASE' : real(from);
+  const guess = isReleaseAssumed(from) ? t` (replace YOUR_RELEASE with the release that you run)` : '';
+  const keepsRelease = from.isReference && to.isReference && from.rocketmq === to.rocketmq;
+  const next = keepsRelease ? running : real(to, example);
+  return {
+    said:
+      example === undefined || example === to.rocketmq
+        ? t`This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ${guess}, run:`
+        : t`Switchlab's own server only imitates ${to.rocketmq}. To rehearse with Apache RocketMQ, name both releases${guess}, for example:`,
+    command: rehearsalCommand([...withoutOwnServer(argv), '--from', running, '--to', next]),
+  };
+}
+
+/** Drops the targets, and the profile whose timeouts are meant only for Switchlab's own server. */
+function withoutOwnServer(argv: readonly string[]): string[] {
+  const isDropped = (option: string) => /^--(?:from=|to=|profile=compressed$)/.test(option);
+  const startsPair = (i: number) => argv[i]?.includes('=') === false && isDropped(`${argv[i]}=${argv[i + 1]}`);
+  return argv.filter((text, i) => !isDropped(text) && !startsPair(i) && !startsPair(i - 1));
+}

@@ -1,0 +1,100 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { temporaryFolder } from '../../../../lab/machine/folders.ts';
+import { triage } from '../../../doctor/accepted.ts';
+import { settle } from '../../guarantees/acceptance.ts';
+import { writeFiles } from '../../testing/containers.fixture.ts';
+import { dryRun, dryRunOf } from '../../testing/dry-run.fixture.ts';
+import { nightSite } from '../../testing/night-site.fixture.ts';
+import { conclusionOf } from './conclusion.ts';
+import type { Runbook } from '../../runbook/runbook.ts';
+
+const clean = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: null, settlement: settle([], []) };
+
+test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ahead', () => {
+  assert.equal(conclusionOf(clean, 'passed').kind, 'go ahead');
+  for (const outcome of ['failed', 'weakened'] as const) assert.equal(conclusionOf(clean, outcome).kind, 'do not');
+  for (const outcome of ['not run', 'unfinished', 'stalled', 'deviates', 'lossy'] as const)
+    assert.equal(conclusionOf(clean, outcome).kind, 'after changes', outcome);
+  for (const open of ['dangers', 'risks', 'fixFirst', 'decisions'])
+    assert.equal(conclusionOf({ ...clean, [open]: ['one'] }, 'passed').kind, 'after changes', open);
+  assert.equal(conclusionOf({ ...clean, ownServer: { said: '', command: '' } }, 'passed').kind, 'after changes');
+});
+
+test('a verdict begins with its conclusion, and follow gets the grave hazard of a release in every language', async () => {
+  const page = String((await dryRunOf(nightSite(), { to: '5.5.1' })).written.get('runbook.md'));
+  const verdict = page.split(/^## /m)[1]!;
+  assert.match(verdict, /^Verdict\n\*\*Not ready yet\. Before you go ahead:/);
+  assert.deepEqual(verdict.match(/(?<=^\*\*)[^.?]*/gm), [
+    'Not ready yet',
+    'Does this procedure work',
+    'What can the resulting cluster lose',
+  ]);
+  const { written, printed } = await dryRunOf(nightSite(), { to: '5.3.3', language: 'zh-CN' });
+  assert.match(printed, /"conclusion": "after changes"/);
+  const { warnings } = JSON.parse(String(written.get('steps.json'))) as { warnings: string[] };
+  assert.match(warnings[0]!, /5\.3\.3.*只要有一个 Topic 设置了消息类型/);
+});
+
+test('what the cluster can lose comes first, and an accepted loss stays in the headline', async () => {
+  await using folder = await temporaryFolder();
+  const accept = `${folder.path}/accepted.yaml`;
+  writeFileSync(accept, '- { finding: upgrade/lone-master-acknowledges, reason: we can resend }');
+  const { printed } = await dryRunOf(nightSite(), { to: '5.5.1', accept, verbose: false });
+  assert.ok(printed.indexOf('What can the resulting cluster lose?') < printed.indexOf('[1/'));
+  const { procedure, exposure } = JSON.parse(printed.slice(printed.indexOf('\n{'))) as Pick<
+    Runbook,
+    'procedure' | 'exposure'
+  >;
+  assert.equal(procedure, 'unknown');
+  assert.deepEqual(
+    exposure.knownLosses!.flatMap(({ id, isAccepted }) => (isAccepted ? id : [])),
+    ['lone-master-acknowledges'],
+  );
+  const { kind, text } = conclusionOf({ ...clean, exposure }, 'passed');
+  assert.equal(kind, 'go ahead');
+  assert.match(text, /can lose acknowledged messages.*upgrade\/lone-master-acknowledges/);
+});
+
+test('the offered entries settle the decisions and risks, each only its own, and stay in the runbook', async () => {
+  await using folder = await temporaryFolder();
+  const accept = `${folder.path}/accepted.yaml`;
+  writeFiles(folder.path, nightSite());
+  const host = ['ns1', 'ns2'].map((name) => `${folder.path}/${name}/namesrv.conf=${name}`);
+  const rehearsedWith = (entries: readonly string[]) => {
+    writeFileSync(accept, entries.join('\n'));
+    return dryRun([folder.path], { to: '5.5.1', accept, host });
+  };
+  const offerIn = ({ printed }: { readonly printed: string }) => printed.match(/^- \{ finding: .*/gm) ?? [];
+  const offered = offerIn(await rehearsedWith([]));
+  await assert.rejects(rehearsedWith(offered), /accepted\.yaml:1\b.*must say why/s);
+
+  const entries = offered.map((entry) => entry.replace('""', 'ticket 7'));
+  const all = await rehearsedWith(entries);
+  assert.match(
+    all.printed,
+    /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nDoes this procedure work.*\nNothing was rehearsed/,
+  );
+  assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/risks-of-5\.5\.1 \(ticket 7\)/);
+  const one = await rehearsedWith(
+    ['idle-failover-mixes-epochs', 'risks-of-5.3.3'].map((name) => `- { finding: upgrade/${name}, reason: ticket 8 }`),
+  );
+  assert.match(one.printed, /Accepted, upgrade\/idle-failover-mixes-epochs \(ticket 8\)/);
+  assert.deepEqual(offerIn(one), offered);
+
+  const most = await rehearsedWith([...entries.slice(1, -1), '- { finding: upgrade/typo, reason: none }']);
+  assert.deepEqual(offerIn(most), [offered[0], offered.at(-1)]);
+  assert.match(
+    most.printed,
+    /upgrade\/typo matches nothing[^]*- Settle the "Open decisions" in the runbook \(\d\).*\n- Apply the workarounds/,
+  );
+});
+
+test('an accepted loss in a trial excuses no failure, and the doctor leaves such entries to rehearse', () => {
+  const entries = [{ finding: 'upgrade/trial-loss', reason: 'only logs' }];
+  const facts = { ...clean, settlement: settle([], entries) };
+  assert.equal(conclusionOf(facts, 'lossy').kind, 'go ahead');
+  assert.equal(conclusionOf(facts, 'failed').kind, 'do not');
+  assert.deepEqual(triage([], entries, '/').unused, []);
+});
