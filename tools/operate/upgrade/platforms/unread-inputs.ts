@@ -10,6 +10,7 @@ import { buildText } from './build-text.ts';
 import { installationOf, launchOf } from './launch.ts';
 import type { PlatformContext, UnreadInput } from './platform.ts';
 import { binFolderOf, binFolderPlaceholder } from './shutdown-in-container.ts';
+import { storePartKeys, storeKeyOf } from '../../../model/deployment/data-paths.ts';
 
 type Finder = (server: DeployedServer, context: PlatformContext) => UnreadInput[];
 
@@ -146,7 +147,7 @@ function group({ role, file, group: guess, name }: DeployedServer): UnreadInput[
 }
 
 function settings({ file }: DeployedServer): UnreadInput[] {
-  const paths = ['storePathRootDir', 'storePathCommitLog', 'storePathEpochFile', 'controllerStorePath'];
+  const paths = ['storePathRootDir', ...storePartKeys, 'controllerStorePath'];
   return ['brokerName', 'namesrvAddr', 'controllerAddr', ...paths].flatMap((key) => {
     const guess = unresolvedValue({ file }, key);
     return guess === null ? [] : [{ question: setAtStart(key, file), placeholder: `<${key}>`, guess }];
@@ -172,7 +173,7 @@ function controllerFile({ role, hasFile, container }: DeployedServer): UnreadInp
 /** Reports a default store path under `~`. A shell would expand that to the operator's home folder, which may not be the server's. */
 function homeFolder(server: DeployedServer, { commandValues }: PlatformContext): UnreadInput[] {
   const { role, file, container, controllerAddress } = server;
-  const key = role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
+  const key = storeKeyOf(role);
   const hasStore = role === 'broker' || controllerAddress !== null;
   if (!commandValues.has('store') || container !== null || !hasStore || file.given(key) !== undefined) return [];
   const launch = launchOf(server);

@@ -30,6 +30,7 @@ import { replicaCounts, storePaths } from '../../../lab/upgrade/instructions/pla
 import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { controllerFolderName } from '../../../model/deployment/home-folder.ts';
 import { finalControllers } from '../../../lab/upgrade/run/final-controllers.ts';
+import { storeKeyOf } from '../../../model/deployment/data-paths.ts';
 
 export interface UserSiteOptions {
   readonly servers: readonly DeployedServer[];
@@ -265,7 +266,7 @@ function storeFolderOf(server: DeployedServer, home: string, begins: Target): st
   const place = path.resolve(home, given);
   if (place.startsWith(`${home}/`)) return place;
   const { file } = server;
-  const key = storeKey(server);
+  const key = storeKeyOf(server.role);
   throw new SetupError(
     `${file.path}:${file.line(key)} ${key} = ${given} points outside the working folder of the process. Use an absolute path.`,
   );
@@ -275,15 +276,11 @@ function keepsNothing({ role, controllerAddress }: DeployedServer): boolean {
   return role !== 'broker' && controllerAddress === null;
 }
 
-function storeKey({ role }: DeployedServer): string {
-  return role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
-}
-
 /** Returns the configured store path without a trailing slash, so that suffixes can be appended for sibling folders. */
 function givenStore(server: DeployedServer): string | null {
   return (
     server.file
-      .given(storeKey(server))
+      .given(storeKeyOf(server.role))
       ?.value.trim()
       .replace(/(?<=.)\/+$/, '') || null
   );

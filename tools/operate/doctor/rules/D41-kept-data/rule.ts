@@ -4,12 +4,13 @@ import { mountAbove, normalizedPath } from '../../../../model/deployment/place-o
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount, Workload } from '../../../../model/deployment/platforms/workload.ts';
 import { controllerFolderName } from '../../../../model/deployment/home-folder.ts';
+import { storeKeyOf } from '../../../../model/deployment/data-paths.ts';
 
 /** The folder in the container that holds the process's persistent data; null if unknown. */
 function dataFolder(file: ConfFile | undefined, { role, pods }: Workload): string | null {
   const home = pods?.home ?? null;
   const isController = role === 'controller' || (file !== undefined && hasEmbeddedController(file));
-  const key = isController ? 'controllerStorePath' : 'storePathRootDir';
+  const key = storeKeyOf(isController ? 'controller' : 'broker');
   const given = file?.given(key)?.value.trim() ?? '';
   if (given !== '') return given.startsWith('/') ? normalizedPath(given) : null;
   if (file === undefined || home === null) return null;

@@ -7,10 +7,11 @@ import type { DeployedServer } from '../../site/server.ts';
 import { isUpgraded, stepsOn } from '../../plan/steps-on.ts';
 import { command, type Instruction, manualWork, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { hostPathOf } from '../../platforms/host-paths.ts';
-import { dataFolders, foldersIn, storeOwnersIn, logFolders } from './store-owners.ts';
+import { dataFolders, storeOwnersIn, logFolders } from './store-owners.ts';
 import { storeDeletionDangers } from './deleted-stores.ts';
 import { dataMounts, volumeLossDangers } from './lost-volumes.ts';
 import { platformIn } from '../../platforms/platform.ts';
+import { storeKeyOf, pathsIn } from '../../../../model/deployment/data-paths.ts';
 
 export function dataLossDangers(files: PlannedFiles): string[] {
   return [
@@ -22,11 +23,9 @@ export function dataLossDangers(files: PlannedFiles): string[] {
   ];
 }
 
-const foldersOf: Readonly<Record<DeployedServer['role'], readonly string[]>> = {
-  namesrv: ['controllerStorePath'],
-  controller: ['controllerStorePath'],
-  broker: ['storePathRootDir', 'storePathCommitLog'],
-};
+function folderKeysOf(role: DeployedServer['role']): string[] {
+  return [storeKeyOf(role), ...(role === 'broker' ? ['storePathCommitLog'] : [])];
+}
 
 /**
  * Warns about relative data paths. They resolve against the working folder, which differs between releases when the
@@ -35,8 +34,8 @@ const foldersOf: Readonly<Record<DeployedServer['role'], readonly string[]>> = {
 function leftBehind(files: PlannedFiles): string[] {
   const places = storeOwnersIn(files).flatMap(({ member, server: { file, role } }) => {
     if (!isUpgraded(files.script, member) || platformIn(member)!.keepsWorkingFolder) return [];
-    return foldersOf[role].flatMap((key) =>
-      foldersIn(file.given(key)?.value)
+    return folderKeysOf(role).flatMap((key) =>
+      pathsIn(file.given(key)?.value)
         // `path.win32` recognizes both POSIX and Windows absolute paths.
         .filter((folder) => !path.win32.isAbsolute(folder))
         .map((folder) => `${member.labels.name} (${key}=${folder})`),
@@ -78,7 +77,7 @@ function inUnknownHome(files: PlannedFiles): string[] {
   );
   if (unpinned.length === 0) return [];
   const names = unpinned.map(({ member }) => member.labels.name).join(', ');
-  const keys = [...new Set(unpinned.flatMap(({ server }) => foldersOf[server.role]))].join(', ');
+  const keys = [...new Set(unpinned.flatMap(({ server }) => folderKeysOf(server.role)))].join(', ');
   return [
     t`Do not begin yet: the files do not show where these containers keep their data: ${names}. It is in the home folder of the image's user, and a new container starts with an empty store if that is on no volume, or if its image has another user. Find the current folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations (${keys}), and rehearse again.`,
   ];

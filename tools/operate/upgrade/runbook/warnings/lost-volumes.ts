@@ -11,6 +11,7 @@ import { isUpgraded } from '../../plan/steps-on.ts';
 import { sourceLines } from '../../platforms/source-texts.ts';
 import { platformIn } from '../../platforms/platform.ts';
 import { dataFolders, type StoreOwner, storeOwnersIn } from './store-owners.ts';
+import { storeKeyOf } from '../../../../model/deployment/data-paths.ts';
 
 const unmounted = () => t`this data is not on a volume, and is deleted with its container`;
 const drain = () => t`Let consumers read all its messages, and mount a volume there.`;
@@ -135,7 +136,7 @@ function isComputed({ path: file, line, source }: Mount, { server }: StoreOwner,
 
 /** For a default store: whether the image's home folder is only assumed, and the unseen sources that may set another. */
 function homeDoubts(folder: string, { store, server: { container, file, role } }: StoreOwner) {
-  const key = role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
+  const key = storeKeyOf(role);
   if (folder !== store || file.given(key) !== undefined) return { isAssumed: false, unseen: [] };
   const { workload } = container!;
   return { isAssumed: isHomeAssumed(workload), unseen: unseenSourcesOf(workload.environment, 'home') };

@@ -3,6 +3,7 @@ import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
 import type { DeployedServer } from '../../site/server.ts';
+import { storePartKeys, pathsIn } from '../../../../model/deployment/data-paths.ts';
 
 /** A server that has a store and is affected by the plan's steps. */
 export interface StoreOwner {
@@ -21,18 +22,10 @@ export function storeOwnersIn({ members, script, serverOf }: PlannedFiles): Stor
 }
 
 export function dataFolders({ server, store }: StoreOwner): string[] {
-  const keys = ['storePathDLedgerCommitLog', 'storePathEpochFile', 'storePathBrokerIdentity'];
-  const others = keys.flatMap((key) => foldersIn(server.file.given(key)?.value));
-  return [store, ...logFolders(server), ...others].map((folder) => path.posix.normalize(folder));
+  const parts = storePartKeys.flatMap((key) => pathsIn(server.file.given(key)?.value));
+  return [store, ...parts].map((folder) => path.posix.normalize(folder));
 }
 
 export function logFolders({ file, role }: DeployedServer): string[] {
-  return role === 'broker' ? foldersIn(file.given('storePathCommitLog')?.value) : [];
-}
-
-export function foldersIn(list = ''): string[] {
-  return list
-    .split(',')
-    .map((folder) => folder.trim())
-    .filter((folder) => folder !== '');
+  return role === 'broker' ? pathsIn(file.given('storePathCommitLog')?.value) : [];
 }
