@@ -215,9 +215,8 @@ export const startRules: readonly OrderRule[] = [
     'A master starts with another folder for its store or commit log.',
     ({ name, group, settings, store }, { state }, member) => {
       const isMaster = takesOver(member, state) || state.group(group).master === member;
-      const [before, now] = [state.initialOf(member).settings, settings].map((candidate) =>
-        foldersOf(member, candidate),
-      );
+      const before = foldersOf(member, state.initialOf(member).settings);
+      const now = foldersOf(member, settings);
       return (
         isMaster &&
         store !== 'empty' &&

@@ -35,9 +35,9 @@ function variantsOf(name: string): { readonly title: string; readonly yaml: stri
     steps: [{ steps: { onlyOn?: string }[] }];
   };
   const steps = plan.steps[0].steps.filter(({ onlyOn }) => onlyOn !== '5.x');
-  const variant = (title: string, own: typeof steps) => ({
+  const variant = (title: string, changedSteps: typeof steps) => ({
     title,
-    yaml: stringify({ ...plan, steps: [{ ...plan.steps[0], steps: own }] }),
+    yaml: stringify({ ...plan, steps: [{ ...plan.steps[0], steps: changedSteps }] }),
   });
   return [
     variant('unchanged', steps),

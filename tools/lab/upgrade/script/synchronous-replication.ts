@@ -62,7 +62,8 @@ export function copiesGuaranteed(config: Settings, target: Pick<Target, 'release
 export function synchronousSettings(before: GroupSettings, after: GroupSettings): Settings {
   const size = electable(after.replicas).length;
   if (!isSynchronous(before) || after.replicas.length < 2 || after.target.release === 'old') return {};
-  const [oldMode, newMode] = [before, after].map(({ replicas }) => roleModeOf(replicas[0]!));
+  const oldMode = roleModeOf(before.replicas[0]!);
+  const newMode = roleModeOf(after.replicas[0]!);
   if (newMode === 'dledger') return {};
   if (newMode === 'fixed')
     return before.target.release === 'old' ? { inSyncReplicas: 2, totalReplicas: after.replicas.length } : {};

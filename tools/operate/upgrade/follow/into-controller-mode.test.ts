@@ -21,11 +21,11 @@ function beginBefore(verb: string, name: string) {
 
 for (const plan of ['cluster-to-controller-mode', 'master-slave-beside-old-nameservers', 'master-slave-aligned'])
   test(`the plan ${plan} is followed to the end without a deviation`, async () => {
-    const own = await runbookFor(servers, plan, '4.9.7');
-    const { tracker, typeUpTo } = simulateUpgrade(own);
-    typeUpTo(own.steps.length);
+    const entering = await runbookFor(servers, plan, '4.9.7');
+    const { tracker, typeUpTo } = simulateUpgrade(entering);
+    typeUpTo(entering.steps.length);
     assert.deepEqual(tracker.progress.events, []);
-    assert.equal(tracker.progress.times.length, own.steps.length);
+    assert.equal(tracker.progress.times.length, entering.steps.length);
   });
 
 test('a rollback of steps before the new controllers start is detected', () => {
@@ -128,7 +128,7 @@ test('without saved progress, the current step is inferred from the cluster', ()
     cluster.runStep(step);
     const again = simulateUpgrade(runbook, initialProgress, cluster);
     // Each tracker must poll for a minute to observe the quiet period.
-    for (const one of [poll, again.poll]) for (let i = 0; i < 14; i++) one();
+    for (const pollOnce of [poll, again.poll]) for (let i = 0; i < 14; i++) pollOnce();
     assert.equal(again.tracker.progress.done, tracker.progress.done, `after step ${step.number}`);
   }
 });
@@ -195,9 +195,12 @@ test('each confirmed step gets its own time, and a manual check is shown only wi
 });
 
 test("the runbook's warnings are printed first, and its verification checks last", () => {
-  const own = { ...runbook, warnings: ['Do not go to 5.3.3.'], verification: ['Check the running cluster'] };
-  assert.match(simulateUpgrade(own).poll().join('\n'), /^The runbook warns: Do not go to 5\.3\.3\.\n[^]*^Step 1 of/m);
-  const over = simulateUpgrade(own, { ...initialProgress, done: own.steps.length });
-  for (const step of own.steps) over.cluster.runStep(step);
+  const warned = { ...runbook, warnings: ['Do not go to 5.3.3.'], verification: ['Check the running cluster'] };
+  assert.match(
+    simulateUpgrade(warned).poll().join('\n'),
+    /^The runbook warns: Do not go to 5\.3\.3\.\n[^]*^Step 1 of/m,
+  );
+  const over = simulateUpgrade(warned, { ...initialProgress, done: warned.steps.length });
+  for (const step of warned.steps) over.cluster.runStep(step);
   assert.match(over.poll().at(-1)!, /"Verification".*\n {2}V1\. Check the running cluster$/);
 });

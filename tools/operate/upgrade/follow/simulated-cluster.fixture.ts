@@ -119,7 +119,7 @@ export class SimulatedCluster {
       const master = this.#processes.get(name)!;
       if (master.runs && !master.isFrozen && (master.takesWrites || this.lateWrites.delete(group)))
         master.logEnd += 5000;
-      for (const one of this.#inSync(group)) if (master.runs) this.#processes.get(one)!.logEnd = master.logEnd;
+      for (const replica of this.#inSync(group)) if (master.runs) this.#processes.get(replica)!.logEnd = master.logEnd;
     }
     const { servers } = this.#runbook;
     const addressOf = (name: string) => servers.find((server) => server.name === name)!.address;
@@ -147,12 +147,16 @@ export class SimulatedCluster {
         ...Object.entries({ ...this.settings.get(server.name), ...process.read }),
         ...(process.isFrozen ? [['brokerRole', 'SLAVE'] as const] : []),
       ]);
-      const own = common(server);
-      const logEnd = nextLogEnd(this.#reported.get(server.name) ?? null, responds(own) ? process.logEnd : null, atMs);
+      const observed = common(server);
+      const logEnd = nextLogEnd(
+        this.#reported.get(server.name) ?? null,
+        responds(observed) ? process.logEnd : null,
+        atMs,
+      );
       this.#reported.set(server.name, logEnd);
       const identity = { cluster: 'c', brokerName: server.group, brokerId: null };
-      const runtime = responds(own) ? (this.runtime.get(server.name) ?? null) : null;
-      return [{ ...own, ...noBrokerState, ...identity, settings, runtime, logEnd, bootMs: process.bootMs }];
+      const runtime = responds(observed) ? (this.runtime.get(server.name) ?? null) : null;
+      return [{ ...observed, ...noBrokerState, ...identity, settings, runtime, logEnd, bootMs: process.bootMs }];
     });
     const listed = new Map<string, BrokerData>();
     const records = new Map<string, ReplicasInfo>();
@@ -163,25 +167,27 @@ export class SimulatedCluster {
       const brokerAddrs = new Map(running.map((replica, i) => [replica === master ? 0 : i + 1, addressOf(replica)]));
       listed.set(brokerName, { cluster: 'c', brokerName, brokerAddrs, enableActingMaster: false, zoneName: null });
       if (this.#fixed.has(brokerName)) continue;
-      const inSyncReplicas = this.#inSync(brokerName).map((one) => ({
+      const inSyncReplicas = this.#inSync(brokerName).map((replica) => ({
         brokerName,
         brokerId: 1,
-        brokerAddress: addressOf(one),
+        brokerAddress: addressOf(replica),
         alive: true,
       }));
       const masterAddress = this.#runs(master) ? addressOf(master) : null;
       records.set(brokerName, { ...recordOf(0).get('broker-a')!, masterAddress, inSyncReplicas });
     }
     const ofRole = (role: string) => servers.filter((server) => server.role === role).map(common);
-    const namesrvs = ofRole('namesrv').map((one) => Object.assign(one, { groups: responds(one) ? listed : null }));
+    const namesrvs = ofRole('namesrv').map((namesrv) =>
+      Object.assign(namesrv, { groups: responds(namesrv) ? listed : null }),
+    );
     const leader = ofRole('controller').find(responds)?.address ?? null;
-    const controllers = ofRole('controller').map((one) => {
+    const controllers = ofRole('controller').map((controller) => {
       const metadata = {
         ...controllerAt(0).metadata!,
         controllerLeaderAddress: leader,
-        isLeader: one.address === leader,
+        isLeader: controller.address === leader,
       };
-      return Object.assign(one, { metadata: responds(one) ? metadata : null });
+      return Object.assign(controller, { metadata: responds(controller) ? metadata : null });
     });
     // A runbook with no steps for NameServers does not list them, so add one.
     const listing = namesrvs.length > 0 ? namesrvs : [namesrvWith([], { groups: listed })];

@@ -36,9 +36,9 @@ test('a slave that can become master is compared with its former master', () => 
 });
 
 test('the last of repeated Java options applies, and unknown Java options cause no difference', () => {
-  const own = of('5.3.3', 'brokerId=0', '-Xmx8g -Dtls.server.mode=enforcing -Xmx2G');
-  assert.deepEqual([own.heap, own.tls], ['2g', 'enforcing']);
-  assert.deepEqual(guaranteeDifferences(own, [], of('5.3.3', 'brokerId=0')), []);
+  const configured = of('5.3.3', 'brokerId=0', '-Xmx8g -Dtls.server.mode=enforcing -Xmx2G');
+  assert.deepEqual([configured.heap, configured.tls], ['2g', 'enforcing']);
+  assert.deepEqual(guaranteeDifferences(configured, [], of('5.3.3', 'brokerId=0')), []);
 });
 
 test('a changed guarantee that no step restores is reported as a decision for the operator', async () => {

@@ -139,8 +139,12 @@ test('a named plan that does not fit is rejected with the reason', () => {
     { files: ['production'], plan },
     /it is for brokers with fixed roles, but broker-a-0 has roles from controllers/,
   );
-  const one = ['production-4.9/namesrv-1.conf', 'production-4.9/namesrv-2.conf', 'production-4.9/broker-a-0.conf'];
-  refused({ files: [...one, ...controllers], plan }, /it needs 2 replicas in each group, but broker-a has 1/);
+  const singleGroup = [
+    'production-4.9/namesrv-1.conf',
+    'production-4.9/namesrv-2.conf',
+    'production-4.9/broker-a-0.conf',
+  ];
+  refused({ files: [...singleGroup, ...controllers], plan }, /it needs 2 replicas in each group, but broker-a has 1/);
   refused({ files: ['production-4.9'], plan: 'no-such' }, /There is no plan "no-such"/);
 });
 

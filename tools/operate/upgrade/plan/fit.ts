@@ -144,9 +144,8 @@ function factsOf(servers: readonly DeployedServer[], controllersJoin: boolean, f
     servers.filter(({ role, joins }) => role === 'controller' && (controllersJoin || joins) === joining).length;
   const namesrvs = servers.filter(({ role }) => role === 'namesrv');
   const within = namesrvs.filter(({ controllerAddress }) => controllerAddress !== null).length;
-  const [joining, brokers] = [true, false].map((joins) =>
-    servers.filter((server) => server.role === 'broker' && server.joins === joins),
-  );
+  const joining = servers.filter(({ role, joins }) => role === 'broker' && joins);
+  const brokers = servers.filter(({ role, joins }) => role === 'broker' && !joins);
   const factsOfBroker = ({ name, file }: DeployedServer) => brokerFacts(name, settingsOf(file));
   return {
     from,

@@ -167,10 +167,10 @@ test("mqadmin runs from the new release's image, in the network of the servers",
       await admin({ ...composeFiles, 'compose.yaml': compose + more }),
     )![1]!;
   };
-  const own = '    networks: [mq]\n';
+  const networks = '    networks: [mq]\n';
   assert.equal(await network('name: shop\n'), 'shop_default');
-  assert.match(await network('networks: { mq: {} }\n', own), /\w_mq$/);
-  assert.equal(await network('networks: { mq: { name: rocketmq } }\n', own), 'rocketmq');
+  assert.match(await network('networks: { mq: {} }\n', networks), /\w_mq$/);
+  assert.equal(await network('networks: { mq: { name: rocketmq } }\n', networks), 'rocketmq');
   assert.equal(await network('networks: { mq: { external: true } }\n', '    networks: { mq: {} }\n'), 'mq');
   assert.match(await admin(kubernetesFiles), / --restart=Never --image=apache\/rocketmq:5\.3\.3 -- sh mqadmin /);
 });

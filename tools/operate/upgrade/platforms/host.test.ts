@@ -22,7 +22,7 @@ test("a systemd unit is switched to the new release's program and keeps its conf
   );
   assert.deepEqual(
     (['stop', 'upgrade', 'start'] as const).flatMap((verb) => commandsAmong(partsOf(verb, 'broker-a'))),
-    ['stop mq', 'daemon-reload', 'start mq', 'status --no-pager -l mq'].map((own) => `systemctl ${own}`),
+    ['stop mq', 'daemon-reload', 'start mq', 'status --no-pager -l mq'].map((action) => `systemctl ${action}`),
   );
 });
 

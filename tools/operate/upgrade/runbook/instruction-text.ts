@@ -54,7 +54,8 @@ export function folderHint(part: Parameters<typeof folderText>[0]): string | nul
 export function folderText(part: Exclude<InstructionPart, { kind: 'text' | 'manual' }>): string | null {
   const beside = part.kind === 'shell' ? undefined : part.kind === 'command' ? part.beside : besideOf(part);
   if (beside === undefined) return null;
-  const [name, given] = [path.basename(beside), beside].map(displayText);
+  const name = displayText(path.basename(beside));
+  const given = displayText(beside);
   return t`the folder where the host has ${name}${name === given ? '' : t` (${given} in your files)`}`;
 }
 

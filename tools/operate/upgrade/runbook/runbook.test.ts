@@ -106,12 +106,12 @@ test('points of no return and data loss are marked, and the rollback stops at a 
 });
 
 test('in a terminal, prose is wrapped and each command is unbroken on its own line', () => {
-  const own = command('mq1', ['rm', '~/my store', 'a;b'], {
+  const removal = command('mq1', ['rm', '~/my store', 'a;b'], {
     folder: '/srv/my mq',
     env: { A: '1 2' },
     followedBy: [['ls']],
   });
-  assert.deepEqual(instructionLines({ host: 'mq1', parts: [textPart('Remove the old store:'), own] }, 20), [
+  assert.deepEqual(instructionLines({ host: 'mq1', parts: [textPart('Remove the old store:'), removal] }, 20), [
     'On mq1, remove the',
     'old store:',
     "    cd '/srv/my mq' && { A='1 2' rm ~/'my store' 'a;b'; A='1 2' ls; }",

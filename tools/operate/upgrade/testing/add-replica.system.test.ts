@@ -12,7 +12,7 @@ import { dryRun } from './dry-run.fixture.ts';
 /** The runbook that adds mq2 to the pair of mq0 and mq1. */
 async function runbookWith(running: Settings, added = running): Promise<string> {
   await using folder = await temporaryFolder();
-  for (const [host, place, own] of [
+  for (const [host, place, expectedFiles] of [
     ['mq0', 'now', running],
     ['mq1', 'now', running],
     ['mq2', 'add', added],
@@ -25,7 +25,7 @@ async function runbookWith(running: Settings, added = running): Promise<string> 
         enableControllerMode: true,
         controllerAddr: 'ctl:9878',
         storePathRootDir: '/data/store',
-        ...own,
+        ...expectedFiles,
       }),
       'mq.service': '[Service]\nExecStart=/opt/rocketmq-5.3.3/bin/mqbroker -c /etc/broker.conf\n',
     });

@@ -74,11 +74,11 @@ test('clusters in controller mode have a plan from 5.1.1 on, with standalone or 
 function dledgerFiles(folder: string, more: string): string[] {
   return [1, 2, 3].map((n) => {
     const file = path.join(folder, `broker-n${n}.conf`);
-    const own = `brokerIP1=10.0.0.${n}\nbrokerIP2=10.0.0.${n}\ndLegerSelfId=n${n}\n`;
+    const identity = `brokerIP1=10.0.0.${n}\nbrokerIP2=10.0.0.${n}\ndLegerSelfId=n${n}\n`;
     const peers = 'n1-10.0.0.1:40911;n2-10.0.0.2:40911;n3-10.0.0.3:40911';
     writeFileSync(
       file,
-      `brokerClusterName=c\nbrokerName=a\nnamesrvAddr=10.0.0.9:9876\n${own}enableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=${peers}\n${more}`,
+      `brokerClusterName=c\nbrokerName=a\nnamesrvAddr=10.0.0.9:9876\n${identity}enableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=${peers}\n${more}`,
     );
     return file;
   });

@@ -39,13 +39,13 @@ test('the command that stops one of several servers signals only the process on 
   skip: !hasSs && 'install ss (iproute2)',
 }, async (t) => {
   const listen = "const s = net.createServer().listen(0, '127.0.0.1', () => console.log(String(s.address().port)))";
-  const [own, other] = [0, 1].map(() => spawn(process.execPath, ['-e', listen]));
-  t.after(() => [own, other].map((child) => child!.kill()));
+  const [listener, other] = [0, 1].map(() => spawn(process.execPath, ['-e', listen]));
+  t.after(() => [listener, other].map((child) => child!.kill()));
   const [port] = await Promise.all(
-    [own, other].map(async (child) => Number(String(await once(child!.stdout, 'data')))),
+    [listener, other].map(async (child) => Number(String(await once(child!.stdout, 'data')))),
   );
   const server = { host: '', role: 'broker', address: `127.0.0.1:${port}`, file: '', neighbours: ['b'] } as const;
-  const exited = once(own!, 'exit');
+  const exited = once(listener!, 'exit');
   await execa('sh', ['-c', commandsAmong(shutdownParts(server, 'bin/mqshutdown')).join('\n')]);
   assert.deepEqual([await exited, other!.signalCode], [[null, 'SIGTERM'], null]);
 });

@@ -44,33 +44,38 @@ const steps = files.script.filter(({ members }) => members.includes(master));
 const original = { brokerId: '0', brokerRole: 'SYNC_MASTER' };
 
 test('the old master ends with the edits of the plan, and without the defaults that it wrote into its file', () => {
-  const own = new MasterFiles({ ...original });
+  const masterFiles = new MasterFiles({ ...original });
   for (const { action, hand } of steps) {
-    own.execute(hand);
-    assert.equal(own.settings[rewritten], undefined);
-    if (action.verb === 'start') assert.equal(own.settings.brokerPermission, '4');
+    masterFiles.execute(hand);
+    assert.equal(masterFiles.settings[rewritten], undefined);
+    if (action.verb === 'start') assert.equal(masterFiles.settings.brokerPermission, '4');
   }
-  assert.deepEqual(Object.keys(own.settings), ['enableControllerMode', 'controllerAddr', 'allAckInSyncStateSet']);
+  assert.deepEqual(Object.keys(masterFiles.settings), [
+    'enableControllerMode',
+    'controllerAddr',
+    'allAckInSyncStateSet',
+  ]);
 });
 
 test('a rollback from any step restarts the master with writes forbidden, and ends with the original file', () => {
   for (let done = 1; done <= steps.length; done++) {
-    const own = new MasterFiles({ ...original });
-    for (const { hand } of steps.slice(0, done)) own.execute(hand);
+    const masterFiles = new MasterFiles({ ...original });
+    for (const { hand } of steps.slice(0, done)) masterFiles.execute(hand);
     for (const { rollback } of steps.slice(0, done).toReversed()) {
-      own.execute(rollback?.hand ?? []);
-      if (rollback?.action.verb === 'start') assert.deepEqual(own.settings, { ...original, brokerPermission: '4' });
+      masterFiles.execute(rollback?.hand ?? []);
+      if (rollback?.action.verb === 'start')
+        assert.deepEqual(masterFiles.settings, { ...original, brokerPermission: '4' });
     }
-    assert.deepEqual(own.settings, original);
+    assert.deepEqual(masterFiles.settings, original);
   }
 });
 
 test('the write permission is changed in a ConfigMap, unless other replicas read the same entry', async () => {
   const plan = 'master-slave-beside-old-nameservers';
   const controller = 'controllerDLegerGroup=c\ncontrollerDLegerPeers=n0-c:9878\ncontrollerDLegerSelfId=n0\n';
-  const own = await runbookForFiles({ ...kubernetesFiles, 'controller.conf': controller }, { plan });
-  assert.match(JSON.stringify(own.partsOf('forbid writes', 'broker-a-0')), /"to":"4".*"apply"/);
-  assert.match(JSON.stringify(own.partsOf('allow writes', 'broker-a-0')), /"from":"4","to":null.*"apply"/);
+  const withControllers = await runbookForFiles({ ...kubernetesFiles, 'controller.conf': controller }, { plan });
+  assert.match(JSON.stringify(withControllers.partsOf('forbid writes', 'broker-a-0')), /"to":"4".*"apply"/);
+  assert.match(JSON.stringify(withControllers.partsOf('allow writes', 'broker-a-0')), /"from":"4","to":null.*"apply"/);
   const shared = await runbookForFiles(controllerModeFiles(), {
     plan: 'controller-mode-from-5.1.0-aligned',
     from: '5.1.0',

@@ -76,13 +76,13 @@ test('different values for servers that share one configuration are reported as 
   );
 });
 
-const own = (id: string) =>
+const brokerConf = (id: string) =>
   `brokerName=a\nbrokerId=${id}\nbrokerRole=${id === '0' ? 'ASYNC_MASTER' : 'SLAVE'}\nnamesrvAddr=10.0.0.9:9876\n`;
 
 test('servers generated from a template are named after their hosts, and steps edit the generated files', async () => {
   const { partsOf, runbook } = await runbookForFiles({
     hosts: '[brokers]\nmq1 id=0 role=ASYNC_MASTER\nmq2 id=1 role=SLAVE\n',
-    'broker.conf.j2': own('{{ id }}').replace('SLAVE', '{{ role }}'),
+    'broker.conf.j2': brokerConf('{{ id }}').replace('SLAVE', '{{ role }}'),
   });
   assert.match(
     instructionText({ host: null, parts: partsOf('set', 'broker-mq2') }),
@@ -93,7 +93,7 @@ test('servers generated from a template are named after their hosts, and steps e
 
 test('servers whose configurations one script writes are named after those configurations', async () => {
   const start = (id: string) =>
-    `cat > /etc/b${id}.conf <<EOF\n${own(id)}listenPort=${id}0911\nEOF\nsh /opt/mq/bin/mqbroker -c /etc/b${id}.conf &\n`;
+    `cat > /etc/b${id}.conf <<EOF\n${brokerConf(id)}listenPort=${id}0911\nEOF\nsh /opt/mq/bin/mqbroker -c /etc/b${id}.conf &\n`;
   const servers = await serversIn({ 'start.sh': start('1') + start('2') });
   assert.deepEqual(
     servers.flatMap(({ role, name }) => (role === 'broker' ? [name] : [])),
@@ -102,7 +102,7 @@ test('servers whose configurations one script writes are named after those confi
 });
 
 const withProxy = {
-  'conf/broker.conf': `${own('0')}brokerIP1=10.0.0.1\n`,
+  'conf/broker.conf': `${brokerConf('0')}brokerIP1=10.0.0.1\n`,
   'conf/rmq-proxy.json': '{ "enableACL": true }\n',
   'start.sh': 'sh /opt/rocketmq-5.1.4/bin/mqbroker -c /opt/rocketmq-5.1.4/conf/broker.conf --enable-proxy &\n',
 };

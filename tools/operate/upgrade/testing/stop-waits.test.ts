@@ -9,7 +9,9 @@ const waits = /STILL RUNNING|^systemctl (stop|disable)|^docker.* stop |wait --fo
 for (const site of ['two-hosts-with-accounts', 'units-execstop', 'compose-two-files', 'statefulsets', 'operator'])
   test(`${site}: every stop of the upgrade and the rollback ends with a command that waits for the exit`, async () => {
     const { files } = await runbookFor({ paths: [site], to: '5.3.1' });
-    const stops = files.script.flatMap((step) => [step, step.rollback].filter((one) => one?.action?.verb === 'stop'));
+    const stops = files.script.flatMap((step) =>
+      [step, step.rollback].filter((candidate) => candidate?.action?.verb === 'stop'),
+    );
     assert.ok(stops.length >= 4);
     for (const stop of stops) assert.match(commandsAmong(stop!.hand.flatMap(({ parts }) => parts)).at(-1)!, waits);
   });
@@ -46,7 +48,7 @@ test('the pod of a Deployment is awaited by its labels, unless they select anoth
     const { partsOf } = await runbookForFiles({
       'mq.yaml': deployments
         .flat()
-        .map((one) => stringify(one))
+        .map((document) => stringify(document))
         .join('---\n'),
     });
     return JSON.stringify(partsOf('stop', 'slave').at(-1));

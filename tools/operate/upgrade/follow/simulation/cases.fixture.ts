@@ -23,8 +23,8 @@ const until = (run: SimulatedRun, done: number) => run.obeyUntil(() => run.track
 
 export function casesFor(site: SimulatedSite): SimulatedCase[] {
   const atSteps = site.script.flatMap((step) =>
-    [...mistakes(step, site), ...rollbacks(step, site), ...incidents(step, site)].map((one) =>
-      Object.assign(one, { name: `step ${step.number} (${step.action.verb}): ${one.name}` }),
+    [...mistakes(step, site), ...rollbacks(step, site), ...incidents(step, site)].map((candidate) =>
+      Object.assign(candidate, { name: `step ${step.number} (${step.action.verb}): ${candidate.name}` }),
     ),
   );
   return [
@@ -112,10 +112,10 @@ function mistakes(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
 function stoppedAfter({ number }: ScriptStep, site: SimulatedSite): { name: string; steps: ScriptStep[] }[] {
   const { script, members } = site;
   return members.flatMap((member) => {
-    const own = script.slice(0, number).filter((step) => step.members.includes(member));
-    const last = own.findLastIndex(({ action }) => action.verb === 'stop' || action.verb === 'start');
-    const steps = own.slice(last);
-    const isStopped = member.role === 'broker' && own[last]?.action.verb === 'stop';
+    const earlierSteps = script.slice(0, number).filter((step) => step.members.includes(member));
+    const last = earlierSteps.findLastIndex(({ action }) => action.verb === 'stop' || action.verb === 'start');
+    const steps = earlierSteps.slice(last);
+    const isStopped = member.role === 'broker' && earlierSteps[last]?.action.verb === 'stop';
     const shows = steps.length === 1 || script.some((step) => step.members.includes(member) && leavesTrace(step, site));
     return isStopped && shows && steps.every(({ noReturn }) => noReturn === null)
       ? [{ name: nameOf(member), steps }]
@@ -255,14 +255,14 @@ export function simulate(site: SimulatedSite, isSelected: (name: string) => bool
   if (reference.losesMessages && !site.script.some(({ harm }) => harm !== null))
     throw new Error(`The plan ${site.plan.name} loses messages in the model without any fault.`);
   const outcome = { cases: 0, destructive: [] as string[], failures: [] as Outcome['failures'][number][] };
-  for (const one of casesFor(site))
-    for (const isInteractive of one.needsTerminal ? [true] : [true, false]) {
-      const name = `${one.name}${isInteractive ? '' : ', without a terminal'}`;
+  for (const candidate of casesFor(site))
+    for (const isInteractive of candidate.needsTerminal ? [true] : [true, false]) {
+      const name = `${candidate.name}${isInteractive ? '' : ', without a terminal'}`;
       if (!isSelected(name)) continue;
       const run = new SimulatedRun(site, reference, isInteractive);
       outcome.cases++;
       try {
-        one.inject(run);
+        candidate.inject(run);
         run.obeyUntil();
         run.assertComplete();
         if (run.destroyed.size > 0) outcome.destructive.push(name);

@@ -17,7 +17,10 @@ export interface GroupRecord {
 
 const copyOfRecords = (records: ReadonlyMap<string, GroupRecord>) =>
   new Map(
-    Array.from(records, ([group, one]) => [group, { ...one, inSync: new Set(one.inSync), known: new Set(one.known) }]),
+    Array.from(records, ([group, groupRecord]) => [
+      group,
+      { ...groupRecord, inSync: new Set(groupRecord.inSync), known: new Set(groupRecord.known) },
+    ]),
   );
 
 export class ModelCluster {
@@ -263,10 +266,11 @@ export class ModelCluster {
     ) {
       store.log.push(++this.#lastId);
       // With allAckInSyncStateSet, a send fails while a member of the SyncStateSet is down.
-      if (inSync.every((one) => one === master || slaves.includes(one))) this.acknowledged.set(this.#lastId, group!);
+      if (inSync.every((replica) => replica === master || slaves.includes(replica)))
+        this.acknowledged.set(this.#lastId, group!);
     }
     if (this.#hasDelayedMessages && !master.isWritable) this.#deliverDelayed(master);
-    for (const { store: own } of slaves) own.log.push(...store.log.slice(own.log.length));
+    for (const { store: slaveStore } of slaves) slaveStore.log.push(...store.log.slice(slaveStore.log.length));
   }
 
   /** The handshake of replication. Returns whether the slave copies from the master. */

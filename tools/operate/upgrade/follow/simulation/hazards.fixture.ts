@@ -34,7 +34,7 @@ function canElect(cluster: ModelCluster, group: string, running: readonly ModelS
   const inMode = (mode: string) => running.filter(({ process }) => process!.mode === mode);
   if (inMode('dledger').length * 2 > cluster.groups.get(group)!.length) return true;
   const record = cluster.records.get(group);
-  return !cluster.isLeaderless && inMode('elected').some((one) => record?.inSync.has(one) ?? true);
+  return !cluster.isLeaderless && inMode('elected').some((replica) => record?.inSync.has(replica) ?? true);
 }
 
 /**

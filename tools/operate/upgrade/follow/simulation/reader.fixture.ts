@@ -40,7 +40,9 @@ export class ModelReader {
       namesrvs,
       controllers: this.#controllers(),
       brokers: servers.filter(({ role }) => role === 'broker').map((server) => this.#broker(server)),
-      records: hasRecords ? new Map(Array.from(records, ([group, one]) => [group, this.#record(group, one)])) : null,
+      records: hasRecords
+        ? new Map(Array.from(records, ([group, groupRecord]) => [group, this.#record(group, groupRecord)]))
+        : null,
       unchecked: [],
     };
   }
@@ -96,13 +98,13 @@ export class ModelReader {
       byAddress.get(server.controllerAddress!)!.find(({ role }) => role === 'controller')?.address ??
       server.controllerAddress!;
     return Array.from(byAddress.values(), (hosts) => {
-      const own = hosts.find(({ role }) => role === 'controller');
+      const embedded = hosts.find(({ role }) => role === 'controller');
       const host = hosts.find((host) => host.process !== null && host.hostsController);
       const address = addressOf(hosts[0]!);
-      const unreachable = this.#failure(host ?? own);
+      const unreachable = this.#failure(host ?? embedded);
       const led = { controllerLeaderId: leader?.name ?? null, controllerLeaderAddress: leader && addressOf(leader) };
       const metadata = unreachable === null ? { group: 'ctl', ...led, isLeader: host === leader, peers: [] } : null;
-      const name = own !== undefined && this.#named.has(own.name) ? own.name : address;
+      const name = embedded !== undefined && this.#named.has(embedded.name) ? embedded.name : address;
       return { name, role: 'controller', address, unreachable, release: null, settings: null, metadata };
     });
   }

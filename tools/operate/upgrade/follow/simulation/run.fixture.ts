@@ -122,9 +122,9 @@ export class SimulatedRun {
   rollBack(first: number, isWatched: boolean): number | null {
     const { entries, needsDone } = rollbackOf(this.site.runbook, this.tracker.progress);
     for (const { step, servers } of entries.filter((entry) => entry.step.number >= first)) {
-      const own = servers.filter((name) => this.#done.has(`${step.number} ${name}`));
-      if (own.length === 0 || step.back === null) continue;
-      this.type(this.site.script[step.number - 1]!, true, own);
+      const completedServers = servers.filter((name) => this.#done.has(`${step.number} ${name}`));
+      if (completedServers.length === 0 || step.back === null) continue;
+      this.type(this.site.script[step.number - 1]!, true, completedServers);
       this.idle(/start|stop|writes/.test(step.verb) ? settlingTicks : 0, isWatched);
       if (step.back.tasks === undefined) continue;
       for (const { place, action, members } of this.site.script[step.number - 1]!.rollback!.tasks)
@@ -155,11 +155,11 @@ export class SimulatedRun {
   #make({ task, steps, isCertain }: Move, servers: readonly string[]): void {
     for (const { number } of steps) {
       const step = this.site.script[number - 1]!;
-      const own = step.rollback!.tasks.find(({ title }) => title === task?.title);
+      const plannedTask = step.rollback!.tasks.find(({ title }) => title === task?.title);
       const isDue = (name: string) =>
         isCertain || /start|stop/.test(step.action.verb) || this.#done.has(`${number} ${name}`);
-      if (own === undefined) this.type(step, true, servers.filter(isDue));
-      else for (const name of servers) this.cluster.apply(own.action, this.cluster.server(name));
+      if (plannedTask === undefined) this.type(step, true, servers.filter(isDue));
+      else for (const name of servers) this.cluster.apply(plannedTask.action, this.cluster.server(name));
     }
   }
 
@@ -208,8 +208,8 @@ export class SimulatedRun {
       const isIdle = action.kind === 'wait' ? action.resync.length === 0 : !('servers' in action);
       const before = isIdle ? [] : hazardsOf(this.cluster);
       const answer = this.#obey(action);
-      const isForbidden = (one: string) =>
-        !before.includes(one) && !this.#reference.allowed.has(one) && !this.#isUnavoidable(one);
+      const isForbidden = (hazard: string) =>
+        !before.includes(hazard) && !this.#reference.allowed.has(hazard) && !this.#isUnavoidable(hazard);
       const caused = isIdle ? [] : hazardsOf(this.cluster).filter(isForbidden);
       assert.ok(caused.length === 0, `obeying follow leads to a forbidden state: ${caused.join('; ')}`);
       if (key !== null) this.#obeyed.add(key);

@@ -80,7 +80,7 @@ export function withOlderRunbook(site: SimulatedSite): SimulatedSite {
 function releasesFor({ from, to, start, name, stages }: UpgradePlan): [string, string] {
   const upgrades = [start.namesrv, start.controller, start.broker].includes('from');
   const setsUsers = JSON.stringify(stages).includes('authenticationEnabled');
-  const next = [start.accounts && !setsUsers ? '5.3.2' : '5.3.3', '5.5.1'].find((one) => satisfies(one, to));
+  const next = [start.accounts && !setsUsers ? '5.3.2' : '5.3.3', '5.5.1'].find((release) => satisfies(release, to));
   const candidates = upgrades ? ['4.9.7', '5.1.0', '5.1.4', '5.3.2'] : [next ?? ''];
   const old = candidates.find(
     (candidate) => satisfies(candidate, from) && (!upgrades || lt(candidate, next ?? candidate)),

@@ -102,7 +102,7 @@ test('each host of a template gets its own file', async () => {
   );
   assert.deepEqual(
     names.map((name) => text(name).split('\n').slice(0, 2).join(' ')),
-    ['g0 brokerId=0', 'g0 brokerId=1', 'g1 brokerId=0', 'g1 brokerId=1'].map((own) => `brokerName=${own}`),
+    ['g0 brokerId=0', 'g0 brokerId=1', 'g1 brokerId=0', 'g1 brokerId=1'].map((identity) => `brokerName=${identity}`),
   );
   assert.match(text(names[0]!), /^inSyncReplicas=2$/m);
 });
@@ -111,7 +111,7 @@ test('a file whose changes cannot all be applied automatically is listed but not
   const unknownTag = composeFiles['compose.yaml']!.replaceAll('rocketmq:4.9.7', 'rocketmq:stable');
   const quoted = manifest.replace(
     /(?<=broker-a-s\.conf: )\|\n((?: {4}.*\n)+)/,
-    (_, own: string) => `${JSON.stringify(own.replaceAll(' ', ''))}\n`,
+    (_, inner: string) => `${JSON.stringify(inner.replaceAll(' ', ''))}\n`,
   );
   const sites: Site[] = [{ ...composeFiles, 'compose.yaml': unknownTag }, { 'mq.yaml': quoted }];
   for (const files of sites) {

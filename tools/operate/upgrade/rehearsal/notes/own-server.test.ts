@@ -8,10 +8,10 @@ const said = (from: string, to: string, argv: readonly string[]) =>
   ownServerNoticeOf(parseOneTarget(from), parseOneTarget(to), argv);
 
 test("a rehearsal on Switchlab's own server says so, and gives the full command for the real releases", () => {
-  const own = said('reference:old', 'reference:new', ['my conf/', '--goal', 'controller-mode'])!;
-  assert.match(own.said, /Switchlab's own server, not Apache RocketMQ/);
+  const ownNotice = said('reference:old', 'reference:new', ['my conf/', '--goal', 'controller-mode'])!;
+  assert.match(ownNotice.said, /Switchlab's own server, not Apache RocketMQ/);
   assert.match(
-    own.command,
+    ownNotice.command,
     /rehearse -- 'my conf\/' --goal controller-mode --from apache:4\.9\.7 --to apache:5\.3\.3$/,
   );
 });
@@ -41,6 +41,8 @@ test('secrets in the arguments are masked in the suggested command, which goes i
 });
 
 test('an assumed release is not in the command, and the notice asks for the real one', () => {
-  const own = ownServerNoticeOf(asAssumedRelease(parseOneTarget('reference:old')), parseOneTarget('5.5.1'), ['a/'])!;
-  assert.match(`${own.said} ${own.command}`, /replace YOUR_RELEASE.* --from YOUR_RELEASE /);
+  const ownNotice = ownServerNoticeOf(asAssumedRelease(parseOneTarget('reference:old')), parseOneTarget('5.5.1'), [
+    'a/',
+  ])!;
+  assert.match(`${ownNotice.said} ${ownNotice.command}`, /replace YOUR_RELEASE.* --from YOUR_RELEASE /);
 });

@@ -77,11 +77,11 @@ test('the offered entries settle the decisions and risks, each only its own, and
     /you go ahead:\n- Rehearse all steps on Apache RocketMQ\.\nDoes this procedure work.*\nNothing was rehearsed/,
   );
   assert.match(String(all.written.get('runbook.md')), /Accepted, upgrade\/risks-of-5\.5\.1 \(ticket 7\)/);
-  const one = await rehearsedWith(
+  const accepting = await rehearsedWith(
     ['idle-failover-mixes-epochs', 'risks-of-5.3.3'].map((name) => `- { finding: upgrade/${name}, reason: ticket 8 }`),
   );
-  assert.match(one.printed, /Accepted, upgrade\/idle-failover-mixes-epochs \(ticket 8\)/);
-  assert.deepEqual(offerIn(one), offered);
+  assert.match(accepting.printed, /Accepted, upgrade\/idle-failover-mixes-epochs \(ticket 8\)/);
+  assert.deepEqual(offerIn(accepting), offered);
 
   const most = await rehearsedWith([...entries.slice(1, -1), '- { finding: upgrade/typo, reason: none }']);
   assert.deepEqual(offerIn(most), [offered[0], offered.at(-1)]);

@@ -209,7 +209,7 @@ test("pending messages from the user's stores fail the rehearsal if they are ove
 
 test('a loss in the trial failover fails the rehearsal only where the old settings allowed none', () => {
   const group = { group: 'g', wasSynchronous: true, sent: 9, acknowledged: 7, lost: 7 };
-  const trial = (own: object) => ({ failover: { groups: [{ ...group, ...own }], skipped: [] } });
+  const trial = (overrides: object) => ({ failover: { groups: [{ ...group, ...overrides }], skipped: [] } });
   expect(
     trial({}),
     1,
@@ -223,11 +223,13 @@ test('a loss in the trial failover fails the rehearsal only where the old settin
 });
 
 test('the first line says what a disconnected master lost, and claims no safety if that is unknown', () => {
-  const trial = (own: object) => ({
+  const trial = (overrides: object) => ({
     failover: {
       groups: [],
       skipped: [],
-      disconnected: [{ groups: ['g'], wasSynchronous: true, acknowledged: 9, lost: 0, stoppedMs: 12_000, ...own }],
+      disconnected: [
+        { groups: ['g'], wasSynchronous: true, acknowledged: 9, lost: 0, stoppedMs: 12_000, ...overrides },
+      ],
     },
   });
   expect(trial({}), 0, 'No acknowledged message was lost.', /^.*disconnected master lost no acknowledged message/);
@@ -249,8 +251,8 @@ test('the first line says what a disconnected master lost, and claims no safety 
 });
 
 test('messages that are skipped or unreadable after the rollback fail the rehearsal', () => {
-  const after = (own: Partial<MessageCheck>) => ({
-    wayBack: { ms: 1, failure: null, messageCheck: { ...messageCheck, ...own } },
+  const after = (overrides: Partial<MessageCheck>) => ({
+    wayBack: { ms: 1, failure: null, messageCheck: { ...messageCheck, ...overrides } },
   });
   expect(after({ skipped: 2 }), 1, 'Consumers did not receive 2 stored messages.');
   const violations = [{ check: 'no-acknowledged-loss', text: '1 is missing', rows: [] }] as const;
@@ -262,7 +264,8 @@ test('a rehearsal passes only if every trial has a result, and writes resumed af
   const cutOff = { groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 12_000 };
   const elected = { group: 'g', stoppedMs: 0 };
   const trial = { groups: [frozen], skipped: [], elections: [elected], disconnected: [cutOff] };
-  const outcomeOf = (own: Partial<FailoverTrial>) => rehearsalOutcomeOf({ ...whole, failover: { ...trial, ...own } });
+  const outcomeOf = (overrides: Partial<FailoverTrial>) =>
+    rehearsalOutcomeOf({ ...whole, failover: { ...trial, ...overrides } });
   assert.equal(outcomeOf({}), 'passed');
   assert.equal(outcomeOf({ elections: [elected, { group: 'h', stoppedMs: null }] }), 'stalled');
   assert.equal(outcomeOf({ disconnected: [{ ...cutOff, stoppedMs: null }] }), 'stalled');

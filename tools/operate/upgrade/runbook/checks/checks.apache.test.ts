@@ -234,8 +234,8 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Ch
   const settleGroup = async ({ master, slave }: CheckedGroup) => {
     const end = await retried(() => operator.maxOffset(addressOf(master), topic, 0));
     await commit(cluster, master, end);
-    for (const one of [master, slave])
-      await retried(() => operator.updateConfig('broker', addressOf(one), 'brokerPermission', '4'));
+    for (const broker of [master, slave])
+      await retried(() => operator.updateConfig('broker', addressOf(broker), 'brokerPermission', '4'));
     const copied = async () => (await operator.consumeStats(addressOf(slave), consumerGroup, topic)).queues[0];
     await until(
       `${slave.name} has all offsets`,

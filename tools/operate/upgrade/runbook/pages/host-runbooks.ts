@@ -88,9 +88,8 @@ function choresByHost(chores: readonly TaskSection[]): (host: string) => TaskSec
 
 function stepOfHost(all: readonly RunbookStep[], host: string, previous: number, i: number, next: number): RunbookStep {
   const step = all[i]!;
-  const [hand, rollback] = [step.hand, step.rollback].map((some) =>
-    some.filter((instruction) => instruction.host === host),
-  );
+  const hand = step.hand.filter((instruction) => instruction.host === host);
+  const rollback = step.rollback.filter((instruction) => instruction.host === host);
   const waitsFor = nearestOnOthers(all, i, previous, 'hand')
     ?.toSorted(([, a], [, b]) => a - b)
     .map(([other, number]) => t`Step ${number} is done on ${other}.`) ?? [

@@ -57,9 +57,9 @@ for (const button of document.querySelectorAll('.code button')) button.onclick =
 let folded = [];
 addEventListener('beforeprint', () => {
   folded = [...document.querySelectorAll('details:not([open])')];
-  for (const one of folded) one.open = true;
+  for (const section of folded) section.open = true;
 });
-addEventListener('afterprint', () => { for (const one of folded) one.open = false; });`;
+addEventListener('afterprint', () => { for (const section of folded) section.open = false; });`;
 
 /** Renders the whole runbook as one self-contained HTML file. */
 export function renderRunbookHtml(runbook: Runbook): string {

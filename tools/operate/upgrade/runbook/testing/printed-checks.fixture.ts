@@ -56,7 +56,8 @@ export async function printedChecks(): Promise<PrintedCheck[]> {
 
 function pairsFor(plan: UpgradePlan): (readonly [from: string, to: string])[] {
   const accepted = checkedReleases.filter((release) => satisfies(release, plan.from));
-  const origins = accepted.length > 0 ? accepted : ['5.1.0', '5.1.4'].filter((one) => satisfies(one, plan.from));
+  const origins =
+    accepted.length > 0 ? accepted : ['5.1.0', '5.1.4'].filter((release) => satisfies(release, plan.from));
   const upgrades = upgradedRoles(plan).size > 0 || plan.start.groupsJoin;
   const isPossible = (from: string, to: string) =>
     from === to ? !upgrades || plan.mayKeepRelease : upgrades && satisfies(to, `>${from}`);
@@ -94,8 +95,8 @@ async function checksOfPlan(plan: UpgradePlan, from: string, to: string): Promis
 
   /** Returns a server's release and mode after the first `done` steps. */
   const stateOf = (member: SiteMember, done: number) => {
-    const own = stepsOn(script, member).filter(({ number }) => number <= done);
-    const effective = own.slice(0, own.findLastIndex(({ action }) => action.verb === 'start') + 1);
+    const pastSteps = stepsOn(script, member).filter(({ number }) => number <= done);
+    const effective = pastSteps.slice(0, pastSteps.findLastIndex(({ action }) => action.verb === 'start') + 1);
     const has = (matches: (action: PlanAction) => boolean) => effective.some(({ action }) => matches(action));
     const leftDledger = has((action) => action.verb === 'unset' && action.of.includes('enableDLegerCommitLog'));
     return {

@@ -76,8 +76,8 @@ const manifest = (from: string | RegExp, to: string, files = kubernetesFiles): F
   'mq.yaml': files['mq.yaml']!.replaceAll(from, to),
 });
 const onVolume = (volume: string) => manifest(/\]\n +volumeClaimTemplates.*/g, `, { name: data, ${volume} }]`);
-const policy = (own: string, files?: Files) =>
-  manifest('  template:', `  persistentVolumeClaimRetentionPolicy: { ${own} }\n$&`, files);
+const policy = (retention: string, files?: Files) =>
+  manifest('  template:', `  persistentVolumeClaimRetentionPolicy: { ${retention} }\n$&`, files);
 const inFolderOf = (field: string) =>
   manifest(
     'mountPath: /data }]',

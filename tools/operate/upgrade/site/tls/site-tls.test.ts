@@ -21,9 +21,12 @@ test('servers keep their own TLS settings, with generated certificates in place 
   assert.equal(servers.length, 3);
   for (const server of servers) {
     const properties = javaProperties({ JAVA_OPT_EXT: optionsOf(server).join(' ') });
-    const { mode, testMode, server: own } = readTlsSettings(properties, 'new');
-    assert.deepEqual([mode, testMode, own.needClientAuth, own.authClient], ['enforcing', false, 'require', true]);
-    assert.match(readFileSync(own.keyPath, 'utf8'), /PRIVATE KEY/);
+    const { mode, testMode, server: serverSide } = readTlsSettings(properties, 'new');
+    assert.deepEqual(
+      [mode, testMode, serverSide.needClientAuth, serverSide.authClient],
+      ['enforcing', false, 'require', true],
+    );
+    assert.match(readFileSync(serverSide.keyPath, 'utf8'), /PRIVATE KEY/);
     const role = { release: 'new', log: silentLog, isBroker: true, useTLS: false } as const;
     assert.equal(processTls(properties, role).server?.servesPlain, false);
   }

@@ -123,7 +123,9 @@ class Cluster implements StandIn {
     const deployments = await plane.list<Workload>('/apis/apps/v1/deployments');
     await volumes.refresh(plane);
     return [...servers.values()].flatMap(({ container, index, workload: { kind, metadata } }) => {
-      const now = (kind === 'Deployment' ? deployments : sets).find((one) => one.metadata.name === metadata.name);
+      const now = (kind === 'Deployment' ? deployments : sets).find(
+        (workload) => workload.metadata.name === metadata.name,
+      );
       if (now === undefined) return [];
       return container.restarts(containerOf(podOf({ ...now, kind }, index), volumes), metadata.name);
     });

@@ -20,7 +20,7 @@ export async function publishPod(
   const { role, pairs } = serverStartedBy(container);
   const port = Number(pairs.listenPort ?? defaultPorts[role]);
   await addresses.publish(host, role === 'broker' ? [port - 2, port, port + 1] : [port], ports);
-  const peer = pairs.dLegerPeers?.split(';').find((one) => one.startsWith(`${pairs.dLegerSelfId}-`));
+  const peer = pairs.dLegerPeers?.split(';').find((entry) => entry.startsWith(`${pairs.dLegerSelfId}-`));
   if (peer !== undefined) await addresses.publish(host, [Number(peer.split(':')[1])], ports);
   const selects = ({ spec: { selector } }: Service) =>
     selector !== undefined &&

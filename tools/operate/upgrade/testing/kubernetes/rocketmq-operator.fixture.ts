@@ -135,13 +135,13 @@ function setsOfBrokers({ metadata, spec }: Broker, { NAMESRV_ADDR, controllerAdd
 function statefulSet(
   metadata: Metadata,
   container: PodContainer,
-  own: Pick<Workload['spec'], 'replicas' | 'serviceName'>,
+  sizing: Pick<Workload['spec'], 'replicas' | 'serviceName'>,
   volumes: readonly Volume[] = [],
 ): Workload {
   const labels = { app: metadata.name };
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   const spec = {
-    ...own,
+    ...sizing,
     selector: { matchLabels: labels },
     template: { metadata: { labels }, spec: { containers: [container], volumes } },
     volumeClaimTemplates: [{ metadata: { name: storage.name }, spec: claim }],

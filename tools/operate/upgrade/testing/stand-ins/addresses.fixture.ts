@@ -11,8 +11,8 @@ export class SimulatedAddresses {
 
   /** Assigns a free local port to each published port of a host. A broker's three ports keep their relative offsets. */
   async publish(host: string, ports: readonly number[], free: PortSource): Promise<void> {
-    const [fast, own, ha] = ports;
-    if (ha !== undefined && own === fast! + 2 && ha === own + 1) {
+    const [fast, main, ha] = ports;
+    if (ha !== undefined && main === fast! + 2 && ha === main + 1) {
       const port = await free.reserveBroker();
       [port - 2, port, port + 1].forEach((here, i) => this.#add(`${host}:${ports[i]}`, here));
     } else for (const port of ports) this.#add(`${host}:${port}`, await free.reserve());
@@ -20,8 +20,8 @@ export class SimulatedAddresses {
 
   /** Makes the published ports of a host reachable under another name. */
   alias(name: string, host: string): void {
-    const own = [...this.#here].filter(([there]) => there.startsWith(`${host}:`));
-    for (const [there, here] of own) this.#here.set(name + there.slice(host.length), here);
+    const ofHost = [...this.#here].filter(([there]) => there.startsWith(`${host}:`));
+    for (const [there, here] of ofHost) this.#here.set(name + there.slice(host.length), here);
   }
 
   #add(there: string, port: number): void {

@@ -141,9 +141,10 @@ class Distributions implements StandIn {
   async #start({ host, processes, version }: Machine, file: string) {
     const process = processes.get(file);
     if (process === undefined) throw new Error(`${host} has no ${file}.`);
-    const own = programOnHost(startOf(file, host, version), this.#files);
-    if (own.role === 'controller' && version.startsWith('4.')) throw new Error(`${version} has no bin/mqcontroller.`);
-    await process.start(own);
+    const invocation = programOnHost(startOf(file, host, version), this.#files);
+    if (invocation.role === 'controller' && version.startsWith('4.'))
+      throw new Error(`${version} has no bin/mqcontroller.`);
+    await process.start(invocation);
   }
 
   #machineOf(host: string | null): Machine {

@@ -54,12 +54,12 @@ function omittedIn(line: string, excerpt: string): string[] | null {
 
 function withSettings({ within, changes }: SettingsEdit, lines: readonly Line[]): Line[] {
   const [from, to] = within === null ? [0, lines.length] : textIn(lines, within);
-  const own = lines.slice(from, to);
-  const indent = indentOf(own[0]?.text ?? '');
+  const selected = lines.slice(from, to);
+  const indent = indentOf(selected[0]?.text ?? '');
   const written = changes.flatMap(({ key, to: value }) =>
     value === null ? [] : [{ text: `${indent}${key}=${value}`, number: null }],
   );
-  const kept = own.filter(({ text }) => !changes.some(({ key }) => /^ *(\w+) *[=:]/.exec(text)?.[1] === key));
+  const kept = selected.filter(({ text }) => !changes.some(({ key }) => /^ *(\w+) *[=:]/.exec(text)?.[1] === key));
   return [...lines.slice(0, from), ...written, ...kept, ...lines.slice(to)];
 }
 

@@ -107,7 +107,7 @@ async function printRunbook(folder: string, { asked, releases }: UpgradeToExecut
 function planOf({ title }: StepsFile): UpgradePlan {
   const plan = planNames()
     .map(readPlan)
-    .find((one) => one.title === title);
+    .find((candidate) => candidate.title === title);
   assert.ok(plan, `no plan has the title "${title}"`);
   return plan;
 }

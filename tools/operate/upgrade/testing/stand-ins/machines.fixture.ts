@@ -55,8 +55,8 @@ export async function createMachines({ folder, setUp, profile, scratch }: Machin
 export async function startAll({ site, standIn }: Machines, profile: Profile): Promise<void> {
   const { ready } = profile.deadlines;
   const start = async (members: readonly SiteMember[]) => {
-    const own = standIn.processes.filter(({ member }) => members.includes(member));
-    await Promise.all(own.map((process) => standIn.start?.(process) ?? process.member.prepared.process.start()));
+    const selected = standIn.processes.filter(({ member }) => members.includes(member));
+    await Promise.all(selected.map((process) => standIn.start?.(process) ?? process.member.prepared.process.start()));
     await Promise.all(members.map(({ prepared }) => prepared.process.waitReady(ready)));
   };
   const groups = site.groups(false);

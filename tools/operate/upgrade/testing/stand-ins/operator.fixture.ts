@@ -135,27 +135,28 @@ export class RunbookExecutor {
     );
     const hasEnded = ({ member, pid, isRunning }: StandInServerProcess) =>
       running.has(member) && (!isRunning || running.get(member) !== pid);
-    const own = processes.filter(({ member }) => members.includes(member));
+    const selected = processes.filter(({ member }) => members.includes(member));
     await this.execute(hand);
     // A pod of a StatefulSet may be running again before any poll has seen it stopped.
     if (after.includes('stopped')) {
-      const left = () => own.filter((one) => one.isRunning && !hasEnded(one)).map(({ member }) => member.name);
+      const left = () =>
+        selected.filter((candidate) => candidate.isRunning && !hasEnded(candidate)).map(({ member }) => member.name);
       await until('the servers have stopped', left, (names) => names.length === 0, this.#deadline);
     }
     await this.#wait(
       after.filter((condition) => condition !== 'stopped'),
       members,
     );
-    const bystander = processes.find((process) => !own.includes(process) && hasEnded(process));
+    const bystander = processes.find((process) => !selected.includes(process) && hasEnded(process));
     if (bystander !== undefined) throw new Error(`${bystander.member.name} was stopped, but is not part of the step.`);
     this.#done = done;
-    await this.#check.assertAfter(this.#chosen, done, starts ? own : []);
+    await this.#check.assertAfter(this.#chosen, done, starts ? selected : []);
   }
 
   async #wait(conditions: readonly Condition[], members: readonly SiteMember[]): Promise<void> {
     const { site } = this.#machines;
-    const own = [...new Set(members.flatMap(({ group }) => group ?? []))];
-    const groups = own.length > 0 ? own : site.groups(false);
+    const groupNames = [...new Set(members.flatMap(({ group }) => group ?? []))];
+    const groups = groupNames.length > 0 ? groupNames : site.groups(false);
     for (const condition of conditions) {
       const sight = { site, load: this.#load, members, groups, memory: new Map() };
       await untilHolds(condition, () => checkCondition(condition, sight), this.#deadline);

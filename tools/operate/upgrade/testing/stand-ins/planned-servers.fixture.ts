@@ -71,14 +71,17 @@ export class PlannedServer {
    * @param sameRelease the states of other servers whose release is set in the same place
    * @param sameConf the states of other servers that read the same configuration
    */
-  deviationOf(start: Start, own: readonly State[], sameRelease: readonly Start[], sameConf: readonly Start[]) {
+  deviationOf(start: Start, serverStates: readonly State[], sameRelease: readonly Start[], sameConf: readonly Start[]) {
     // A server may get a release early through another server's step, but must then have the settings planned for that release.
     const isShared = sameRelease.some(({ version }) => version === start.version);
-    const states = [...own, ...(isShared ? this.#states.filter(({ runs }) => runs) : [])];
+    const states = [...serverStates, ...(isShared ? this.#states.filter(({ runs }) => runs) : [])];
     const candidates = states.filter(({ version }) => version === start.version);
-    if (candidates.length === 0) return `${start.version} instead of ${own.at(-1)!.version}`;
+    if (candidates.length === 0) return `${start.version} instead of ${serverStates.at(-1)!.version}`;
     const wrong = candidates.map((state) => {
-      const later = [state, ...own.filter((one) => this.#states.indexOf(one) > this.#states.indexOf(state))];
+      const later = [
+        state,
+        ...serverStates.filter((otherState) => this.#states.indexOf(otherState) > this.#states.indexOf(state)),
+      ];
       const isChangedForOther = (key: string) =>
         start.pairs[key] !== this.at(0).pairs[key] && sameConf.some(({ pairs }) => pairs[key] === start.pairs[key]);
       return Object.keys({ ...state.pairs, ...start.pairs })
@@ -93,7 +96,10 @@ export class PlannedServer {
 function isRepeated(step: Step, later: readonly Step[], name: string): boolean {
   const changes = step.verb === 'set' ? Object.entries(changesOf(step, name)) : [];
   const sets = later.filter(({ verb, servers }) => verb === 'set' && servers.includes(name));
-  return changes.length > 0 && sets.some((one) => changes.every(([key, value]) => changesOf(one, name)[key] === value));
+  return (
+    changes.length > 0 &&
+    sets.some((candidate) => changes.every(([key, value]) => changesOf(candidate, name)[key] === value))
+  );
 }
 
 /**

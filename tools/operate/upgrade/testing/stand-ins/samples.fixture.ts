@@ -8,20 +8,20 @@ import type { UpgradeToExecute } from './execution.fixture.ts';
 
 export type Sample = Omit<UpgradeToExecute, 'misprint' | 'work'>;
 
-const own = (folder: string) => path.join(import.meta.dirname, folder);
+const beside = (folder: string) => path.join(import.meta.dirname, folder);
 const composeHosts = { mq1: '10.0.0.11', mq2: '10.0.0.12', mq3: '10.0.0.13' };
 const controllers = { 'controllers/mq1': '10.0.0.11', 'controllers/mq2': '10.0.0.12', 'controllers/mq3': '10.0.0.13' };
 
 /** Two groups on three machines with Docker Compose. */
 export const withCompose: Sample = {
-  files: own('three-hosts'),
+  files: beside('three-hosts'),
   setUp: dockerHosts(composeHosts),
   asked: ['mq1', 'mq2', 'mq3', '--plan', 'fixed-roles'],
 };
 
 /** Two groups on three machines with Docker Compose, migrating to controller mode. */
 export const composeToControllerMode: Sample = {
-  files: own('three-hosts'),
+  files: beside('three-hosts'),
   setUp: dockerHosts({ ...composeHosts, ...controllers }),
   asked: ['mq1', 'mq2', 'mq3', '--add', 'controllers', '--goal', 'controller-mode'],
   sendsDelayed: true,
@@ -42,7 +42,7 @@ export const distributionsInControllerMode: Sample = {
 
 /** One group on two machines with systemd units. */
 export const withSystemd: Sample = {
-  files: own('units'),
+  files: beside('units'),
   setUp: systemd({ mq1: '10.0.0.11', mq2: '10.0.0.12' }),
   asked: ['mq1', 'mq2', '--plan', 'fixed-roles'],
 };
