@@ -27,7 +27,7 @@ import {
   ofSlaves,
   withFailover,
 } from './support/after.ts';
-import { allOf, declares, faultOf, faultOn, traits } from './support/traits.ts';
+import { declares, faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 function faultTraits(fault: FaultName, ...whos: readonly string[]): StepTraits {

@@ -54,6 +54,12 @@ export const editsFiles = ({ files }: VerbEffects): boolean => files !== undefin
 
 export const changesProcess = ({ process }: VerbEffects): boolean => process !== undefined;
 
+/** Whether a step replaces a commit log. Copying selected files does not. */
+export function replacesLog({ store, copy }: Effects): boolean {
+  if (store === 'copies') return copy?.only === undefined;
+  return store === 'empties' || store === 'converts' || store === 'reverts conversion';
+}
+
 /** The keys that a step sets or removes. */
 export function changedKeys({ setKeys = {}, removedKeys = [] }: Effects): string[] {
   return [...Object.keys(setKeys), ...removedKeys];

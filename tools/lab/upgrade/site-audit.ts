@@ -9,12 +9,13 @@ import type { Violation } from '../judge/history/ledger.ts';
 import { type Probe, probeOf } from '../judge/probes.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Observe } from '../trial/trial.ts';
-import type { PlanAction } from './action.ts';
+import { replacesLog } from './effects.ts';
 import type { UpgradeLoad } from './load/upgrade-load.ts';
 import { watchedSiteGroup } from './load/watched-site.ts';
 import { demonstratesHarm } from './plan-file.ts';
 import type { UpgradePlan } from './plan.ts';
 import { isRunning, roleModeOf, type Site } from './site.ts';
+import { effectsOf } from './verbs/verbs.ts';
 
 interface AuditedGroup {
   readonly watch: () => WatchedGroup;
@@ -104,7 +105,7 @@ export class SiteAudit {
 
   /** A plan that replaces stores specifies its own guarantees. */
   get #exchangesStores(): boolean {
-    return this.#plan.stages.some(({ steps }) => steps.some((step) => exchangesStore(step.do)));
+    return this.#plan.stages.some(({ steps }) => steps.some((step) => replacesLog(effectsOf(step.do))));
   }
 
   /**
@@ -124,10 +125,4 @@ export class SiteAudit {
     );
     return probeOf('first-epochs', elected.length > 0, begins.flat());
   }
-}
-
-/** Whether an action replaces a commit log. Copying selected files does not. */
-function exchangesStore({ verb, of }: PlanAction): boolean {
-  if (verb === 'copy') return of.only === undefined;
-  return verb === 'clear' || verb === 'convert' || verb === 'unconvert';
 }

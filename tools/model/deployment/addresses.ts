@@ -1,5 +1,5 @@
 // Which server an address reaches.
-import { ConfFile } from './conf-file.ts';
+import type { ConfFile } from './conf-file.ts';
 import { normalizedAddress } from './host.ts';
 import { haPort } from './ports.ts';
 

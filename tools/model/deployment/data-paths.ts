@@ -1,5 +1,5 @@
 // Which paths hold a server's data. Changing or deleting one makes the server start empty.
-import { ConfFile } from './conf-file.ts';
+import type { ConfFile } from './conf-file.ts';
 
 /** Finds the name of such a setting in a key, or in a line of a script. By default, the data is in `user.home`. */
 const dataKey = /\b(\w*[sS]tore(File)?[pP]ath\w*|kvConfigPath|authConfigPath|storeCheckpoint|abortFile)\b|user\.home/;

@@ -54,7 +54,7 @@ export interface PlatformOperations {
   /** Replaces the commands that depend on something that the user's files do not show. */
   readonly withholdGuesses?: (parts: readonly InstructionPart[]) => InstructionPart[];
   /** Absent if the server runs directly on the host and uses host paths. */
-  hostPath?(folder: string): HostPath;
+  readonly hostPath?: (folder: string) => HostPath;
   /** Runs a command in the server's running container. Absent if there is none, or no command is known to reach it. */
   readonly inContainer?: (argv: readonly string[]) => InstructionPart[];
 }

@@ -12,9 +12,8 @@ function gapsWith(meanwhile: (sentMs: number) => Partial<SendAttempt> | null): (
     const isMeanwhile = sentMs > 2_000 && sentMs < 8_000;
     const change = isMeanwhile ? meanwhile(sentMs) : {};
     const brokerName = isMeanwhile || sentMs % 200 === 100 ? 'b' : 'a';
-    return change === null
-      ? []
-      : ({ brokerName, sentMs, answeredMs: sentMs, outcome: 'SEND_OK', ...change } as SendAttempt);
+    const attempt = { brokerName, sentMs, answeredMs: sentMs, outcome: 'SEND_OK' } as SendAttempt;
+    return change === null ? [] : Object.assign(attempt, change);
   });
   return writeGaps(attempts, times).flatMap(({ group, isSkipped }) => (group === 'a' ? [isSkipped] : []));
 }

@@ -28,7 +28,7 @@ export const invariants: readonly Invariant[] = [
         state.site.replicas(group).some((replica) => permitsWrites(state.initialOf(replica).settings));
       const writable = state.site.groups(false).filter(wasWritable);
       if (writable.length < 2) return null;
-      const [earlier] = writable.filter((group) => !groups.includes(group));
+      const earlier = writable.find((group) => !groups.includes(group));
       const remedy =
         earlier === undefined
           ? t`Handle one group at a time, in a block "for: each group".`

@@ -220,7 +220,7 @@ export const startRules: readonly OrderRule[] = [
       return (
         isMaster &&
         store !== 'empty' &&
-        before!.some((folder) => !now!.includes(folder)) && {
+        before.some((folder) => !now.includes(folder)) && {
           harm: t`${name} starts as master on another folder, to which no step has moved its store. It loses its messages and consumer offsets.`,
           remedy: t`Keep storePathRootDir and storePathCommitLog.`,
         }

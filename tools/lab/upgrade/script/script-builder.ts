@@ -130,7 +130,7 @@ export class ScriptBuilder {
         const cause = this.#lastOn(member, (effects) => rule.isCause(effects, this.#state.of(member)));
         if (cause === undefined) return [];
         const [breach] = firstBreach([rule], { ...cause.context, members: [member], number });
-        return breach === undefined ? [] : { ...breach, number: cause.step.number };
+        return breach === undefined ? [] : Object.assign(breach, { number: cause.step.number });
       }),
     );
   }

@@ -1,7 +1,7 @@
 import { t } from '../../../../base/text/language.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
-import { CheckSubject } from './check-subject.ts';
+import type { CheckSubject } from './check-subject.ts';
 import type { OutputTest } from './output-test.ts';
 
 /** One check of a condition. A condition has one for each group or server that needs a command of its own. */

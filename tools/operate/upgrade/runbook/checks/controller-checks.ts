@@ -4,7 +4,8 @@ import { t, translated } from '../../../../base/text/language.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { changedStoreRemedy } from '../../../../model/cluster/changed-store.ts';
 import { type CheckRows, tested, replicationRemedy } from './check-row.ts';
-import { addressOf, CheckSubject } from './check-subject.ts';
+import type { CheckSubject } from './check-subject.ts';
+import { addressOf } from './check-subject.ts';
 import { awkString } from './output-test.ts';
 
 const electionRemedy = () => t`Check controllerAddr, and that the controllers have a leader. Read broker.log.`;

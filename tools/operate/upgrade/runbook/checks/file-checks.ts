@@ -4,7 +4,8 @@ import { t } from '../../../../base/text/language.ts';
 import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
 import type { CheckRows } from './check-row.ts';
-import { addressOf, CheckSubject } from './check-subject.ts';
+import type { CheckSubject } from './check-subject.ts';
+import { addressOf } from './check-subject.ts';
 import type { OutputTest } from './output-test.ts';
 
 export const fileChecks: CheckRows = {

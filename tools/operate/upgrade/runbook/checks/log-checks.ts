@@ -4,7 +4,7 @@ import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
 import { scheduleTopic } from '../../../../model/cluster/pending-messages.ts';
 import { type CheckRows, replicationRemedy, tested, type CheckRow } from './check-row.ts';
-import { CheckSubject } from './check-subject.ts';
+import type { CheckSubject } from './check-subject.ts';
 import { awkString, sleep } from './output-test.ts';
 
 const logEnd = '$1 == "commitLogMaxOffset"';

@@ -10,7 +10,7 @@ import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { planForFiles } from '../../testing/planned.fixture.ts';
-import { CheckSubject } from './check-subject.ts';
+import type { CheckSubject } from './check-subject.ts';
 import { subjectFinderFor, type OperatorCheck, checksOf, checkOf } from './checks.ts';
 import { stillAlignedRow } from './log-checks.ts';
 import { testLine } from './output-test.ts';

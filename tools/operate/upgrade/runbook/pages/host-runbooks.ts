@@ -96,11 +96,11 @@ function stepOfHost(all: readonly RunbookStep[], host: string, previous: number,
     t`All steps up to ${step.number - 1} are done on the other hosts.`,
   ];
   // In a rollback, the later steps are undone first.
-  const later = rollback!.length === 0 ? [] : nearestOnOthers(all, i, next, 'rollback');
+  const later = rollback.length === 0 ? [] : nearestOnOthers(all, i, next, 'rollback');
   const rollbackWaitsFor = later?.map(([other, number]) => t`Step ${number} is undone on ${other}.`) ?? [
     t`All steps from ${step.number + 1} on are undone on the other hosts.`,
   ];
-  return { ...step, hand: hand!, rollback: rollback!, waitsFor, rollbackWaitsFor };
+  return { ...step, hand: hand, rollback: rollback, waitsFor, rollbackWaitsFor };
 }
 
 /**
