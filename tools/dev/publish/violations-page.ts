@@ -25,11 +25,10 @@ export function violationsPage(): string {
   const violations = allViolations();
   const firstScore = (group: readonly Violation[]) =>
     violationScore(group.flatMap(({ name }) => first.get(name) ?? []));
-  const independent = violations.filter(({ isIndependent }) => isIndependent);
-  const ours = violations.filter(({ isIndependent }) => !isIndependent);
+  const ofSet = (set?: number) => violations.filter(({ independentSet }) => independentSet === set);
   const observable = violations.filter(({ unobservable }) => unobservable === undefined);
-  const rows = observable.map(({ name, statement, harm, isIndependent }) => [
-    `\`${name}\`${isIndependent ? ' (independent)' : ''}`,
+  const rows = observable.map(({ name, statement, harm, independentSet }) => [
+    `\`${name}\`${independentSet === undefined ? '' : ` (independent set ${independentSet})`}`,
     statement,
     markdownText(harm),
     first.get(name)?.outcome ?? 'not run',
@@ -44,11 +43,12 @@ reports the settings that it was given. A violation counts as detected only if a
 does not hold.
 
 - Today: ${violationScore([...latest.values()])}
-- Our own violations, before the scenarios were extended: ${firstScore(ours)}
-- The independent violations, in their first run: ${firstScore(independent)}
+- Our own violations, before the scenarios were extended: ${firstScore(ofSet())}
+- The first independent set, in its first run: ${firstScore(ofSet(1))}
+- The second independent set, in its first run: ${firstScore(ofSet(2))}
 
 **The last score is the best estimate for an unknown violation,** because we extended the scenarios with the others in view. A language model
-wrote the independent violations. It had seen only the guide, the list of its statements, and the server's source.
+wrote each independent set. It had seen only the guide, the list of its statements, and the server's source.
 
 \`\`\`sh
 npm run conformance -- --planted asyncLearner    # the violations of a setting, of a statement, or one by its name

@@ -23,8 +23,8 @@ export interface Violation {
   readonly wrongSetting?: WrongSetting;
   /** Why no correct test could observe it. Such a violation is listed, and not run. */
   readonly unobservable?: string;
-  /** Whether its author had not seen the scenarios, so that its first result estimates what they miss. */
-  readonly isIndependent?: boolean;
+  /** The number of its set, if its author had not seen the scenarios. The first results of a set estimate what they miss. */
+  readonly independentSet?: number;
 }
 
 const writtenViolation = z.strictObject({
@@ -35,6 +35,8 @@ const writtenViolation = z.strictObject({
   unobservable: text.optional(),
 });
 
+const independentFiles = ['independent.yaml', 'independent-2.yaml'];
+
 const serverKeys = { ...namesrvFileKeys, ...controllerFileKeys, ...brokerFileKeys };
 
 function read<Schema extends z.ZodType>(file: string, schema: Schema): z.output<Schema> {
@@ -44,12 +46,15 @@ function read<Schema extends z.ZodType>(file: string, schema: Schema): z.output<
 /** Throws `SetupError` if one names an edit or a setting that does not exist. */
 export function allViolations(): Violation[] {
   const probes = read('probes.yaml', z.array(sourceChange));
-  const independent = writtenViolations('independent.yaml', []);
   return [
     ...generatedViolations(probes),
     ...writtenViolations('statements.yaml', probes),
-    ...independent.map((violation) => Object.assign(violation, { isIndependent: true })),
+    ...independentFiles.flatMap((file, i) => independentViolations(file, i + 1)),
   ];
+}
+
+function independentViolations(file: string, independentSet: number): Violation[] {
+  return writtenViolations(file, []).map((violation) => Object.assign(violation, { independentSet }));
 }
 
 function generatedViolations(probes: readonly SourceChange[]): Violation[] {
