@@ -8,7 +8,7 @@ Feature: Compatibility of old and new releases
 
   Rule: Old brokers work with every NameServer, without failover
 
-    @id:table-old-brokers @guide
+    @id:table-old-brokers @guide @start
     Scenario Outline: old brokers with <nameservers> work without failover
       Given a group of 2 old brokers with <nameservers>
       Then the group is online
@@ -32,7 +32,7 @@ Feature: Compatibility of old and new releases
 
   Rule: New brokers in controller mode need a controller
 
-    @id:table-no-controller @guide
+    @id:table-no-controller @guide @start
     Scenario Outline: controller-mode brokers with <nameservers> stay offline
       Given a group of 2 controller-mode brokers with <nameservers>
       Then the group stays offline
@@ -48,7 +48,7 @@ Feature: Compatibility of old and new releases
 
   Rule: New brokers in controller mode fail over when there is a controller
 
-    @id:table-controller-mode @guide
+    @id:table-controller-mode @guide @start
     Scenario Outline: controller-mode brokers with <nameservers> fail over
       Given a group of 2 controller-mode brokers with <nameservers>
       Then the group is online
@@ -69,7 +69,7 @@ Feature: Compatibility of old and new releases
 
   Rule: New classic master/slave brokers work with every NameServer, without failover
 
-    @id:table-classic @guide
+    @id:table-classic @guide @start
     Scenario Outline: classic master/slave brokers with <nameservers> work without failover
       Given a group of 2 classic master/slave brokers with <nameservers>
       Then the group is online

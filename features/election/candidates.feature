@@ -3,7 +3,7 @@ Feature: Which replica becomes master
   @CTL-CFG-06 @CTL-CFG-07 @enableElectUncleanMaster
   Rule: By default only in-sync replicas are elected
 
-    @id:lagging-slave-not-elected @gate @guide
+    @id:lagging-slave-not-elected @gate @guide @start
     Scenario: a slave that missed messages is not elected, although no other replica is left
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
@@ -53,7 +53,7 @@ Feature: Which replica becomes master
   @CTL-CFG-08 @enableElectUncleanMaster
   Rule: Unclean election promotes a replica that missed messages, which are then lost
 
-    @id:unclean-election @guide @gate
+    @id:unclean-election @guide @gate @start
     Scenario: a slave that missed messages is elected with enableElectUncleanMaster=true
       Given brokers that wait for every in-sync replica
       And controllers with enableElectUncleanMaster=true

@@ -3,7 +3,7 @@ Feature: Replication to an empty slave
   @CTL-BRK-15 @syncFromLastFile
   Rule: With syncFromLastFile an empty slave starts at the last file of the master's log, otherwise at the first
 
-    @id:sync-from-last-file @guide
+    @id:sync-from-last-file @guide @start
     Scenario Outline: an empty slave starts copying at the master's <file> file, syncFromLastFile=<setting>
       Given brokers with the settings
         | syncFromLastFile        | <setting> |

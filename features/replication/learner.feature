@@ -36,7 +36,7 @@ Feature: Learners (asyncLearner)
       And the learner stays outside the SyncStateSet
       And no acknowledged message is lost
 
-    @id:learner-registers-first @gate @guide
+    @id:learner-registers-first @gate @guide @start
     Scenario: a learner that registers first in a new group does not become master
       Given the second replica with asyncLearner=true
       And the first replica starts later
@@ -84,7 +84,7 @@ Feature: Learners (asyncLearner)
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
-    @id:sends-ignore-learner @guide
+    @id:sends-ignore-learner @guide @start
     Scenario: sends do not wait for a paused learner
       Given the third replica with asyncLearner=true
       And 3 replicas under an embedded controller, with traffic

@@ -34,7 +34,7 @@ Feature: Upgrade from DLedger to controller mode
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
       Then the master reports how many messages its consumers have left
 
-    @id:dledger-emptied @guide
+    @id:dledger-emptied @guide @start
     Scenario: emptying a DLedger group while another group takes the traffic loses no message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
       When the operator forbids writes to the group

@@ -26,7 +26,7 @@ Feature: Upgrade from classic master/slave to controller mode
       Then every group can fail over
       And every acknowledged message is stored and was delivered
 
-    @id:upgrade-copies-log @guide
+    @id:upgrade-copies-log @guide @start
     Scenario: an upgrade that copies the stopped master's log to the slave keeps every message
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-by-copy"
       When the operator stops the slaves
@@ -60,7 +60,7 @@ Feature: Upgrade from classic master/slave to controller mode
     The guide offers this order as a way into controller mode, so the group must also be able to fail over afterwards. Where it
     cannot, make the logs equal first: starting a slave first is never better.
 
-    @id:upgrade-master-first @guide @CTL-UPG-16
+    @id:upgrade-master-first @guide @CTL-UPG-16 @start
     Scenario: no message is lost when the old master starts first after an upgrade
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-master-first"
       When the operator stops the slaves

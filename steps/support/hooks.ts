@@ -20,9 +20,10 @@ const isGenerated = ({ tags }: Pickle) => tags.some(({ name }) => name === asFar
 
 Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
   this.scenarioId = scenarioId(gherkinDocument, pickle);
-  this.beginEvidence({ uri: pickle.uri, line: pickle.location?.line ?? 0, name: pickle.name });
+  const tags = scenarioTags(gherkinDocument, pickle);
+  this.beginEvidence({ uri: pickle.uri, line: pickle.location?.line ?? 0, name: pickle.name }, tags);
   this.failpoints = pickle.steps.some(({ text }) => needsFailpoints(text) || hasDiskFault(text));
-  await this.assertSupported(scenarioTags(gherkinDocument, pickle));
+  await this.assertSupported(tags);
   await this.beginHost();
 });
 

@@ -1,8 +1,8 @@
 import { setParallelCanAssign } from '@cucumber/cucumber';
-import { settingsFromEnv } from '../../tools/lab/settings/run-settings.ts';
 import { mostlyWaits } from '../../tools/lab/settings/waiting.ts';
+import { settings } from './settings.ts';
 
-const { computing } = settingsFromEnv();
+const { computing } = settings;
 
 setParallelCanAssign(
   (next, running) => mostlyWaits(next) || running.filter((pickle) => !mostlyWaits(pickle)).length < computing,

@@ -1,18 +1,17 @@
-import { prepareTargets } from '../../tools/lab/cluster/prepare-targets.ts';
-import { settingsFromEnv } from '../../tools/lab/settings/run-settings.ts';
+import { prepareTargets, withoutOldRelease } from '../../tools/lab/cluster/prepare-targets.ts';
 import { allWithLabDefect } from '../../tools/lab/targets/lab-defects.ts';
 import { parseTargets, type Targets } from '../../tools/lab/targets/targets.ts';
+import { settings } from './settings.ts';
 
-export const settings = settingsFromEnv();
 let prepared: Promise<Targets> | null = null;
 
-/** Resolves the targets once per worker. The runner has already downloaded and cached them. */
+/** Resolves the targets once per worker. `conformance` has already downloaded and cached them. */
 export function preparedTargets(): Promise<Targets> {
   return (prepared ??= prepare());
 }
 
 async function prepare(): Promise<Targets> {
   const targets = allWithLabDefect(parseTargets(settings.target, settings.guest, settings.roles), settings.labDefect);
-  await (settings.isSimulated ? targets.new.prepare() : prepareTargets(targets.all));
+  await (settings.isSimulated ? targets.new.prepare() : prepareTargets(withoutOldRelease(targets)));
   return targets;
 }

@@ -14,6 +14,9 @@ const light = new Set(
     ' ',
   ),
 );
+/** Commands that need only the dev dependencies in `labTools`. */
+const ofLab = new Set(['conformance', 'matrix', 'rehearse']);
+const labTools = ['esbuild', 'node'];
 /** Options with which any command only prints information. */
 const tells = new Set(['--help', '-h', '--dry-run']);
 /** npm consumes a `--dry-run` typed without `--`, and passes it on only in this variable. */
@@ -28,6 +31,12 @@ const allPackages = {
   what: "Installing the project's packages, 460 MB",
   options: ['--include=dev'],
   isNeeded: () => true,
+};
+const labPackages = {
+  what: 'Installing what this command needs, 250 MB',
+  options: ['--include=dev'],
+  isNeeded: ({ dev }, name) => !dev || labTools.some((tool) => isPartOf(tool, name)),
+  tools: labTools,
 };
 const lightPackages = {
   what: 'Installing what this command needs, 50 MB',
@@ -44,10 +53,10 @@ export const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
  */
 export async function install(root, [script, ...args]) {
   const command = commandOf(args);
+  const isCommand = script === 'tools/cli/switchlab.ts';
   const isLight =
-    script === 'tools/cli/switchlab.ts' &&
-    (command === undefined || light.has(command) || args.some((arg) => tells.has(arg)) || isDryRun);
-  const wanted = isLight ? lightPackages : allPackages;
+    isCommand && (command === undefined || light.has(command) || args.some((arg) => tells.has(arg)) || isDryRun);
+  const wanted = isLight ? lightPackages : isCommand && ofLab.has(command) ? labPackages : allPackages;
   const node = () => nodeOf(root, isLight);
   const isReady = () => node() !== undefined && isInstalled(root, wanted);
   if (isReady()) return node();
@@ -61,6 +70,11 @@ export async function install(root, [script, ...args]) {
   }
   free();
   return node();
+}
+
+/** Whether a folder of the lock file holds the package, or one of its programs for a platform. */
+function isPartOf(tool, folder) {
+  return [`node_modules/${tool}/`, `node_modules/@${tool}/`].some((prefix) => `${folder}/`.startsWith(prefix));
 }
 
 function commandOf(args) {
@@ -83,6 +97,10 @@ async function installPackages(root, wanted) {
     if (existsSync(path.join(root, file))) copyFileSync(path.join(root, file), path.join(apart, file));
   // Drop the scripts: they build the npm package, and a checkout runs from source.
   const manifest = { ...JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')), scripts: {} };
+  if (wanted.tools !== undefined) {
+    const kept = Object.entries(manifest.devDependencies).filter(([name]) => wanted.tools.includes(name));
+    manifest.devDependencies = Object.fromEntries(kept);
+  }
   writeFileSync(path.join(apart, 'package.json'), JSON.stringify(manifest));
   await npm(wanted.what, ['ci', '--prefix', apart, ...wanted.options], () => isInstalled(apart, wanted));
   moveIn(root, apart, wanted);
@@ -98,7 +116,7 @@ function remove(folder) {
  */
 function moveIn(root, apart, { isNeeded }) {
   const installed = installedIn(root);
-  const ofOthers = Object.entries(installed).filter(([, found]) => !isNeeded(found));
+  const ofOthers = Object.entries(installed).filter(([name, found]) => !isNeeded(found, name));
   const packages = { ...Object.fromEntries(ofOthers), ...installedIn(apart) };
   const names = Object.keys({ ...installed, ...packages });
   const stays = (folder) => {
@@ -167,7 +185,7 @@ function isInstalled(root, { isNeeded }) {
   return Object.entries(packagesOf(root, 'package-lock.json')).every(
     ([name, wanted]) =>
       name === '' ||
-      !isNeeded(wanted) ||
+      !isNeeded(wanted, name) ||
       (name in installed ? isWhole(root, name, installed[name], wanted) : wanted.optional),
   );
 }

@@ -1,6 +1,7 @@
 // Dependency-free entry point of every npm script. Installs missing or stale packages, then runs the script on the Node
-// that `install` returns. Usage: node prelude.mjs script.ts [arguments…]
+// that `install` returns, or prints the path of that Node. Usage: node prelude.mjs [--print-node] script.ts [arguments…]
 import { spawn } from 'node:child_process';
+import { writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +17,8 @@ const remedies = {
   EPERM: notWritable,
   EROFS: notWritable,
 };
-const [script, ...args] = process.argv.slice(2);
+const printsNode = process.argv[2] === '--print-node';
+const [script, ...args] = process.argv.slice(printsNode ? 3 : 2);
 const node = await install(root, [script, ...args]).catch((error) => {
   const remedy = remedies[error.code];
   console.error(
@@ -24,6 +26,11 @@ const node = await install(root, [script, ...args]).catch((error) => {
   );
   process.exit(3);
 });
+
+if (printsNode) {
+  writeSync(1, `${node}\n`);
+  process.exit();
+}
 
 const env = { ...process.env };
 env.PATH = `${path.dirname(node)}${path.delimiter}${path.join(root, 'node_modules/.bin')}${path.delimiter}${env.PATH}`;

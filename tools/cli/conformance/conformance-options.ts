@@ -59,9 +59,11 @@ export interface ConformanceOptions extends ProgramOptions {
 
 export const program = createProgram('conformance')
   .description('Tests whether controller mode behaves as documented in a RocketMQ release, or in a server of your own.')
-  .argument('[features...]', 'a folder such as features/compatibility, a file, file:line, or a scenario id', [
-    'features',
-  ])
+  .argument(
+    '[features...]',
+    'a folder such as features/compatibility, a file, file:line, a scenario id, or a setting such as asyncLearner',
+    ['features'],
+  )
   .option(
     '--target <list>',
     "what to test: reference (Switchlab's own server), apache:latest, apache:5.5.1,apache:4.9.7, dist:<folder> or a target file",
@@ -204,7 +206,13 @@ export const program = createProgram('conformance')
   )
   .addHelpText(
     'after',
-    '\nExit codes: 0 all passed, 1 a scenario failed, 2 inconclusive, 3 usage or setup error, or an invalid feature file.',
+    `
+Exit codes:
+  0  every scenario passed, is not supported, or failed only by a known issue of the release.
+     A known issue can lose messages: add --fail-on loss to exit with 1 then
+  1  a scenario failed for another reason
+  2  a scenario was inconclusive, or none could run
+  3  a usage or setup error, or an invalid feature file`,
   );
 
 groupOptions(program, {

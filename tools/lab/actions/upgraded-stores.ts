@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { WorkloadCheck } from '../assertions/messages/workload-check.ts';
+import { prepareTargets } from '../cluster/prepare-targets.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import { awaitFirstMasters } from '../cluster/start-order.ts';
 import { faultyProcess } from '../faults/faulty-server.ts';
@@ -36,7 +37,9 @@ async function writeOldStore(trial: Trial): Promise<void> {
     options: { targets, profile, seed, evidenceFolder },
     observe,
   } = trial;
-  const [first, target] = [cluster.prepared(replicas[0]!.name), targets.of('broker', 'old')];
+  const first = cluster.prepared(replicas[0]!.name);
+  const target = targets.of('broker', 'old');
+  await prepareTargets([target]);
   const listenPort = await reserveBrokerPort();
   const listens = `127.0.0.1:${listenPort}`;
   const settings = {

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { readdirSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { test } from 'node:test';
+import { execa } from 'execa';
 import { Toxiproxy } from 'toxiproxy-node-client';
 import { temporaryFolder } from '../machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
@@ -21,10 +25,33 @@ test('without Toxiproxy, the built-in link server is used and the reason is repo
     assert.equal(server.name, 'built-in');
     assert.equal(
       server.text,
-      'Links: the built-in server, because there is no Toxiproxy, and TOXIPROXY_MIRROR=none prevents downloading it.',
+      'Links: the built-in server, because there is no Toxiproxy, and TOXIPROXY_MIRROR=none prevents downloading it. To reach it, set TOXIPROXY_MIRROR, GOPROXY or HTTPS_PROXY; to do without, SWITCHLAB_LINKS=builtin.',
     );
     assert.deepEqual(await new Toxiproxy(server.url!).getAll(), {});
   });
+});
+
+test('another process does not repeat a failed download, unless the mirror has changed', async (t) => {
+  await using folder = await temporaryFolder();
+  const requests: string[] = [];
+  const mirror = createServer((request, response) => {
+    requests.push(request.url!.split('/')[1]!);
+    response.writeHead(403).end();
+  });
+  await once(mirror.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => mirror.close());
+  const { port } = mirror.address() as AddressInfo;
+  const lookUp = async (place: string) => {
+    const script = `import { findToxiproxy } from '${import.meta.resolve('./toxiproxy-binary.ts')}'; console.log((await findToxiproxy()).missing)`;
+    const env = { ...bare(folder.path), TOXIPROXY_MIRROR: `http://127.0.0.1:${port}/${place}`, NO_PROXY: '127.0.0.1' };
+    return (await execa(process.execPath, ['--input-type=module', '--eval', script], { env })).stdout;
+  };
+
+  const first = await lookUp('first');
+  assert.match(first, /status 403.*HTTPS_PROXY/);
+  assert.equal(await lookUp('first'), first);
+  await lookUp('second');
+  assert.deepEqual(requests, ['first', 'second']);
 });
 
 test('SWITCHLAB_LINKS=toxiproxy fails with installation instructions if Toxiproxy is missing', async () => {

@@ -1,3 +1,5 @@
+import { SetupError } from '../../base/errors.ts';
+
 /** The faults that the final audit applies to a healthy group after the last step. All data must survive them. */
 export const endings = {
   planned: 'all servers restart',
@@ -39,4 +41,21 @@ export const campaignEndings: readonly AssignedEnding[] = [
 /** Identifies a scenario within one run, even if it has no id. */
 export function locationKey({ uri, line }: { readonly uri: string; readonly line: number }): string {
   return `${uri}:${line}`;
+}
+
+const endingTagPrefix = '@ending:';
+
+interface TaggedScenario {
+  readonly uri: string;
+  readonly line: number;
+  readonly tags: readonly string[];
+}
+
+/** The ending that a tag of the scenario names. Throws `SetupError` if there is no such ending. */
+export function pinnedEnding({ tags, uri, line }: TaggedScenario): Ending | undefined {
+  const name = tags.findLast((tag) => tag.startsWith(endingTagPrefix))?.slice(endingTagPrefix.length);
+  const ending = endingNames.find((known) => known === name);
+  if (name !== undefined && ending === undefined)
+    throw new SetupError(`${uri}:${line}: there is no ending "${name}". Use one of: ${endingNames.join(', ')}.`);
+  return ending;
 }

@@ -35,6 +35,8 @@ export interface RunSettings {
   readonly skipsEndings?: boolean;
   /** A generated scenario leaves out its remaining faults at the first check after this time. */
   readonly cutOffMs?: number;
+  /** Cucumber's own command runs the scenarios. Nothing has planned their endings, so each gets one. */
+  readonly isStandalone?: true;
   /** The scenarios run for the second time, because they did not pass. */
   readonly isRerun?: boolean;
 }
@@ -48,9 +50,8 @@ export function settingsToEnv(settings: RunSettings): Record<string, string> {
   return { [variable]: JSON.stringify(settings) };
 }
 
-export function settingsFromEnv(): RunSettings {
+/** Null if Cucumber's own command loaded the steps. */
+export function settingsFromEnv(): RunSettings | null {
   const text = process.env[variable];
-  if (text === undefined)
-    throw new Error('Start the features with `npm run conformance`: it prepares targets, proxies and evidence.');
-  return JSON.parse(text) as RunSettings;
+  return text === undefined ? null : (JSON.parse(text) as RunSettings);
 }

@@ -52,3 +52,7 @@ export interface Topology {
   /** If sites are defined, each host belongs to exactly one. */
   readonly sites?: Sites;
 }
+
+export function hasOldRelease({ namesrvs, brokers }: Topology): boolean {
+  return [...namesrvs, ...brokers].some(({ release }) => release === 'old');
+}

@@ -6,7 +6,7 @@ import { cacheFolder } from '../machine/folders.ts';
 import { withLock } from '../machine/lock.ts';
 import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
-import { type MavenResult, requireMaven, runMaven } from './maven.ts';
+import { type MavenResult, mavenNetworkRemedy, requireMaven, runMaven } from './maven.ts';
 import { type Dependency, parentPomText, pomText } from './pom.ts';
 import { type ReleasePart, recentlyUnavailableParts, cacheUnavailableParts } from './unavailable-parts.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
@@ -103,7 +103,9 @@ export function isArtifactUnavailable({ text }: MavenResult, version: string): t
   const reasons = text.split('\n').filter((line) => line.includes('Failed to execute goal'));
   const notThere = /Could not find artifact|was not found in|status(?: code)?: 403|403 Forbidden/;
   if (reasons.length > 0 && reasons.every((reason) => notThere.test(reason))) return true;
-  throw new SetupError(`Maven could not fetch Apache RocketMQ ${version}:\n${text.trim().slice(0, 1000)}`);
+  throw new SetupError(
+    `Maven could not fetch Apache RocketMQ ${version}:\n${text.trim().slice(0, 1000)}\n${mavenNetworkRemedy}`,
+  );
 }
 
 /**

@@ -7,6 +7,9 @@ import { cacheFolder } from '../machine/folders.ts';
 const oldest = '3.2.3';
 const versionMs = 60_000;
 
+export const mavenNetworkRemedy =
+  'If your network blocks Maven Central, set a <mirror> or a <proxy> in ~/.m2/settings.xml.';
+
 export interface MavenResult {
   readonly succeeded: boolean;
   /** Maven's output, with credentials removed from URLs. */
@@ -39,7 +42,7 @@ export async function runMaven(args: readonly string[], deadlineMs: number): Pro
     // override these.
     env: { MAVEN_OPTS: `-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${process.env.MAVEN_OPTS ?? ''}`.trim() },
   });
-  if (timedOut) throw new SetupError(`\`mvn\` did not respond within ${deadlineMs / 1000} s.`);
+  if (timedOut) throw new SetupError(`\`mvn\` did not respond within ${deadlineMs / 1000} s. ${mavenNetworkRemedy}`);
   if (exitCode === undefined) throw new SetupError('`mvn` could not be started, or was killed.');
   return { succeeded: !failed, text: all.replaceAll(/\/\/[^/\s@]+@/g, '//') };
 }

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
+import { counted, durationText } from '../../base/text/units.ts';
 import { testsCell } from '../report/compatibility.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import type { Shard, ScenarioResult } from '../report/types.ts';
@@ -9,6 +10,7 @@ import { hashOfSources } from './content-hash.ts';
 import { byPurpose, referenceFor, tableOf } from './line-up.ts';
 import { type Matrix, matrixSchema } from './result.ts';
 import { startingPoint, stillFitting, uncoveredBy } from './starting-point.ts';
+import { gridText } from './text.ts';
 import type { PlannedLineUp } from './work.ts';
 import { writeLineUpReport, writeMatrix } from './write.ts';
 
@@ -49,6 +51,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   /** The expected seconds of each cell that was attempted, by key. */
   const tried = new Map<string, number>();
   const { named, comparisons } = byPurpose(planned);
+  say(totalText(planned, start.todo));
   for (const [turn, lineUp] of [...named, ...comparisons].entries()) {
     const i = planned.indexOf(lineUp);
     const fitting = budget === null ? start.todo : fittingNow(budget);
@@ -76,7 +79,9 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
       progress.set(key, { source: 'played', tested });
       if (isAsPlanned) cache.keep(key, tested);
     }
-    write([lineUp]);
+    const soFar = write([lineUp]);
+    // The result shows the grid of a single line-up.
+    if (planned.length > 1 && !stop.aborted) say(gridText([soFar.lineUps[i]!]));
   }
   cache.prune();
   const missing = [...start.todo].filter((key) => !progress.has(key));
@@ -140,6 +145,14 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
     ];
     return parts.filter((part) => part !== '').join('; ') || 'nothing to run';
   }
+}
+
+/** Line-ups can share a cell, which runs only once. */
+function totalText(planned: readonly PlannedLineUp[], todo: ReadonlySet<string>): string {
+  const cells = planned.flatMap(({ work }) => work).filter(({ key }) => todo.has(key));
+  const secondsByKey = new Map(cells.map(({ key, seconds }) => [key, seconds]));
+  const seconds = [...secondsByKey.values()].reduce((sum, cellSeconds) => sum + cellSeconds, 0);
+  return `In all: ${counted(secondsByKey.size, 'combination')} to run, about ${durationText(seconds * 1000)}.`;
 }
 
 function folderOf({ name }: PlannedLineUp, index: number): string {

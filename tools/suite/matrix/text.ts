@@ -49,7 +49,7 @@ export function matrixResult(matrix: Matrix, folder?: string): CommandResult {
   ];
   const isCompared = comparisons.length > 0 && overallOf({ ...matrix, lineUps: named }) === overallOf(matrix);
   return {
-    details: [[...renderGrid(named), legendOf(named)].join('\n'), differing.map(renderDiffering).join('\n')],
+    details: [gridText(named), differing.map(renderDiffering).join('\n')],
     verdict: matrixSummary(matrix),
     evidence: [
       `Combinations: ${countsOf(matrix)}; ${durationText(matrix.durationMs)}.`,
@@ -92,6 +92,10 @@ function nextStep(matrix: Matrix): NextStep {
     'Rehearse the upgrade with your configuration files:',
     switchlabCommand('rehearse', 'conf/ --from OLD_RELEASE --to NEW_RELEASE'),
   ];
+}
+
+export function gridText(lineUps: readonly MatrixLineUp[]): string {
+  return [...renderGrid(lineUps), legendOf(lineUps)].join('\n');
 }
 
 /** Explains only the signs that the grid has. */

@@ -153,10 +153,7 @@ function factsOf(servers: readonly DeployedServer[], controllersJoin: boolean, f
     namesrvs: namesrvs.length,
     controllers: { apart: count(false), within, joining: count(true) },
     groups: new Map(
-      [...Map.groupBy(brokers, ({ group }) => group!)].map(([group, replicas]) => [
-        group,
-        replicas.map(factsOfBroker),
-      ]),
+      [...Map.groupBy(brokers, ({ group }) => group!)].map(([group, replicas]) => [group, replicas.map(factsOfBroker)]),
     ),
     joining: joining.map(factsOfBroker),
   };

@@ -8,14 +8,12 @@ import {
   type EndingChoice,
   endingNames,
   locationKey,
+  pinnedEnding,
 } from '../../../lab/settings/endings.ts';
-import { SetupError } from '../../../base/errors.ts';
 import { gateTag } from '../../report/gate-faults.ts';
 import { withStableKeys } from '../../report/scenarios/scenario-names.ts';
 import { guideTag } from '../../report/statements/sections.ts';
 import type { DescribedScenario } from './describe.ts';
-
-const endingTagPrefix = '@ending:';
 
 interface Candidate {
   readonly scenario: DescribedScenario;
@@ -100,18 +98,6 @@ function candidateOf(
   const isEligible = pinned !== undefined || !scenario.tags.includes(gateTag);
   const traits = new Set(isEligible && scenario.traits.some(({ hasTraffic }) => hasTraffic) ? [...setup, ...hit] : []);
   return { scenario, ending, rank, isPinned: pinned !== undefined, traits };
-}
-
-export function pinnedEnding({
-  tags,
-  uri,
-  line,
-}: Pick<DescribedScenario, 'tags' | 'uri' | 'line'>): Ending | undefined {
-  const name = tags.findLast((tag) => tag.startsWith(endingTagPrefix))?.slice(endingTagPrefix.length);
-  const ending = endingNames.find((one) => one === name);
-  if (name !== undefined && ending === undefined)
-    throw new SetupError(`${uri}:${line}: there is no ending "${name}". Use one of: ${endingNames.join(', ')}.`);
-  return ending;
 }
 
 /** The replication mode and the controller setup. Topologies that differ only in other ways are of one kind. */

@@ -19,6 +19,7 @@ import { reportTitle } from '../text/report-name.ts';
 import { isOwnServer, notTestedIn, runEvidence } from '../text/run-scope.ts';
 import type { RunReport } from '../types.ts';
 import { countVerdicts, runRemarks } from '../verdict.ts';
+import { behavioursText } from './console-behaviours.ts';
 import { failureBlocks, knownIssueBlocks, unexplainedIn, unsupportedBlocks } from './console-scenarios.ts';
 import { renderCompatibilityTable } from './console-table.ts';
 
@@ -50,6 +51,7 @@ export function runResult(report: RunReport, view: RunView = {}): CommandResult 
         ? narratives(report, runFolder)
         : []),
       table ?? (isVerbose || isTable ? renderCompatibilityTable([report, ...others]) : ''),
+      behavioursText(report),
       ...(isVerbose || isSmall || isUntested ? unsupportedBlocks(report) : []),
       ...knownIssueBlocks(report, isVerbose),
       guideText(report, isVerbose),

@@ -5,7 +5,7 @@ import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { platformIn } from '../../platforms/platform.ts';
 import { hasProxy } from '../warnings/unprotected-proxies.ts';
 import { type CheckRows, tested, type CheckRow } from './check-row.ts';
-import type { CheckSubject} from './check-subject.ts';
+import type { CheckSubject } from './check-subject.ts';
 import { addressOf } from './check-subject.ts';
 import { sleep, type OutputTest, awkString } from './output-test.ts';
 

@@ -5,7 +5,7 @@ import type { Masters, ScriptStep } from '../../../../lab/upgrade/script/script-
 import { roleModeOf } from '../../../../lab/upgrade/site.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
 import { tested } from './check-row.ts';
-import type { CheckSubject} from './check-subject.ts';
+import type { CheckSubject } from './check-subject.ts';
 import { addressOf } from './check-subject.ts';
 import { type OperatorCheck, checkOf } from './checks.ts';
 import { stillAlignedRow } from './log-checks.ts';

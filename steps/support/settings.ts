@@ -1,0 +1,46 @@
+// The settings of the run. `conformance` passes its own. Under `cucumber-js` there are none, so this file does the runner's setup.
+import path from 'node:path';
+import { threadId } from 'node:worker_threads';
+import { AfterAll, BeforeAll } from '@cucumber/cucumber';
+import { AsyncDisposableStack } from '../../tools/base/disposable-stack.ts';
+import { displayPath, resultsFolder } from '../../tools/base/paths/user-folder.ts';
+import { holdResults } from '../../tools/lab/machine/held-folder.ts';
+import { watchedScratch } from '../../tools/lab/machine/watcher.ts';
+import { startLinkServer } from '../../tools/lab/network/link-server.ts';
+import { type RunSettings, settingsFromEnv } from '../../tools/lab/settings/run-settings.ts';
+
+const given = settingsFromEnv();
+export const settings = given ?? standaloneSettings();
+
+function standaloneSettings(): RunSettings {
+  const time = new Date().toISOString().replaceAll(/[:.]/g, '-');
+  // With --parallel, each thread has a folder and a link server of its own.
+  const runFolder = path.join(resultsFolder(), `cucumber-${time}-${threadId}`);
+  const resources = new AsyncDisposableStack();
+  let toxiproxyUrl: string | null = null;
+
+  BeforeAll(async () => {
+    resources.use(await watchedScratch());
+    resources.use(await holdResults(runFolder));
+    const linkServer = resources.use(await startLinkServer({ runFolder }));
+    toxiproxyUrl = linkServer.url;
+    console.error(`${linkServer.text} Logs and histories: ${displayPath(runFolder)}`);
+  });
+  AfterAll(() => resources.disposeAsync());
+
+  return {
+    target: 'reference',
+    guest: null,
+    roles: {},
+    client: null,
+    profile: 'compressed',
+    seed: 1,
+    runFolder,
+    get toxiproxyUrl() {
+      return toxiproxyUrl;
+    },
+    labDefect: null,
+    computing: Infinity,
+    isStandalone: true,
+  };
+}
