@@ -61,7 +61,7 @@ test('every id, check and field that an issue refers to is in the source of the 
     ...knownIssues().flatMap(({ audit }) => audit?.findings ?? []),
   ];
   const patterns = [
-    ...signatures.flatMap(({ id = [] }) => id).map((id) => String.raw`\bid(: | = .*)'${id}'`),
+    ...signatures.flatMap(({ id = [] }) => id).map((id) => String.raw`\b(id: |id = .*|return )'${id}'`),
     ...signatures
       .flatMap(({ check = [] }) => check)
       .map((check) => String.raw`(violation\(|violationsOf\(|occurrencesOf\(|countedViolation\(|check:)\s*'${check}'`),

@@ -114,7 +114,13 @@ test('a second fault, and a fault that is not simulated, are refused', async () 
   await link.freeze();
   await assert.rejects(link.blackhole(), Inconclusive);
   await assert.rejects(slaveToMaster().link.delayOneConnection(1), Unsupported);
-  await assert.rejects(metadata.addToxic('limit', 'bandwidth', 'upstream', { rate: 5 }), /not simulated/);
+  await assert.rejects(metadata.addToxic('limit', 'limit_data', 'upstream', { bytes: 5 }), /not simulated/);
+});
+
+test('a bandwidth in kilobytes per second becomes a rule that forwards a tenth of it at a time', async () => {
+  const { metadata, rules } = slaveToMaster();
+  await metadata.addToxic('limit', 'bandwidth', 'upstream', { rate: 5 });
+  assert.deepEqual([...rules()], [{ ...outward(ports.metadata), bytesPerSecond: 5000, pieceBytesMax: 500 }]);
 });
 
 test('a disabled proxy closes and refuses connections, and its removal spares the rules of other proxies', async () => {
