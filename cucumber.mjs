@@ -1,10 +1,12 @@
 // The profile of `npx cucumber-js`, and of editors that call it. `npm run conformance` does not read this file.
+import { settingsFromEnv } from './tools/lab/settings/run-settings.ts';
 import { parseTargets } from './tools/lab/targets/targets.ts';
 import { leftOutOf } from './tools/suite/report/scenarios/excluded-scenarios.ts';
 
-const runnableOnOwnServer = leftOutOf(parseTargets('reference')).map(({ tags }) => `(${tags})`);
+// A caller that passes its own settings has chosen the targets, and with them the scenarios.
+const leftOut = settingsFromEnv() === null ? leftOutOf(parseTargets('reference')) : [];
 
 export default {
   import: ['steps/**/*.ts'],
-  tags: runnableOnOwnServer.join(' and '),
+  tags: leftOut.map(({ tags }) => `(${tags})`).join(' and '),
 };

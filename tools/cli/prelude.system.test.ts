@@ -13,8 +13,8 @@ import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 const deadline = { deadlineMs: 30_000 };
 
 /**
- * Creates a project with `prelude.mjs` and two dependencies: `words`, which every command needs, and the pinned
- * Node.js.
+ * Creates a project with `prelude.mjs` and three dependencies: `words`, which every command needs, the pinned Node.js, and
+ * a `linter`.
  */
 async function project(t: TestContext): Promise<string> {
   const folder = await temporaryFolder();
@@ -26,9 +26,19 @@ async function project(t: TestContext): Promise<string> {
   for (const file of ['hello.mjs', 'tools/cli/switchlab.ts']) writeFileSync(path.join(root, file), program);
   const words = await packed(root, 'words', 'index.js', 'module.exports = "hello"');
   const node = await packed(root, 'node', 'bin/node', `#!/bin/sh\nexec '${process.execPath}' "$@"`);
+  const linter = await packed(root, 'linter', 'index.js', '');
   const own = { name: 'small', version: '1.0.0' };
-  const manifest = { ...own, dependencies: { words: words.resolved }, devDependencies: { node: node.resolved } };
-  const packages = { '': manifest, 'node_modules/node': { ...node, dev: true }, 'node_modules/words': words };
+  const manifest = {
+    ...own,
+    dependencies: { words: words.resolved },
+    devDependencies: { node: node.resolved, linter: linter.resolved },
+  };
+  const packages = {
+    '': manifest,
+    'node_modules/node': { ...node, dev: true },
+    'node_modules/linter': { ...linter, dev: true },
+    'node_modules/words': words,
+  };
   writeFileSync(path.join(root, 'package.json'), JSON.stringify(manifest));
   const lock = { ...own, lockfileVersion: 3, requires: true, packages };
   writeFileSync(path.join(root, 'package-lock.json'), JSON.stringify(lock));
@@ -178,6 +188,16 @@ test('help and dry runs install only what they need', onlyInFullRun, async (t) =
   assert.ok(!existsSync(path.join(root, 'node_modules/node')));
   await start(root, {}, '--offline', 'conformance');
   assert.ok(existsSync(path.join(root, 'node_modules/node')));
+});
+
+test('conformance installs no tool of developers, and the next script adds them', onlyInFullRun, async (t) => {
+  const root = await project(t);
+  const installed = () => ['node', 'linter'].filter((name) => existsSync(path.join(root, 'node_modules', name)));
+  const { stdout, stderr } = await start(root, {}, 'conformance');
+  assert.deepEqual([stdout, installed()], ['hello', ['node']], stderr);
+  assert.equal((await start(root, {}, 'conformance')).stderr, '');
+  await start(root);
+  assert.deepEqual(installed(), ['node', 'linter']);
 });
 
 test(

@@ -27,7 +27,7 @@ async function serversOf(name: string): Promise<void> {
   await until('NameServer, controller and brokers run', poll, (count) => count >= 4, { deadlineMs: 60_000 });
 }
 
-test('an interrupted run stops all its processes and removes its temporary folders', async (t) => {
+test('an interrupted run stops all its processes and removes its temporary folders, and can be shown', async (t) => {
   const name = `test-abort-${process.pid}`;
   const run = conformance(t, name);
   await serversOf(name);
@@ -36,6 +36,8 @@ test('an interrupted run stops all its processes and removes its temporary folde
   assert.equal(exitCode, 130, all);
   assert.deepEqual(processesMentioning(path.join('test-results', name)), []);
   assert.deepEqual(foldersOf(run.pid!), []);
+  const shown = await startCommand(['tools/cli/report.ts', 'show', name], { expectsInconclusive: true });
+  assert.match(shown.all, new RegExp(`--resume ${name}`));
 });
 
 test('a run killed with SIGKILL leaves no processes or temporary folders behind', async (t) => {

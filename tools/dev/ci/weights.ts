@@ -11,8 +11,9 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   // This file measures pauses, which are reported as unknown on an overloaded machine.
   'tools/cli/conformance/conformance-program.apache.test.ts': weights.machine,
   '**/*.apache.test.ts': weights.core,
-  // This file runs several clusters at a time.
+  // These files run several clusters at a time.
   'tools/lab/upgrade/scenarios/round-trip.long.test.ts': weights.machine,
+  '**/entrance.long.test.ts': weights.machine,
   // These files run three or more clusters at a time.
   '**/{cells,scenario-mistakes}.long.test.ts': weights.core + weights.cluster,
   // This file runs two clusters at a time.

@@ -245,6 +245,7 @@ test('the named releases take their turn first, and both kinds of pairs share on
     say: (line) => turns.push(line),
     warn: (line) => assert.fail(line),
   });
+  assert.match(turns.shift()!, /^In all: \d+ combinations to run, about \d+ min/);
   assert.deepEqual(
     turns.map((line) => line.includes('reference')),
     [false, false, true, true, true],
@@ -254,4 +255,33 @@ test('the named releases take their turn first, and both kinds of pairs share on
     rows.map(({ cells }) => cells.findIndex(Boolean)),
     [...Array(12).fill(0), ...Array(12).fill(1)],
   );
+});
+
+test('the grid of a line-up is printed before the next line-up starts', async () => {
+  await using folder = await temporaryFolder();
+  const printed: string[] = [];
+  const gridsAtStart: number[] = [];
+  await runMatrix({
+    run: 'r',
+    folder: folder.path,
+    planned: lineUps(['apache:4.9.7'], ['apache:5.5.1'])
+      .slice(0, 2)
+      .map((lineUp) => plan(lineUp)),
+    startedMs: 0,
+    seed: 1,
+    suiteHash: 'j',
+    sourcesHash: 's',
+    shard: null,
+    budget: null,
+    cache: new CellCache(path.join(folder.path, 'cache')),
+    readsCache: false,
+    interrupted: new AbortController().signal,
+    async runLineUp() {
+      gridsAtStart.push(printed.filter((text) => text.includes('documented')).length);
+      return [];
+    },
+    say: (text) => printed.push(text),
+    warn: () => undefined,
+  });
+  assert.deepEqual(gridsAtStart, [0, 1]);
 });
