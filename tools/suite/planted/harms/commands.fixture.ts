@@ -7,6 +7,8 @@ import { shellQuoted } from '../../../base/text/own-command.ts';
 import { startCommand } from '../../../base/command.fixture.ts';
 import type { RunReport } from '../../report/types.ts';
 import { historyFile, readHistory } from '../../../lab/run/history-file.ts';
+import type { FailureDetails } from '../../../base/failure.ts';
+import { violationsIn } from '../../../lab/judge/checks.ts';
 import { judgeHistory } from '../../../lab/judge/judge.ts';
 import { readDurations } from '../../report/scenarios/shards.ts';
 
@@ -66,7 +68,7 @@ export function runCommand(args: readonly string[], output: string, env: Readonl
   });
 }
 
-/** The violated checks in the histories below a folder, and the ids of the waits that failed in its reports. */
+/** The violated checks in the histories below a folder, and the checks and waits that failed in its reports. */
 export function failuresIn(output: string): string[] {
   const found = (name: string) => globSync(`**/${name}`, { cwd: output }).map((file) => path.join(output, file));
   const findings = found(historyFile).flatMap((file) => judgeHistory(readHistory(path.dirname(file))).findings);
@@ -75,8 +77,14 @@ export function failuresIn(output: string): string[] {
   );
   return [
     ...findings.map(({ violation }) => violation.check),
-    ...results.flatMap(({ failureDetails }) => failureDetails?.id ?? []),
+    ...results.flatMap(({ failureDetails }) => (failureDetails ? namesOf(failureDetails) : [])),
   ];
+}
+
+/** The message of a wait begins with what it waited for. */
+function namesOf(failure: FailureDetails): string[] {
+  const waits = failure.kind === 'timeout' ? [failure.message.split(':')[0]!] : [];
+  return [failure.id ?? waits, violationsIn(failure).map(({ check }) => check)].flat();
 }
 
 /** `matrix` cannot select a cell, but with as many shards as cells, each has one, the longest first. */
