@@ -31,6 +31,14 @@ Feature: Controller mode disabled and enabled
       Then the group is online
       And producers and consumers work
 
+    @id:controller-starts-much-later @guide
+    Scenario: brokers still wait for their controller when it starts much later
+      Given the first controller starts later
+      And a group of 2 controller-mode brokers with an old NameServer and a standalone controller
+      When the scenario waits for 45 s
+      And the controller starts
+      Then the group is online
+
     @id:restart-without-controller @guide
     Scenario: brokers that restart while the controller is down come online when it is back
       Given a group under one controller

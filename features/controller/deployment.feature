@@ -62,6 +62,14 @@ Feature: Controller deployment
       When the leading controller is killed
       Then the controllers form one group with one leader
 
+    @id:broker-returns-with-two-controllers @guide
+    Scenario: a replaced master returns as a slave while one of three controllers is down
+      Given a group under three controllers, with traffic
+      And a following controller is killed
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
+
     @id:failover-after-controller-loss
     Scenario Outline: a killed master is replaced after <lost> was killed
       Given a group under three controllers, with traffic
@@ -148,7 +156,7 @@ Feature: Controller deployment
     Scenario: producers and consumers work when the only controller has been down for longer than any period of a broker
       Given a group under one controller, with traffic
       When every controller is killed
-      And the scenario waits for 20 s
+      And the scenario waits for 45 s
       Then producers and consumers work
 
     @id:failover-after-controller-returns @quick @gate @guide

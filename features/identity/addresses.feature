@@ -19,4 +19,6 @@ Feature: Another broker at a master's address
       Then the slave is elected
       # Apache's slave has also replaced its topics with those of the other group.
       When an operator makes the topic writable again
+      # Apache's truncation leaves the old bytes in the file. Once they are overwritten, the loss is certain.
+      And the master writes 1024 KiB
       Then no acknowledged message is lost

@@ -45,6 +45,19 @@ Feature: Replication to an empty slave
       When the new broker restarts without its messages
       Then the new broker has a log that begins at the last file of the master's log
 
+    @id:sync-from-last-file-of-slave @guide
+    Scenario: only the slave's own setting decides where it starts
+      Given brokers with the settings
+        | mappedFileSizeCommitLog | 1048576 |
+      And the second replica with syncFromLastFile=true
+      And the second replica starts later
+      And 2 replicas under an embedded controller, with traffic
+      And producers that send large messages as fast as they can
+      And the master writes 2048 KiB
+      And the large messages stop
+      When the new broker starts
+      Then the new broker has a log that begins at the last file of the master's log
+
     @id:sync-from-last-file-default @guide
     Scenario: by default an empty slave starts at the first file
       Given brokers with the settings

@@ -32,7 +32,7 @@ Feature: NameServers with and without controllers
       When 2 controllers are killed
       And the controllers stay down until every broker has noticed
       Then producers and consumers work
-      And every NameServer returns the same routes
+      And the master stays listed as master
       And no acknowledged message is lost
 
     @id:routes-after-long-minority @guide
@@ -41,8 +41,8 @@ Feature: NameServers with and without controllers
       And producers and consumers work
       When 2 controllers are killed
       And the scenario waits for 20 s
-      Then producers and consumers work
-      And every NameServer returns the same routes
+      Then the master stays listed as master
+      And producers and consumers work
 
     @id:failover-after-namesrvs-return @CTL-DEP-04 @guide
     Scenario: a master killed while two of three NameServers are down is replaced when they are back

@@ -40,7 +40,7 @@ shows:
       emptiesQueues: true
       traits: [former-master]
     failure:
-      - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch] }
+      - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch, given-out-stays] }
 note: >-
   On 5.3.3, the source refuses a truncation in the middle of a message. The loss then needs a stranger whose log is empty, as in the scenario, or
   ends where a message of the slave ends.
