@@ -14,6 +14,7 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   // These files run several clusters at a time.
   'tools/lab/upgrade/scenarios/round-trip.long.test.ts': weights.machine,
   '**/entrance.long.test.ts': weights.machine,
+  '**/harms/live/*': weights.machine,
   // These files run three or more clusters at a time.
   '**/{cells,scenario-mistakes}.long.test.ts': weights.core + weights.cluster,
   // This file runs two clusters at a time.

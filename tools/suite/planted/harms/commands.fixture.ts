@@ -81,10 +81,8 @@ export function failuresIn(output: string): string[] {
   ];
 }
 
-/** The message of a wait begins with what it waited for. */
 function namesOf(failure: FailureDetails): string[] {
-  const waits = failure.kind === 'timeout' ? [failure.message.split(':')[0]!] : [];
-  return [failure.id ?? waits, violationsIn(failure).map(({ check }) => check)].flat();
+  return [failure.id ?? [], violationsIn(failure).map(({ check }) => check)].flat();
 }
 
 /** `matrix` cannot select a cell, but with as many shards as cells, each has one, the longest first. */

@@ -1,23 +1,50 @@
-import { test } from 'node:test';
+// The table of harms on live servers: each runner gets a build of Switchlab's own server with one defect.
 import assert from 'node:assert/strict';
-import { plantedDefects } from '../planted-defect.ts';
-import { changedPrograms } from '../source-changes.ts';
-import { commandLines, failuresIn, runCommand, searchLine } from './commands.fixture.ts';
-import { programsVariable } from '../../../lab/targets/reference-programs.ts';
+import { suite, test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { programsVariable } from '../../../lab/targets/reference-programs.ts';
+import { changedPrograms } from '../source-changes.ts';
+import { failuresIn, runCommand } from './commands.fixture.ts';
+import { harmfulServers } from './defects.fixture.ts';
+import type { RunnerName } from './runners.fixture.ts';
+import { type HarmName, harms, inapplicable } from './table.fixture.ts';
 
-/** Tests each command on Switchlab's own server with a planted defect. @param failures the checks or waits of which one must report it */
-export function testEveryCommand(name: string, ...failures: string[]): void {
-  for (const [command, args] of Object.entries({ ...commandLines, search: searchLine('reference', 120) }))
-    void test(`${command} fails with the defect ${name}`, async () => {
-      await using output = await temporaryFolder();
-      const [defect] = plantedDefects([name]);
-      const programs = await changedPrograms(defect!);
-      const { exitCode, all } = await runCommand(args, output.path, { [programsVariable]: programs });
-      assert.equal(exitCode, 1, all);
-      assert.ok(
-        failuresIn(output.path).some((one) => failures.includes(one)),
-        all,
-      );
-    });
+/** On a live server, another check or a step's wait can notice a harm before the check in the table does. */
+const earlierChecks: Partial<Record<HarmName, readonly string[]>> = {
+  'a stored message is never delivered': ['filter'],
+  'queues diverge': ['slave-ends'],
+  'a topic vanishes': ['operator-changes'],
+  'an offset vanishes': ['application-progress'],
+  'no failover happens': ['another-master'],
+  'a slave never rejoins': ['group-online'],
+  'consumption stops': ['acknowledged-delivered', 'no-skip'],
+};
+
+/** The waits that have no id. */
+const earlierWaits: Partial<Record<HarmName, RegExp>> = {
+  'an epoch has two masters': /is not in the SyncStateSet/,
+  'a slave never rejoins': /is not in the SyncStateSet/,
+  'writes stop': /messages are acknowledged|acknowledges new messages/,
+};
+
+/** @param args the command of the runner */
+export function testLiveCells(runner: RunnerName, args: readonly string[]): void {
+  const servers = harmfulServers().filter(({ name }) => !(name in inapplicable[runner]));
+  // The cells mostly wait for deadlines.
+  void suite(runner, { concurrency: 5 }, () => {
+    for (const server of servers)
+      void test(`${runner} fails if ${server.name}`, async () => {
+        await using output = await temporaryFolder();
+        const env = { [programsVariable]: await changedPrograms(server) };
+        const { exitCode, all } = await runCommand(args, output.path, env);
+        assert.equal(exitCode, 1, all);
+        assert.ok(isNamed(server.name as HarmName, failuresIn(output.path), all), all);
+      });
+  });
+}
+
+function isNamed(harm: HarmName, failures: readonly string[], output: string): boolean {
+  const [, ...checks] = harms[harm];
+  const expected = [...checks, ...(earlierChecks[harm] ?? [])];
+  return expected.some((check) => failures.includes(check)) || earlierWaits[harm]?.test(output) === true;
 }

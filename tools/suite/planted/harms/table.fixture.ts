@@ -54,7 +54,7 @@ export const harms = {
     'one-value-per-place',
   ],
 } satisfies Record<string, readonly [Harm, ...Check[]]>;
-type HarmName = keyof typeof harms;
+export type HarmName = keyof typeof harms;
 
 const held: readonly HarmName[] = [
   'a timer never fires',
