@@ -41,7 +41,7 @@ sentences:
     steps: ['a SYNC_MASTER with a slave, new brokers, with traffic']
   - example: an ASYNC_MASTER and a slave
     says: 'an? ASYNC_MASTER (and|with) a slave(,? with traffic)?'
-    steps: ['a ASYNC_MASTER with a slave, new brokers, with traffic']
+    steps: ['an ASYNC_MASTER with a slave, new brokers, with traffic']
   - example: all brokers have flushDiskType = SYNC_FLUSH
     says: '(?:every replica|brokers|the master|the slave|a slave) (?:with|have|has|are configured with|is configured with) (\S+) ?(?:=| set to ) ?(\S*)'
     steps: ['brokers with $1=$2']

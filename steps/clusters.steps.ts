@@ -124,7 +124,7 @@ Given('a group of 2 {brokers} brokers with {nameservers}', ofPair, startPair);
 When('a group of 2 {brokers} brokers starts with {nameservers}', ofPair, startPair);
 
 Given(
-  'a {word} with a slave, {word} brokers, with traffic',
+  'a(n) {word} with a slave, {word} brokers, with traffic',
   traits((brokerRole: string, release: string) => ({
     ...oneOf(release, ['old', 'new']),
     ...oneOf(brokerRole, masterRoles),
@@ -142,7 +142,7 @@ Given(
 );
 
 Given(
-  'a {word} with two slaves, new brokers, with traffic',
+  'a(n) {word} with two slaves, new brokers, with traffic',
   traits((brokerRole: string) => ({
     ...oneOf(brokerRole, masterRoles),
     topology: withTwoSlaves,

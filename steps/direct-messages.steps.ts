@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Then, When } from '@cucumber/cucumber';
+import { isOn } from '../tools/base/input/settings-file.ts';
 import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
 import type { DirectKind } from '../tools/lab/actions/clients/direct-kinds.ts';
 import { SentBackMessages } from '../tools/lab/actions/clients/sent-back-messages.ts';
@@ -107,10 +108,19 @@ Then(
   '{who} delivers the direct messages',
   allOf(ofBrokers, afterDirect),
   async function (this: SwitchlabWorld, who: string) {
-    for (const server of await runningServersOf(this.trial, who))
+    for (const server of await deliveringServers(this, who))
       await this.trial.with(DirectMessages).assertDeliveredBy(server);
   },
 );
+
+/** A broker of another group gets the messages of an acting master only if the server can forward them. */
+async function deliveringServers(world: SwitchlabWorld, who: string) {
+  const { cluster, replicas } = world.trial;
+  const servers = await runningServersOf(world.trial, who);
+  const forwards = replicas.some((replica) => isOn(cluster.configOf(replica).enableRemoteEscape));
+  if (forwards && servers.some((server) => !replicas.includes(server))) await world.assertSupported(['@remote-escape']);
+  return servers;
+}
 
 const watches = {
   'delivers the direct messages within': 'awaitDeliveredBy',
@@ -122,7 +132,7 @@ for (const [text, watch] of Object.entries(watches))
     `{who} ${text} {int} s`,
     allOf(ofBrokers, afterDirect),
     async function (this: SwitchlabWorld, who: string, seconds: number) {
-      const servers = await runningServersOf(this.trial, who);
+      const servers = await deliveringServers(this, who);
       await Promise.all(servers.map((server) => this.trial.with(DirectMessages)[watch](server, seconds * 1000)));
     },
   );

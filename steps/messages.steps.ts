@@ -14,6 +14,7 @@ import {
   assertOnlyUnreplicatedLost,
 } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
 import { noLoss } from '../tools/lab/assertions/messages/message-evidence.ts';
+import { expectingAwaitedSlave, expectingOutcome } from '../tools/lab/assertions/messages/unawaited-slaves.ts';
 import * as answers from '../tools/lab/assertions/messages/send-outcomes.ts';
 import {
   assertNoRoute,
@@ -146,7 +147,7 @@ Then(
   'sends {outcome}',
   traits((outcome: OutcomeKind) => (outcome === 'SEND_OK' ? { awaits: 'master' } : ofOutcome(outcome)), whileProducing),
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-    await answers.awaitSendOutcome(this.trial, outcome);
+    await expectingOutcome(this.trial, outcome, answers.awaitSendOutcome);
   },
 );
 
@@ -154,7 +155,7 @@ Then(
   'sends keep ending with {word}',
   traits(ofOutcome, whileProducing),
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-    await answers.assertSendOutcomeStays(this.trial, outcome);
+    await expectingOutcome(this.trial, outcome, answers.assertSendOutcomeStays);
   },
 );
 
@@ -163,7 +164,7 @@ Then('sends that arrive in small pieces are acknowledged', afterTraffic, async f
 });
 
 Then('no send is acknowledged', whileProducing, async function (this: SwitchlabWorld) {
-  await answers.assertNoSendAcknowledged(this.trial);
+  await expectingAwaitedSlave(this.trial, () => answers.assertNoSendAcknowledged(this.trial));
 });
 
 Then(

@@ -61,8 +61,8 @@ Given(`a single controller that exports metrics`); // before: the step that star
 Given(`a slave of the {party} and a master of the {party}{traffic}`);
 Given(`a topic and a consumer group that no client uses`); // after: a cluster before an upgrade plan
 Given(`a user on every broker who can read the topic but not send to it`); // after: brokers with access control
-Given(`a {word} with a slave, {word} brokers, with traffic`);
-Given(`a {word} with two slaves, new brokers, with traffic`);
+Given(`a(n) {word} with a slave, {word} brokers, with traffic`);
+Given(`a(n) {word} with two slaves, new brokers, with traffic`);
 Given(`an old producer and an old consumer at work`);
 Given(`brokers that wait for every in-sync replica`); // before: the step that starts the cluster
 Given(`brokers whose files lack {word}`); // before: the step that starts the cluster

@@ -38,6 +38,16 @@ test("a wait that the scenario's own faults make hopeless is its mistake, and th
     'no controller': [pair, 'When the controller is killed', 'And the master is killed', failover],
     'no election due': [pair, 'When the master has a slow network', failover],
     'no NameServer': [pair, 'When the NameServer is killed', 'And the master is killed'],
+    'no slave is awaited': [
+      'Given a SYNC_MASTER with a slave, new brokers, with traffic',
+      'When a slave is paused',
+      'Then no send is acknowledged',
+    ],
+    'another group': [
+      'Given two groups under an embedded controller, with traffic',
+      'When the master of the other group is killed',
+      'Then it is a slave',
+    ],
     'a stopped subject': [pair, 'When a slave is killed', 'Then the slave has caught up'],
   });
   assert.equal(exitCode, 3);
@@ -47,6 +57,8 @@ test("a wait that the scenario's own faults make hopeless is its mistake, and th
     'no controller': /no election is possible: .* 0 of 1 controllers/,
     'no election due': /no election is due/,
     'no NameServer': /asks the NameServers, but the scenario has left 0 of 1/,
+    'no slave is awaited': /waits for no slave.*inSyncReplicas=2/,
+    'another group': /checks only replicas of broker-a, but broker-b-0/,
     'a stopped subject': /needs broker-a-\d to run/,
   };
   for (const [title, reason] of Object.entries(reasons)) {
@@ -70,7 +82,7 @@ test('controllers that elect nobody although they could fail the step, which nam
 });
 
 test('general steps mean what they say outside controller mode, and a slave that nothing is compared with is inconclusive', async () => {
-  const fixed = 'Given a ASYNC_MASTER with a slave, new brokers, with traffic';
+  const fixed = 'Given an ASYNC_MASTER with a slave, new brokers, with traffic';
   const { resultOf } = await run({
     follower: [
       'Given three new brokers in a DLedger group, with traffic',
@@ -97,4 +109,16 @@ test('general steps mean what they say outside controller mode, and a slave that
     assert.equal(resultOf(title).verdict, 'pass', `${title}: ${resultOf(title).failure}`);
   assert.equal(resultOf('alone').verdict, 'inconclusive');
   assert.match(resultOf('alone').failure!, /Nothing was compared/);
+});
+
+test('forwarding to another group is not supported by the own server, even without the tag', async () => {
+  const { resultOf } = await run({
+    forwards: [
+      'Given a group whose slave can act as master, and a second group',
+      'And producers and consumers work',
+      'When the master is sent 1 direct message with a timer of 15 s',
+      'Then the master of the other group delivers the direct messages within 30 s',
+    ],
+  });
+  assert.equal(resultOf('forwards').verdict, 'unsupported');
 });

@@ -134,6 +134,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
   'tools/dev/schemas': [...base, ...lab('settings targets upgrade'), ...suite('conformance')],
 
+  'cucumber.mjs': [...lab('settings targets'), ...suite('report')],
   steps: [...wholeLab.filter((component) => !clients.includes(component)), ...suite('report user-cluster')],
 };
 

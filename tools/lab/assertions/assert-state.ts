@@ -32,6 +32,7 @@ export async function assertState(trial: Trial, who: string, text: string): Prom
   const servers = (await serversOf(trial, who)).filter((server) => server.role === role);
   if (servers.length === 0)
     throw new ScenarioError(`"${text}" cannot be true of ${who}: it applies to servers with another role.`);
+  if (who === 'it' || who === 'they') requireOwnGroup(trial, servers, state);
   if (state.stopped === 'skipped' && servers.every((server) => isTakenDown(trial, server)))
     throw takenDownError(servers[0]!);
   if (state.readsMessages) requireReadable(trial, servers);
@@ -46,6 +47,15 @@ export async function assertState(trial: Trial, who: string, text: string): Prom
 function stateNamed(text: string): { role: Role; state: ServerState } {
   const role = roles.find((candidate) => Object.hasOwn(serverStates[candidate], text))!;
   return { role, state: serverStates[role][text]! };
+}
+
+/** The dry run cannot know whom "it" will name. */
+function requireOwnGroup({ group, replicas }: Trial, servers: readonly PlannedServer[], state: ServerState): void {
+  const outsider = servers.find((server) => server.role === 'broker' && !replicas.includes(server));
+  if (outsider === undefined || state.subjects?.includes('outsider')) return;
+  throw new ScenarioError(
+    `This step checks only replicas of ${group}, but ${outsider.name} belongs to another group. Let the fault hit ${group} instead.`,
+  );
 }
 
 function requireReadable({ cluster, group, running }: Trial, servers: readonly PlannedServer[]): void {

@@ -45,5 +45,8 @@ export async function assertCommittedOffsetsKept(trial: Trial): Promise<void> {
   const text = violations[0]?.text ?? 'consumer groups resume at their committed offsets';
   observe('progress', violations.length === 0, text);
   assertNoViolations(violations, options.evidenceFolder);
-  if (!hasRequiredOffsets(progress, calm)) throw new Inconclusive('No slave had time to copy the committed offsets.');
+  if (!hasRequiredOffsets(progress, calm))
+    throw new Inconclusive(
+      'No slave had time to copy the committed offsets without a fault in the group. Write "a consumer group whose committed offsets the slaves had time to copy" while every replica is healthy.',
+    );
 }

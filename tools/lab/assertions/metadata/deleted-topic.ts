@@ -49,6 +49,7 @@ export class DeletedTopic {
       { ...tableCopyDeadline(this.#trial), id: 'topic-deleted' },
       () => `it still had ${topic}`,
     );
+    this.#trial.observe('deleted', true, `${server.name} no longer lists ${topic}; its queue files were not checked`);
   }
 
   async #isOn(server: PlannedServer): Promise<boolean> {

@@ -13,7 +13,7 @@ test('an undefined step is reported with its closest match, and an ambiguous ste
   assert.deepEqual(wrong.map(renderUnmatchedStep), [
     `${feature}:8: several steps match "a step fits twice":\n  a step fits twice  (${steps}:4)\n  a step fits {word}  (${steps}:5)`,
     `${feature}:9: there is no step "a stap that is there". The closest match:\n  a step that is there  (${steps}:3)`,
-    `${feature}:10: there is no step "nothing of the kind was ever written", and none is similar. All steps: ${switchlabCommand('list', 'steps')}`,
+    `${feature}:10: there is no step "nothing of the kind was ever written", and none is similar, so Switchlab probably cannot test this. Leave it out, or look for other words: ${switchlabCommand('list', 'steps')}`,
   ]);
 });
 

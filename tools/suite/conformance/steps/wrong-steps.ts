@@ -131,6 +131,6 @@ export function renderUnmatchedStep(wrong: UnmatchedStep): string {
     ].join('\n');
   }
   if (places.length === 0)
-    return `${head}there is no step "${text}", and none is similar. All steps: ${switchlabCommand('list', 'steps')}`;
+    return `${head}there is no step "${text}", and none is similar, so Switchlab probably cannot test this. Leave it out, or look for other words: ${switchlabCommand('list', 'steps')}`;
   return [`${head}there is no step "${text}". The closest match:`, ...places].join('\n');
 }

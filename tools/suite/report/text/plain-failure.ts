@@ -1,5 +1,6 @@
 import { type FailedWait, type FailureDetails, failoverText } from '../../../base/failure.ts';
 import { waitedText } from '../../../base/waiting/load-aware-deadline.ts';
+import { isWrongValue } from '../../../lab/judge/checks.ts';
 import { readableJson, readableMessage, shortened, withoutData } from './readable-json.ts';
 
 /** A step's failure in readable form. `report.json` keeps the full text. */
@@ -46,10 +47,12 @@ export function plainFailure(failure: FailureDetails, context: FailureContext = 
 /**
  * Sentences about a preceding failover or a busy machine. Other failures mention a busy machine in their own message.
  */
-function circumstances({ kind, wait, busy, failover }: FailureDetails): string[] {
+function circumstances(failure: FailureDetails): string[] {
+  const { kind, wait, busy, failover } = failure;
   if (failover !== undefined && kind !== 'failover')
     return [`This was preceded by ${failoverText(failover)}${busy === undefined ? '' : `, while ${busy}`}.`];
-  if (wait === undefined || busy === undefined) return [];
+  // Load excuses only lateness.
+  if (wait === undefined || busy === undefined || isWrongValue(failure)) return [];
   if (kind === 'lapse' || wait.waitedMs === undefined) return [`This happened while ${busy}.`];
   return [`The wait was extended to ${waitedText(wait.waitedMs)}, because ${busy}.`];
 }

@@ -1,0 +1,47 @@
+import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import type { OutcomeKind } from '../../judge/history/ledger.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { durabilityOf } from './durability.ts';
+
+/**
+ * Runs a check which expects that a faulty slave holds up sends. If it fails although the settings tell the master to wait for no slave,
+ * the scenario is wrong, and not the server.
+ */
+export async function expectingAwaitedSlave(trial: Trial, check: () => Promise<unknown>): Promise<void> {
+  try {
+    await check();
+  } catch (thrown) {
+    const master = trial.cluster.observer.lastListed(trial.group);
+    if (!(thrown instanceof ConditionFailure) || master === null) throw thrown;
+    if (!hasOnlyFaultySlaves(trial, master) || awaitsSlave(trial, master)) throw thrown;
+    const remedy =
+      trial.mode === 'fixed'
+        ? 'Use a SYNC_MASTER, and from release 5.0 on add "Given brokers with inSyncReplicas=2".'
+        : 'Add "Given brokers that wait for every in-sync replica".';
+    throw new ScenarioError(`With these settings, ${master} waits for no slave, so it acknowledges sends. ${remedy}`);
+  }
+}
+
+/** Like `expectingAwaitedSlave`, if only a slave can cause the outcome. */
+export async function expectingOutcome(
+  trial: Trial,
+  outcome: OutcomeKind,
+  check: (trial: Trial, outcome: OutcomeKind) => Promise<unknown>,
+): Promise<void> {
+  const isOfSlave = outcome === 'FLUSH_SLAVE_TIMEOUT' || outcome === 'SLAVE_NOT_AVAILABLE';
+  await (isOfSlave ? expectingAwaitedSlave(trial, () => check(trial, outcome)) : check(trial, outcome));
+}
+
+function hasOnlyFaultySlaves({ faults, replicas }: Trial, master: string): boolean {
+  return faults.open.length > 0 && faults.open.every((server) => replicas.includes(server) && server.name !== master);
+}
+
+function awaitsSlave(trial: Trial, master: string): boolean {
+  if (trial.mode === 'dledger') return true;
+  const server = trial.replicas.find(({ name }) => name === master)!;
+  const { minInSyncReplicas = 1 } = trial.cluster.settingsOverTime(server).at(-1)!;
+  const { brokerRole, allAckInSyncStateSet, inSyncReplicas = 1 } = durabilityOf(trial).brokers.get(master)!.at(-1)!;
+  if (trial.mode === 'fixed') return brokerRole === 'SYNC_MASTER' && Number(inSyncReplicas) > 1;
+  return isOn(allAckInSyncStateSet) || Number(inSyncReplicas) > 1 || Number(minInSyncReplicas) > 1;
+}
