@@ -10,7 +10,7 @@ CTL-DEP-03: [[controllers-elect, controllers-form-group, group-online, cluster-s
 CTL-DEP-04: [[master-replaced, controllers-elect, controllers-form-group, groups-fail-over], [master-not-replaced, controllers-have-no-leader], failover, returns-as-slave]
 CTL-DEP-05: [controllers-elect, master-replaced, failover]
 CTL-DEP-06: [traffic-works, master-not-replaced, master-replaced]
-CTL-DEP-07: [traffic-works, stays-listed-as-master, master-not-replaced]
+CTL-DEP-07: [traffic-works, returns-route, master-not-replaced]
 CTL-DEP-08: [same-routes, traffic-works]
 CTL-DEP-09: [controller-serves-no-route]
 CTL-DEP-10: [[controllers-keep-record, controllers-have-same-log], controller-reports-set, controller-commits]

@@ -69,6 +69,7 @@ assertions:
   one-master-in-each-epoch: at most one broker was master in each epoch
 
   # Routes
+  returns-route: '* returns a route for producers'
   same-routes: '* returns the same routes'
   no-route: [producers find no route, 'the client under test, if any, finds no route']
   no-writable-queue: ['* lists no writable queue', '* continues to list no writable queue']

@@ -32,7 +32,7 @@ Feature: NameServers with and without controllers
       When 2 controllers are killed
       And the controllers stay down until every broker has noticed
       Then producers and consumers work
-      And the master stays listed as master
+      And every NameServer returns a route for producers
       And no acknowledged message is lost
 
     @id:routes-after-long-minority @guide
@@ -41,7 +41,7 @@ Feature: NameServers with and without controllers
       And producers and consumers work
       When 2 controllers are killed
       And the scenario waits for 20 s
-      Then the master stays listed as master
+      Then every NameServer returns a route for producers
       And producers and consumers work
 
     @id:failover-after-namesrvs-return @CTL-DEP-04 @guide

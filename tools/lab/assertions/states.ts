@@ -35,6 +35,7 @@ import {
   assertStaysUnwritable,
   awaitNoWritableQueue,
   awaitSameRoutes,
+  awaitWritableRoutes,
   awaitActingMaster,
   assertStayListed,
 } from './roles/group.ts';
@@ -361,6 +362,7 @@ async function assertSameRoutes(trial: Trial): Promise<void> {
 
 const ofNamesrvs: Readonly<Record<string, ServerState>> = {
   'returns the same routes': ofAll(assertSameRoutes, ofAllRunning, { least: { namesrv: 2 } }),
+  'returns a route for producers': ofAll(awaitWritableRoutes, ofAllRunning, after(traffic)),
   'runs no controller': ofEach(assertRunsNoController, { least: { controller: 1 } }),
   'lists no writable queue': ofAll(awaitNoWritableQueue, ofAllRunning, after(traffic)),
   'continues to list no writable queue': ofAll(assertStaysUnwritable, ofAllRunning, after(traffic)),

@@ -1,12 +1,14 @@
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { DLedgerCode } from '../../../../reference-impl/remoting/codes.ts';
+import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import type { GroupState } from '../../cluster/group-state.ts';
 import { addressOf, dledgerAddressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { listText } from '../../../base/text/list.ts';
 import { until } from '../../../base/waiting/until.ts';
+import { writable } from '../../../model/cluster/snapshot.ts';
 import { describeViews, withNames } from '../../trial/descriptions.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
 import { brokerIntervalMs } from '../intervals.ts';
@@ -102,6 +104,18 @@ const noWritableQueue = (trial: Trial) => new TrialCondition(trial, 'writes forb
 
 export async function awaitNoWritableQueue(trial: Trial): Promise<void> {
   await noWritableQueue(trial).until('routes have no queue for producers', trial.within('switch'));
+}
+
+export async function awaitWritableRoutes(trial: Trial): Promise<void> {
+  const isWritable = ({ queueDatas }: TopicRouteData) =>
+    queueDatas.some(({ brokerName, perm }) => brokerName === trial.group && (perm & writable) !== 0);
+  await until(
+    'every NameServer returns a route for producers',
+    () => trial.cluster.observer.routesOf(topic),
+    (routes) => routes.length > 0 && routes.every(isWritable),
+    trial.within('switch'),
+    (routes) => `${routes.filter(isWritable).length} of ${routes.length} had a writable queue of ${trial.group}`,
+  );
 }
 
 /** Like `awaitNoWritableQueue`, and asserts that this still holds after the brokers have registered again. */

@@ -106,7 +106,7 @@ const copies: Story = {
           'has files under controllerStorePath',
           'reports every replica as in sync',
         ],
-        'every NameServer': ['returns the same routes'],
+        'every NameServer': ['returns the same routes', 'returns a route for producers'],
       },
       fails: {
         'the master': ['is a slave', 'refuses messages', ...outsideTheSet],
@@ -128,6 +128,7 @@ const copies: Story = {
     {
       steps: ['an operator wipes the write permission of the group'],
       holds: { 'every NameServer': ['lists no writable queue'] },
+      fails: { 'every NameServer': ['returns a route for producers'] },
     },
     {
       breaks: 'the slave',

@@ -49,6 +49,7 @@ const lostIn: Readonly<Record<string, number>> = {
   'sent-back-message-not-replicated': 1,
   'shorter-log-leads': 136,
   'slave-acknowledges-unflushed-data': 87,
+  'slave-follows-foreign-master': 583,
   'slave-reports-log-it-lacks': 1198,
   'slave-stays-with-former-master': 0,
   'timer-messages-dropped-after-three-tries': 27,

@@ -9,7 +9,10 @@ const harmsFile = z.strictObject({
   harms: z.record(z.string(), z.array(sourceChange).min(1)),
 });
 
-const independentFile = z.record(z.string(), z.strictObject({ harm: z.string(), changes: z.array(sourceChange).min(1) }));
+const independentFile = z.record(
+  z.string(),
+  z.strictObject({ harm: z.string(), changes: z.array(sourceChange).min(1) }),
+);
 
 export interface HarmfulServer {
   /** The name of its harm. */
