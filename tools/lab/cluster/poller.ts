@@ -119,7 +119,9 @@ export class Poller implements AsyncDisposable {
   }
 
   async epochs(broker: ObservedServer): Promise<BrokerEpochs> {
+    const askedMs = Date.now();
     const epochs = await this.#request(broker, 'epochs', () => this.operator.brokerEpoch(broker.address));
+    this.#recordLogEnd(broker, epochs, askedMs);
     const lastEpoch = epochs.epochList.at(-1)?.epoch ?? null;
     const masterEpoch = epochs.brokerId === MASTER_ID ? lastEpoch : null;
     if (masterEpoch === null) this.#copied.set(broker.name, { epoch: lastEpoch, untilMs: Date.now() });
@@ -177,6 +179,12 @@ export class Poller implements AsyncDisposable {
     if (this.#stop.signal.aborted || this.#last.get(key) === text) return;
     this.#last.set(key, text);
     this.#observed.timeline.note(event);
+  }
+
+  #recordLogEnd({ name, group }: ObservedServer, { maxOffset, epochList }: BrokerEpochs, askedMs: number): void {
+    if (this.#stop.signal.aborted) return;
+    const sample = { askedMs, broker: name, group: group!, endOffset: maxOffset, epochs: epochList };
+    this.#observed.timeline.noteLogEnd?.(sample);
   }
 
   #request<T>(server: ObservedServer, what: string, send: () => Promise<T>): Promise<T> {

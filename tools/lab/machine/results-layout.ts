@@ -24,7 +24,7 @@ const fixedNames = anyOf(
   /lock|\.switchlab-results\.json/,
   /report\.(?:json|html|sarif|new)|journal\.ndjson|junit\.xml|known-failing\.txt|matrix\.(?:json|html)/,
   /settings(?:-\d+)?\.json|messages(?:-again)?(?:-\d+)?\.ndjson|(?:links|toxiproxy)\.log/,
-  /(?:cluster|recovery|violations)\.json|timeline\.ndjson|(?:checks|history)\.ndjson\.gz|(?:acknowledged|attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
+  /(?:cluster|recovery|violations)\.json|(?:timeline|log-ends)\.ndjson|(?:checks|history)\.ndjson\.gz|(?:acknowledged|attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
   /workload\/(?:attempts|deliveries|progress)\.jsonl/,
   /failures\.(?:feature|json|md)|failure-plan\.json|topology-[\w-]+\.yaml/,
   /(?:runbook|window)\.(?:md|html)|(?:rollback|findings)\.md|(?:steps|verdict)\.json|error\.txt/,

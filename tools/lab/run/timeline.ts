@@ -1,11 +1,15 @@
 import { appendFileSync } from 'node:fs';
+import path from 'node:path';
 import type { Timed, TimelineEvent } from '../judge/history/events.ts';
+import { createLogEndRecorder, type LogEndRecorder, logEndsFile } from './log-ends.ts';
 
 export type TimelineRecorder = (event: TimelineEvent) => void;
 
 export interface Timeline {
   readonly note: TimelineRecorder;
   readonly events: readonly Timed[];
+  /** Log ends change at every poll, so they are no events, and have a file of their own. */
+  readonly noteLogEnd?: LogEndRecorder;
 }
 
 /** Creates a timeline that survives a crash of the runner: each line is in the file when `note` returns. */
@@ -16,7 +20,7 @@ export function createTimeline(file: string): Timeline {
     events.push(timed);
     appendFileSync(file, `${JSON.stringify(timed)}\n`);
   };
-  return { note, events };
+  return { note, events, noteLogEnd: createLogEndRecorder(path.join(path.dirname(file), logEndsFile)) };
 }
 
 /** Released versions wrote no `kind`. In their files, the kind is inferred from a characteristic field. */
