@@ -77,7 +77,8 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
     ...lab('access'),
   ],
 
-  'tools/suite/report': wholeLab,
+  // The page of a failure marks the lines that `explain` recognizes.
+  'tools/suite/report': [...wholeLab, ...operate('explain')],
   'tools/suite/bench': wholeLab,
   'tools/suite/matrix': [...wholeLab, ...suite('report')],
   'tools/suite/published': [...wholeLab, ...suite('report')],

@@ -1,6 +1,5 @@
 // `explain` reads logs once (`input`), rebuilds the elections (`timeline`), has the doctor judge settings and tables (`state`),
 // weighs the signatures of `matrix/signatures` against all of that (`diagnosis`), and prints the result (`output`).
-import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
 import { oneLine } from '../../base/text/one-line.ts';
@@ -12,7 +11,7 @@ import { type Unchecked, uncheckedInput } from './diagnosis/coverage.ts';
 import { Matcher } from './diagnosis/matcher.ts';
 import { missingLogs, whereLogsAre } from './diagnosis/missing-logs.ts';
 import { type PossibleIssue, possibleIssues } from './diagnosis/possible-issues.ts';
-import { issueOf, type LogLineSignature, marks, signatures } from './diagnosis/signatures.ts';
+import { marks, signaturesOf } from './diagnosis/signatures.ts';
 import { findTraces, type FoundTrace } from './diagnosis/traces.ts';
 import type { LogEvidence } from './input/evidence.ts';
 import type { Occurrences } from './input/quote.ts';
@@ -57,8 +56,7 @@ export interface Incident
  */
 export async function explain(paths: readonly string[], version: string | null = null): Promise<Incident> {
   const files = findLogs(paths);
-  const applicable = signatures().filter((one) => appliesTo(one, version));
-  const evidence = await readFiles(files, new Matcher([...applicable, ...marks()]));
+  const evidence = await readFiles(files, new Matcher([...signaturesOf(version), ...marks()]));
   // An empty log is valid input: servers create most of their logs empty.
   const isEmpty = evidence.emptyFiles > 0 && evidence.problems.length === 0;
   if (evidence.recognizedFiles === 0 && !isEmpty) throw nothingRecognized(evidence);
@@ -96,11 +94,6 @@ export async function explain(paths: readonly string[], version: string | null =
     formats,
     recognizedFiles,
   };
-}
-
-function appliesTo(signature: LogLineSignature, version: string | null): boolean {
-  if (signature.issue === undefined) return true;
-  return version === null ? signature.onlyAfterLoss !== true : satisfies(version, issueOf(signature)!.affected);
 }
 
 function nothingRecognized(evidence: LogEvidence): SetupError {

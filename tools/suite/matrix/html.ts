@@ -2,7 +2,7 @@ import { outcomeWords } from '../report/compatibility.ts';
 import { reportStyle } from '../report/html/style.ts';
 import { badge, factsList } from '../report/html/text.ts';
 import { durationText } from '../../base/text/units.ts';
-import { escape } from '../../base/text/html.ts';
+import { type Html, html, joinedHtml, noHtml, trustedHtml } from '../../base/text/html.ts';
 import type { Matrix, MatrixCell, MatrixLineUp } from './result.ts';
 import { differingCells, gridOf, headingOf } from './grid.ts';
 import { byPurpose } from './line-up.ts';
@@ -29,16 +29,16 @@ export function renderMatrixHtml(matrix: Matrix): string {
   const hasIssue = allCells({ lineUps: named }).some(({ cell }) => cell.verdict === 'deviates');
   const color = hasIssue && overallOf(matrix) === 'pass' ? 'deviates' : overallOf(matrix);
   const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
-  return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escape(title)}</title><style>${reportStyle}${gridStyle}</style></head><body>
-<main><header class="top ${color}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p><p class="rest">Not tested: ${escape(notTestedIn(matrix).join('; '))}.</p></header>
+  return html`<!doctype html>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${title}</title><style>${trustedHtml(reportStyle + gridStyle)}</style></head><body>
+<main><header class="top ${color}"><h1>Compatibility matrix</h1><p class="verdict">${matrixSummary(matrix)}</p><p class="rest">Not tested: ${notTestedIn(matrix).join('; ')}.</p></header>
 ${renderGrid(named, 'The named releases')}<p class="legend">Columns are old → new. “Passed” means that the behaviour matches the documentation.</p>
 ${renderDiffering(named)}${renderComparisons({ ...matrix, lineUps: comparisons })}${renderLeftOut(matrix)}
 <h2>This run</h2>${renderFacts(matrix)}</main></body></html>
-`;
+`.toString();
 }
 
-function renderFacts(matrix: Matrix): string {
+function renderFacts(matrix: Matrix): Html {
   const { run, seed, startedMs, durationMs, shard, budget, lineUps } = matrix;
   const distinct = (texts: readonly string[]) => [...new Set(texts)].join(', ');
   const facts: [string, string][] = [
@@ -55,61 +55,61 @@ function renderFacts(matrix: Matrix): string {
   return factsList(facts);
 }
 
-function renderDiffering(lineUps: readonly MatrixLineUp[]): string {
+function renderDiffering(lineUps: readonly MatrixLineUp[]): Html {
   const rows = differingCells(lineUps).map(
     ({ lineUp, cell, servers }) =>
-      `<tr><td>${badge(cell.verdict)}</td><td>${link(cell, servers)}</td><td>${escape(titleOf(lineUp))}</td><td>${escape(cell.reason ?? '')}</td></tr>`,
+      html`<tr><td>${badge(cell.verdict)}</td><td>${link(cell, servers)}</td><td>${titleOf(lineUp)}</td><td>${cell.reason ?? ''}</td></tr>`,
   );
-  if (rows.length === 0) return '';
-  return `<h2>Not as documented, or inconclusive</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows.join('')}</tbody></table>`;
+  if (rows.length === 0) return noHtml;
+  return html`<h2>Not as documented, or inconclusive</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows}</tbody></table>`;
 }
 
-function renderComparisons(comparisons: Matrix): string {
+function renderComparisons(comparisons: Matrix): Html {
   const { lineUps } = comparisons;
-  if (lineUps.length === 0) return '';
-  return `<details class="fold"><summary>${escape(comparisonSummary(comparisons))}</summary>${renderGrid(lineUps, 'Switchlab’s own server')}${renderDiffering(lineUps)}</details>`;
+  if (lineUps.length === 0) return noHtml;
+  return html`<details class="fold"><summary>${comparisonSummary(comparisons)}</summary>${renderGrid(lineUps, 'Switchlab’s own server')}${renderDiffering(lineUps)}</details>`;
 }
 
-function renderLeftOut(matrix: Matrix): string {
-  if (allCells(matrix).every(({ cell }) => cell.source !== 'left out')) return '';
-  return `<details class="fold"><summary>Skipped for lack of time</summary><p>${escape(untestedText(matrix))}</p></details>`;
+function renderLeftOut(matrix: Matrix): Html {
+  if (allCells(matrix).every(({ cell }) => cell.source !== 'left out')) return noHtml;
+  return html`<details class="fold"><summary>Skipped for lack of time</summary><p>${untestedText(matrix)}</p></details>`;
 }
 
-function renderGrid(lineUps: readonly MatrixLineUp[], label: string): string {
-  const headings = lineUps.map((lineUp) => headingOf(lineUp).map(escape));
+function renderGrid(lineUps: readonly MatrixLineUp[], label: string): Html {
+  const headings = lineUps.map((lineUp) => headingOf(lineUp));
   const head = lineUps.map(({ cells, folder }, i) => {
-    const text = headings[i]!.join('<br>');
+    const text = joinedHtml(headings[i]!, html`<br>`);
     const isTested = cells.some(({ verdict }) => verdict !== null);
-    return `<th scope="col">${isTested ? `<a href="${escape(folder)}/report.html">${text}</a>` : text}</th>`;
+    return html`<th scope="col">${isTested ? html`<a href="${folder}/report.html">${text}</a>` : text}</th>`;
   });
   const sections = gridOf(lineUps).map(({ brokers, rows }) => {
     const lines = rows.map(({ nameservers, cells }) => {
       const found = cells.map(
-        (cell, i) => `<td data-h="${headings[i]!.join(', ')}">${cell ? renderCell(cell) : ''}</td>`,
+        (cell, i) => html`<td data-h="${headings[i]!.join(', ')}">${cell ? renderCell(cell) : ''}</td>`,
       );
-      return `<tr><th scope="row">${escape(nameservers)}</th>${found.join('')}</tr>`;
+      return html`<tr><th scope="row">${nameservers}</th>${found}</tr>`;
     });
-    return `<tbody><tr><th scope="rowgroup" colspan="${lineUps.length + 1}">${escape(brokers)}</th></tr>${lines.join('')}</tbody>`;
+    return html`<tbody><tr><th scope="rowgroup" colspan="${lineUps.length + 1}">${brokers}</th></tr>${lines}</tbody>`;
   });
-  return `<div class="scroll" role="region" tabindex="0" aria-label="${label}"><table class="mx"><thead><tr><td></td>${head.join('')}</tr></thead>${sections.join('')}</table></div>`;
+  return html`<div class="scroll" role="region" tabindex="0" aria-label="${label}"><table class="mx"><thead><tr><td></td>${head}</tr></thead>${sections}</table></div>`;
 }
 
-function renderCell(cell: MatrixCell): string {
+function renderCell(cell: MatrixCell): Html {
   const { documented, reference, observed, source, verdict, recoveryMs } = cell;
-  if (verdict === null) return `<small>${sourceWords[source]}</small>`;
+  if (verdict === null) return html`<small>${sourceWords[source]}</small>`;
   const isAsDocumented = observed === documented;
   const facts = [
     ...(isAsDocumented ? [] : [['documented', outcomeWords(documented)]]),
     ...(reference === null || reference === observed ? [] : [['Switchlab’s own server', outcomeWords(reference)]]),
     ...(recoveryMs === null ? [] : [['client interrupted for', durationText(recoveryMs)]]),
   ];
-  const rest = facts.map(([name, value]) => `<dt>${escape(name!)}</dt><dd>${escape(value!)}</dd>`).join('');
+  const rest = facts.map(([name, value]) => html`<dt>${name!}</dt><dd>${value!}</dd>`);
   const seen = link(cell, outcomeWords(observed ?? 'no result'));
   const but = isAsDocumented && verdict !== 'pass' ? ', but another check did not pass' : '';
-  const cached = source === 'cache' ? ` <small>${sourceWords.cache}</small>` : '';
-  return `<div${isAsDocumented ? '' : ' class="differs"'}>${seen}${but} ${badge(verdict)}${cached}</div>${rest === '' ? '' : `<dl>${rest}</dl>`}`;
+  const cached = source === 'cache' ? html` <small>${sourceWords.cache}</small>` : '';
+  return html`<div${isAsDocumented ? '' : html` class="differs"`}>${seen}${but} ${badge(verdict)}${cached}</div>${rest.length === 0 ? '' : html`<dl>${rest}</dl>`}`;
 }
 
-function link({ evidence }: MatrixCell, text: string): string {
-  return evidence === null ? escape(text) : `<a href="${escape(evidence)}">${escape(text)}</a>`;
+function link({ evidence }: MatrixCell, text: string): Html {
+  return evidence === null ? html`${text}` : html`<a href="${evidence}">${text}</a>`;
 }

@@ -42,7 +42,7 @@ export function readEvidence(runFolder: string, { evidence }: ScenarioResult): S
 /** The processes' output files, plus the server logs of a distribution, which prints little to its output. */
 function logsIn(folder: string): string[] {
   const printed = readdirSync(folder).filter((file) => file.endsWith('.log'));
-  const written = globSync('*-logs/**/{broker,controller,namesrv}.log', { cwd: folder });
+  const written = globSync('*-logs/**/{broker,store,controller,namesrv}.log', { cwd: folder });
   return [...printed, ...written].sort();
 }
 

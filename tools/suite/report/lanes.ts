@@ -24,6 +24,8 @@ export interface Mark {
 
 export interface Lane {
   readonly label: string;
+  /** The process that the lane is about. */
+  readonly server?: string;
   readonly bars: readonly Bar[];
   readonly marks: readonly Mark[];
 }
@@ -35,8 +37,7 @@ export function spanOf({ startedMs, durationMs, steps }: ScenarioResult): TimeSp
   return { fromMs: startedMs, toMs: Math.max(toMs, startedMs + 1) };
 }
 
-export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[]): Lane[] {
-  const span = spanOf(scenario);
+export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[], span = spanOf(scenario)): Lane[] {
   const within = timeline.filter(({ atMs }) => atMs < span.toMs);
   const processes = within.filter((event): event is Timed<ProcessEvent> => event.kind === 'process');
   const links = within.filter((event): event is Timed<LinkEvent> => event.kind === 'link');
@@ -66,13 +67,13 @@ function ofGroups<E extends { readonly group: string }>(events: readonly E[], la
 }
 
 function stepLane({ steps }: ScenarioResult): Lane {
-  const executed = steps.filter(({ kind, status }) => kind !== 'Hook' && status !== 'SKIPPED');
+  const executed = steps.filter(({ kind, status }) => (kind === 'Hook' ? status === 'FAILED' : status !== 'SKIPPED'));
   const bars = executed.map(({ keyword, text, status, endedMs, durationMs }) => ({
     fromMs: endedMs - durationMs,
     toMs: endedMs,
     kind: status === 'PASSED' ? 'step' : 'step broken',
-    label: text,
-    text: `${keyword} ${text}: ${status.toLowerCase()}`,
+    label: text || 'final audit',
+    text: `${text === '' ? 'The final audit' : `${keyword} ${text}`}: ${status.toLowerCase()}`,
   }));
   return { label: 'steps', bars, marks: [] };
 }
@@ -133,7 +134,7 @@ function processLane(name: string, events: readonly Timed<ProcessEvent>[], span:
     marks.push({ atMs, kind: isExit ? 'ended' : what, text: `${name}: ${what}` });
   }
   enter(null, span.toMs);
-  return { label: name, bars, marks };
+  return { label: name, server: name, bars, marks };
 }
 
 function processBar(name: string, kind: string, fromMs: number, toMs: number): Bar {
@@ -141,11 +142,17 @@ function processBar(name: string, kind: string, fromMs: number, toMs: number): B
   return { fromMs, toMs, kind, label, text: `${name} ${kind === 'frozen' ? 'is paused' : kind}` };
 }
 
-const linkWords: Readonly<Record<string, string>> = {
-  blackholed: 'drop everything',
-  frozen: 'stalled',
-  slowed: 'slow',
+const linkStates: Readonly<Record<string, { readonly label: string; readonly sentence: string }>> = {
+  blackholed: { label: 'drop everything', sentence: 'drops everything' },
+  frozen: { label: 'stalled', sentence: 'is stalled' },
+  slowed: { label: 'slow', sentence: 'is slow' },
 };
+
+/** The state of a link, as the label of a bar and as the end of a sentence. */
+export function linkWords(what: string): (typeof linkStates)[string] {
+  return linkStates[what] ?? { label: what, sentence: `is ${what}` };
+}
+
 /** Link faults that start and end within this time of each other are drawn as one. */
 const togetherMs = 700;
 const cutLanesMax = 4;
@@ -185,8 +192,8 @@ function cuts(links: readonly Timed<LinkEvent>[], span: TimeSpan): Bar[] {
     fromMs: group[0]!.fromMs,
     toMs: Math.max(...group.map(({ toMs }) => toMs)),
     kind: 'cut',
-    label: `${group.length === 1 ? group[0]!.path : `${group.length} links`} ${linkWords[group[0]!.what] ?? group[0]!.what}`,
-    text: `${linkWords[group[0]!.what] ?? group[0]!.what}: ${group.map(({ path }) => path).join('; ')}`,
+    label: `${group.length === 1 ? group[0]!.path : `${group.length} links`} ${linkWords(group[0]!.what).label}`,
+    text: `${linkWords(group[0]!.what).label}: ${group.map(({ path }) => path).join('; ')}`,
   }));
 }
 
@@ -206,6 +213,6 @@ function byName<E>(events: readonly E[], nameOf: (event: E) => string): [string,
 }
 
 /** `broker-a-1` is replica 1. */
-function replicaOf(name: string): string {
+export function replicaOf(name: string): string {
   return /\d+$/.exec(name)?.[0] ?? name;
 }

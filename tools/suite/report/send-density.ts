@@ -1,6 +1,6 @@
 import type { SendAttempt } from '../../lab/judge/history/ledger.ts';
 import type { TimeSpan } from './lanes.ts';
-import type { LostMessages } from './lost-messages.ts';
+import type { LostMessages } from './story/lost-messages.ts';
 
 export const sendCategories = ['acknowledged', 'lost', 'allowed', 'warned', 'refused', 'unknown'] as const;
 export type SendCategory = (typeof sendCategories)[number];

@@ -5,6 +5,7 @@
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { validRange } from 'semver';
+import { satisfies } from 'semver';
 import { z } from 'zod';
 import { text } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
@@ -153,6 +154,16 @@ export function signatures(): readonly LogLineSignature[] {
     .sort()
     .flatMap((file) => readYaml(path.join(folder, file), z.array(signature)));
   return read;
+}
+
+/** @param version null for all releases */
+export function signaturesOf(version: string | null): LogLineSignature[] {
+  return signatures().filter((known) => appliesTo(known, version));
+}
+
+function appliesTo(known: LogLineSignature, version: string | null): boolean {
+  if (known.issue === undefined) return true;
+  return version === null ? known.onlyAfterLoss !== true : satisfies(version, issueOf(known)!.affected);
 }
 
 export function marks(): readonly LogMark[] {

@@ -126,6 +126,7 @@ export class LogEntry {
     this.#hits = [];
     const reasons = matched.size === 0 ? [] : this.#reasons();
     for (const [signature, { index, fragment, found }] of matched) {
+      this.#evidence.onMatch?.({ file: this.#file, line: this.#numbers[0]!, signature, values: valuesOf(found) });
       const episodes = this.#evidence.matches.get(signature) ?? new Episodes(signature);
       this.#evidence.matches.set(signature, episodes);
       const episode = episodes.at(this.#process, found?.groups?.address, this.#atMs, fragment);

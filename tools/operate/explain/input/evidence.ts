@@ -28,12 +28,22 @@ export interface MarkLine {
   readonly place: QuotedLine;
 }
 
+/** An entry that matches a signature. `line` is its first line. */
+export interface MatchedEntry {
+  readonly file: string;
+  readonly line: number;
+  readonly signature: LogLineSignature;
+  readonly values: Readonly<Record<string, string>>;
+}
+
 /** Everything retained from the logs, accumulated file by file. */
 export class LogEvidence {
   readonly facts: LogEvent[] = [];
   /** The periods in which each process wrote log lines. */
   readonly activity = new Map<string, LogActivity>();
   readonly matches = new Map<LogLineSignature, Episodes>();
+  /** For a reader that needs every match, whereas `matches` keeps only the first of each episode. */
+  onMatch: ((entry: MatchedEntry) => void) | null = null;
   /** By the id of the mark, and then by process and address. */
   readonly marks = new Map<string, Map<string, MarkLine>>();
   readonly history = new MarkHistory();

@@ -4,12 +4,12 @@ import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { reasonWithClues, stepsHeading, verdictLabel } from '../verdict.ts';
 import { severityRank, stepsToFailure } from '../text/reason.ts';
 import { counted } from '../../../base/text/units.ts';
-import { scenarioAnchor, badge, copyableCommand } from './text.ts';
-import { escape } from '../../../base/text/html.ts';
+import { scenarioLink, badge, copyableCommand } from './text.ts';
+import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import { realOnly, realOnlyText } from '../text/real-only.ts';
 import { mayHaveLost } from '../loss.ts';
 
-export function renderAttention(report: RunReport): string {
+export function renderAttention(report: RunReport): Html {
   const of = (verdict: Verdict) =>
     report.scenarios
       .filter((scenario) => scenario.verdict === verdict)
@@ -17,56 +17,57 @@ export function renderAttention(report: RunReport): string {
   const [failed, open, known, left] = [of('fail'), of('inconclusive'), of('deviates'), realOnly(report.scenarios)];
   const lacking = of('unsupported').filter((one) => !left.includes(one));
   const { losses = [], others = [] } = Object.groupBy(known, (one) => (mayHaveLost(one) ? 'losses' : 'others'));
-  return [
+  const parts = [
     renderChanges(report),
     section('failed', 'What failed', failed, (one) => renderCard(report, one)),
     section('incomplete', 'What could not be completed', open, (one) => renderCard(report, one)),
     losses.length === 0
       ? ''
-      : `<section class="card" aria-labelledby="losses"><h2 id="losses">Messages lost through known issues</h2>${listOf(losses)}</section>`,
+      : html`<section class="card" aria-labelledby="losses"><h2 id="losses">Messages lost through known issues</h2>${listOf(losses)}</section>`,
     folded(counted(others.length, losses.length === 0 ? 'known issue' : 'other known issue'), others),
     folded(`${counted(lacking.length, 'scenario')} not supported by this release or machine`, lacking),
     folded(
       realOnlyText(left.length),
       left,
-      `<p class="again">Run them: ${copyableCommand(realCommand(report, left))}</p>`,
+      html`<p class="again">Run them: ${copyableCommand(realCommand(report, left))}</p>`,
     ),
-  ].join('');
+  ];
+  return html`${parts}`;
 }
 
-function renderChanges(report: RunReport): string {
+function renderChanges(report: RunReport): Html {
   const comparison = publishedComparison(report);
-  if (comparison === null) return '';
-  const groups = comparison.groups.map(({ title, scenarios }) => `<h3>${title}</h3>${listOf(scenarios)}`);
-  return `<section aria-labelledby="changes"><h2 id="changes">What changed</h2><p>${escape(comparison.summary)}</p>${groups.join('')}</section>`;
+  if (comparison === null) return noHtml;
+  const groups = comparison.groups.map(({ title, scenarios }) => html`<h3>${title}</h3>${listOf(scenarios)}`);
+  return html`<section aria-labelledby="changes"><h2 id="changes">What changed</h2><p>${comparison.summary}</p>${groups}</section>`;
 }
 
 function section(
   id: string,
   title: string,
   scenarios: readonly ScenarioResult[],
-  render: (scenario: ScenarioResult) => string,
-): string {
-  if (scenarios.length === 0) return '';
-  return `<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>${scenarios.map(render).join('')}</section>`;
+  render: (scenario: ScenarioResult) => Html,
+): Html {
+  if (scenarios.length === 0) return noHtml;
+  return html`<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>${scenarios.map(render)}</section>`;
 }
 
-function renderCard(report: RunReport, scenario: ScenarioResult): string {
+function renderCard(report: RunReport, scenario: ScenarioResult): Html {
   const { verdict, name, requirements } = scenario;
-  const items = stepsToFailure(scenario).map((text) => `<li>${escape(text)}</li>`);
-  const steps = items.length === 0 ? '' : `<p>${stepsHeading}</p><ol>${items.join('')}</ol>`;
-  return `<article class="card ${verdict}"><h3>${badge(verdict, verdictLabel(scenario))} <a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> <small>${escape(requirements.join(' '))}</small></h3><p>${escape(reasonWithClues(scenario))}</p>${steps}<p class="again">Run it again: ${copyableCommand(replayCommand(report, scenario))}</p></article>`;
+  const items = stepsToFailure(scenario).map((text) => html`<li>${text}</li>`);
+  const steps = items.length === 0 ? '' : html`<p>${stepsHeading}</p><ol>${items}</ol>`;
+  return html`<article class="card ${verdict}"><h3>${badge(verdict, verdictLabel(scenario))} ${scenarioLink(scenario, name)} <small>${requirements.join(' ')}</small></h3><p>${reasonWithClues(scenario)}</p>${steps}<p class="again">Run it again: ${copyableCommand(replayCommand(report, scenario))}</p></article>`;
 }
 
-function folded(title: string, scenarios: readonly ScenarioResult[], footer = ''): string {
-  if (scenarios.length === 0) return '';
-  return `<details class="fold"><summary>${title}</summary>${listOf(scenarios)}${footer}</details>`;
+function folded(title: string, scenarios: readonly ScenarioResult[], footer = noHtml): Html {
+  if (scenarios.length === 0) return noHtml;
+  return html`<details class="fold"><summary>${title}</summary>${listOf(scenarios)}${footer}</details>`;
 }
 
-function listOf(scenarios: readonly ScenarioResult[]): string {
+function listOf(scenarios: readonly ScenarioResult[]): Html {
   const rows = scenarios.map((scenario) => {
-    const reason = scenario.verdict === 'pass' ? '' : `: ${escape(reasonWithClues(scenario))}`;
-    return `<li><a href="#${scenarioAnchor(scenario)}">${escape(scenario.name)}</a>${reason}</li>`;
+    const reason = scenario.verdict === 'pass' ? '' : `: ${reasonWithClues(scenario)}`;
+    return html`<li>${scenarioLink(scenario, scenario.name)}${reason}</li>`;
   });
-  return `<ul>${rows.join('')}</ul>`;
+  return html`<ul>${rows}</ul>`;
 }

@@ -1,24 +1,34 @@
-import { escape } from '../../../base/text/html.ts';
+import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import { readEvidence } from '../evidence.ts';
-import { failurePointOf } from '../failure.ts';
+import { readLogEnds } from '../story/analysis.ts';
+import { lostMessagesOf } from '../story/lost-messages.ts';
+import { replicaHistories } from '../story/replica-logs.ts';
 import { isNarrated, narrativeOf } from '../text/narrative.ts';
-import type { RunReport } from '../types.ts';
+import type { RunReport, ScenarioResult } from '../types.ts';
+import { verdictLabel } from '../verdict.ts';
+import type { FailureViews } from './failure-views.ts';
+import { badge, scenarioAnchor } from './text.ts';
 import { renderTimeline } from './timeline.ts';
-import { lostMessagesOf } from '../lost-messages.ts';
 
-/** The page of a small run opens on the timeline and the narrative of each scenario. */
-export function renderNarratives(report: RunReport, runFolder: string): string {
-  const sections = (isNarrated(report) ? report.scenarios : []).map((scenario) => {
-    const evidence = readEvidence(runFolder, scenario);
-    if (evidence === null) return '';
-    const timeline = renderTimeline(
-      scenario,
-      evidence.timeline,
-      evidence.attempts,
-      failurePointOf(scenario, evidence),
-      lostMessagesOf(scenario, evidence),
-    );
-    return `<section class="told"><h2>${escape(scenario.name)}</h2>${timeline}<pre tabindex="0">${escape(narrativeOf(scenario, evidence).join('\n'))}</pre></section>`;
+/** The page of a small run opens on each scenario: first the stories of the failures, then the narratives of the others. */
+export function renderNarratives(report: RunReport, views: FailureViews, runFolder: string): Html {
+  if (!isNarrated(report)) return noHtml;
+  const failures = Array.from(views, ([scenario, view]) => {
+    const { verdict, name } = scenario;
+    return html`<section class="told" id="${storyAnchor(scenario)}"><h2>${badge(verdict, verdictLabel(scenario))} ${name}</h2>${view}</section>`;
   });
-  return sections.join('');
+  const others = report.scenarios.filter((scenario) => !views.has(scenario));
+  return html`${failures}${others.map((scenario) => renderNarrative(scenario, runFolder))}`;
+}
+
+export function storyAnchor(scenario: ScenarioResult): string {
+  return `story-${scenarioAnchor(scenario)}`;
+}
+
+function renderNarrative(scenario: ScenarioResult, runFolder: string): Html {
+  const evidence = readEvidence(runFolder, scenario);
+  if (evidence === null) return noHtml;
+  const replicas = replicaHistories(readLogEnds(evidence), []);
+  const timeline = renderTimeline(scenario, evidence, { losses: lostMessagesOf(scenario, evidence), replicas });
+  return html`<section class="told"><h2>${scenario.name}</h2>${timeline}<pre tabindex="0">${narrativeOf(scenario, evidence).join('\n')}</pre></section>`;
 }

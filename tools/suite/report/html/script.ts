@@ -33,6 +33,8 @@ function openPart(part) {
   unpack(part);
   part.open = true;
 }
+for (const timeline of $('.told .tl')) tellAsText(timeline);
+for (const failure of $('.told .failure')) showLog(failure);
 
 const find = document.getElementById('find');
 const form = $('.find')[0];
@@ -80,7 +82,10 @@ document.addEventListener('click', (event) => { if (location.hash && event.targe
 openTarget();
 
 const parts = $('details');
-for (const part of parts) part.addEventListener('toggle', () => unpack(part));
+for (const part of parts) part.addEventListener('toggle', () => {
+  unpack(part);
+  if (part.open) for (const failure of $('.failure', part)) showLog(failure);
+});
 // The browser's own search looks into closed parts too: they are unpacked while there is nothing else to do.
 function unpackIdly(idle) {
   while (parts.length > 0 && idle.timeRemaining() > 0) unpack(parts.shift());

@@ -37,7 +37,6 @@ summary{cursor:pointer;padding:.45rem 0;overflow-wrap:anywhere}details[open]>sum
 .rule{color:var(--soft);margin:.8rem 0 .2rem}
 .why{border-left:4px solid var(--fail);padding-left:.8rem}[data-v=deviates] .why,[data-v=inconclusive] .why{border-color:var(--deviates)}
 pre{white-space:pre-wrap;overflow-wrap:anywhere;max-height:26rem;overflow:auto;background:var(--card);border:1px solid var(--line);border-radius:6px;padding:.5rem .7rem;margin:.3rem 0}
-.logs{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,30rem),1fr));gap:.7rem}.logs figure{margin:0;min-width:0}.logs pre{font-size:.75rem}
 .rows td{white-space:nowrap;padding:.1rem .45rem}.rows td:last-child{white-space:normal;min-width:14rem}.hit td{background:var(--fail-bg)}
 li.broken{color:var(--fail);font-weight:600}li.skipped{color:var(--soft)}
 .find{margin-bottom:1rem;display:flex;flex-wrap:wrap;gap:.5rem 1rem;align-items:center}.find>label{display:flex;gap:.5rem;align-items:center}.find input[type=search]{font:inherit;color:inherit;background:var(--bg);border:1px solid var(--line);border-radius:6px;padding:.25rem .6rem;width:17rem;min-width:0}
@@ -51,7 +50,7 @@ li.broken{color:var(--fail);font-weight:600}li.skipped{color:var(--soft)}
 .tr i.step.broken{background:var(--fail-bg);color:var(--fail)}.tr .starts{opacity:.45}.tr .runs{background:light-dark(#b9d7c1,#27523a)}
 .tr .frozen{background:repeating-linear-gradient(45deg,var(--r0) 0 5px,var(--bg) 5px 9px)}.tr .cut{background:var(--fail-bg);color:var(--fail)}.tr .set{background:var(--r4)}.tr .nobody{background:var(--deviates-bg);color:var(--deviates)}
 .tr .r0{background:var(--r0)}.tr .r1{background:var(--r1)}.tr .r2{background:var(--r2)}.tr .r3{background:var(--r3)}.tr .r4{background:var(--r4)}
-.tr u{transform:translateX(-50%);font-weight:700;text-shadow:0 0 3px var(--bg),0 0 3px var(--bg)}.tr u.SIGKILL,.tr u.SIGTERM,.tr u.moment{color:var(--fail)}.tr u.ended{color:var(--soft)}
+.tr u{transform:translateX(-50%);font-weight:700;text-shadow:0 0 3px var(--bg),0 0 3px var(--bg)}.tr u.SIGKILL,.tr u.SIGTERM{color:var(--fail)}.tr u.ended{color:var(--soft)}
 .tr svg{display:block;width:100%;height:100%}.acknowledged{fill:light-dark(#2da44e,#3fb950)}.lost,.allowed{fill:light-dark(#cf222e,#f85149)}.ln:has(.lost,.allowed)>span{color:var(--fail);font-weight:700}.refused{fill:light-dark(#8c959f,#6e7681)}.warned{fill:light-dark(#6e8fb8,#7aa2d6)}.unknown{fill:light-dark(#bf8700,#d29922)}
 .legend{color:var(--soft);font-size:.85rem}
 @media(max-width:44rem){nav{position:static}details.sc{scroll-margin-top:.5rem}body{padding:0 .6rem 3rem}.verdict{font-size:1.2rem}.ln{grid-template-columns:5.2rem 1fr}

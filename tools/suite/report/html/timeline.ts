@@ -1,12 +1,15 @@
-import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
-import type { FailurePoint } from '../failure.ts';
-import { type Bar, type Lane, lanesOf, type Mark, type TimeSpan, spanOf } from '../lanes.ts';
-import { sendDensity, type SendCategory, sendCategories } from '../send-density.ts';
-import type { ScenarioResult } from '../types.ts';
+import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import { counted, durationText } from '../../../base/text/units.ts';
-import { escape } from '../../../base/text/html.ts';
-import type { Timed } from '../../../lab/judge/history/events.ts';
-import type { LostMessages } from '../lost-messages.ts';
+import type { ScenarioEvidence } from '../evidence.ts';
+import { type Bar, type Lane, lanesOf, type Mark, spanOf, type TimeSpan } from '../lanes.ts';
+import { sendCategories, type SendCategory, sendDensity } from '../send-density.ts';
+import type { LostRange } from '../story/analysis.ts';
+import type { LostMessages } from '../story/lost-messages.ts';
+import type { ReplicaHistory } from '../story/replica-logs.ts';
+import type { Sentence } from '../story/story.ts';
+import type { ScenarioResult } from '../types.ts';
+import { type Axis, rounded, seconds, share } from './axis.ts';
+import { renderReplicaLanes } from './replica-lanes.ts';
 
 const sendWords: Readonly<Record<SendCategory, string>> = {
   acknowledged: 'acknowledged',
@@ -18,8 +21,8 @@ const sendWords: Readonly<Record<SendCategory, string>> = {
 };
 
 /** The legend of the timelines, which the page shows once. */
-export const timelineKey = `<details class="key"><summary>How to read the timelines</summary><ul>
-<li>✕ killed (SIGKILL), ■ stopped (SIGTERM), ❚❚ paused (SIGSTOP), ▶ resumed, ▼ what the scenario failed on</li>
+export const timelineKey = html`<details class="key"><summary>How to read the timelines</summary><ul>
+<li>✕ killed (SIGKILL), ■ stopped (SIGTERM), ❚❚ paused (SIGSTOP), ▶ resumed. The numbers in the lane “story” are those of its sentences.</li>
 <li>SyncStateSet: the numbers of the in-sync replicas, such as “0, 1” for broker-a-0 and broker-a-1</li>
 <li>Messages are shown at the time of their response. Stored only: stored, but not flushed or replicated in time. Red: acknowledged, and then lost. No response: possibly stored. Very small counts are enlarged to be visible.</li></ul></details>`;
 
@@ -27,35 +30,52 @@ const columns = 120;
 const stripHeight = 16;
 const ticksMax = 8;
 const roundSeconds = [0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600];
+/** The least distance between two labels in the lane of the story, in percent. */
+const numberWidth = 3.2;
+
+/** What a timeline shows besides the lab's events and sends. */
+export interface TimelineExtras {
+  readonly losses?: LostMessages;
+  readonly replicas?: readonly ReplicaHistory[];
+  readonly lostRange?: LostRange | null;
+  readonly sentences?: readonly Sentence[];
+}
 
 export function renderTimeline(
   scenario: ScenarioResult,
-  timeline: readonly Timed[],
-  attempts: readonly SendAttempt[],
-  failure: FailurePoint | null,
-  losses?: LostMessages,
-): string {
-  const span = spanOf(scenario);
-  const found = lanesOf(scenario, timeline);
-  if (found.length === 0) return '';
-  const lanes = [...(failure === null ? [] : [momentLane(failure, span)]), ...found];
-  const tickMs = tickOf(span);
-  const density = sendDensity(attempts, span, columns, losses);
+  { timeline, attempts }: Pick<ScenarioEvidence, 'timeline' | 'attempts'>,
+  { losses, replicas = [], lostRange = null, sentences = [] }: TimelineExtras = {},
+): Html {
+  const axis = axisOf(scenario, sentences);
+  const lanes = lanesOf(scenario, timeline, axis);
+  if (lanes.length === 0) return noHtml;
+  const tickMs = tickOf(axis);
+  const density = sendDensity(attempts, axis, columns, losses);
   const present = sendCategories.filter((end) => density.totals[end] > 0);
   const strips = present.map((end) => renderStrip(end, density.columns[end], density.totals[end]));
-  const summary = `Timeline over ${durationText(span.toMs - span.fromMs)}. ${lanes.map(laneInWords).join('; ')}. Sends: ${
-    present.map((end) => `${density.totals[end]} ${sendWords[end]}`).join(', ') || 'none'
-  }.`;
-  const tick = share(tickMs, { fromMs: 0, toMs: span.toMs - span.fromMs });
-  return `<div class="tl" role="img" aria-label="${escape(summary)}" style="--t:${tick}%">${renderAxis(span, tickMs)}${lanes
-    .map((lane) => renderLane(lane, span))
-    .join('')}${strips.join('')}</div>`;
+  const sends = present.map((end) => `${density.totals[end]} ${sendWords[end]}`).join(', ') || 'none';
+  const summary = `Timeline over ${durationText(axis.toMs - axis.fromMs)}. ${lanes.map(laneInWords).join('; ')}. Sends: ${sends}.`;
+  const period = `${axis.fromMs - axis.originMs} ${axis.toMs - axis.originMs}`;
+  const drawn = [
+    renderAxis(axis, tickMs),
+    renderNumbers(sentences, axis),
+    lanes.map((lane) => renderLane(lane, axis)),
+    strips,
+    renderReplicaLanes(replicas, timeline, lostRange, axis),
+  ];
+  return html`<div class="tl" role="img" aria-label="${summary}" data-period="${period}" style="--t:${share(axis.fromMs + tickMs, axis)}%">${drawn}</div>`;
 }
 
-function momentLane({ momentMs, violation }: FailurePoint, span: TimeSpan): Lane {
-  const atMs = Math.min(momentMs, span.toMs);
-  const text = violation === null ? 'the check failed' : 'first affected message';
-  return { label: 'failure', bars: [], marks: [{ atMs, kind: 'moment', text }] };
+/** A story can go on into the final audit. It leaves out the start of the servers, which can take most of a run. */
+function axisOf(scenario: ScenarioResult, sentences: readonly Sentence[]): Axis {
+  const { fromMs: originMs, toMs: stepsEndMs } = spanOf(scenario);
+  if (sentences.length === 0) return { originMs, fromMs: originMs, toMs: stepsEndMs };
+  const firstMs = Math.max(originMs, sentences[0]!.atMs);
+  const lastMs = Math.max(stepsEndMs, sentences.at(-1)!.atMs);
+  const toMs = Math.round(lastMs + (lastMs - firstMs) * 0.02);
+  const earliestMs = firstMs - Math.max(3000, (toMs - firstMs) / 5);
+  const tickMs = tickOf({ fromMs: Math.max(originMs, earliestMs), toMs });
+  return { originMs, fromMs: originMs + Math.max(0, Math.floor((earliestMs - originMs) / tickMs) * tickMs), toMs };
 }
 
 function laneInWords({ label, bars, marks }: Lane): string {
@@ -63,31 +83,49 @@ function laneInWords({ label, bars, marks }: Lane): string {
 }
 
 function tickOf({ fromMs, toMs }: TimeSpan): number {
-  const seconds = (toMs - fromMs) / 1000;
-  return (roundSeconds.find((step) => seconds / step <= ticksMax) ?? seconds / ticksMax) * 1000;
+  const length = (toMs - fromMs) / 1000;
+  return (roundSeconds.find((step) => length / step <= ticksMax) ?? Math.ceil(length / ticksMax)) * 1000;
 }
 
-function renderAxis(span: TimeSpan, tickMs: number): string {
-  const lengthMs = span.toMs - span.fromMs;
-  const ticks = Array.from({ length: Math.floor(lengthMs / tickMs) + 1 }, (_, i) => i * tickMs);
-  const texts = ticks.map((atMs) => `<b style="left:${share(span.fromMs + atMs, span)}%">${atMs / 1000}</b>`);
-  return `<div class="ln ax"><span>seconds</span><div class="tr">${texts.join('')}</div></div>`;
+function renderAxis(axis: Axis, tickMs: number): Html {
+  const count = Math.floor((axis.toMs - axis.fromMs) / tickMs) + 1;
+  const ticks = Array.from({ length: count }, (_, i) => axis.fromMs + i * tickMs);
+  const texts = ticks.map((atMs) => html`<b style="left:${share(atMs, axis)}%">${(atMs - axis.originMs) / 1000}</b>`);
+  return html`<div class="ln ax"><span>seconds</span><div class="tr">${texts}</div></div>`;
 }
 
-function renderLane({ label, bars, marks }: Lane, span: TimeSpan): string {
-  const parts = [...bars.map((bar) => renderBar(bar, span)), ...marks.map((mark) => renderMark(mark, span))];
-  return `<div class="ln"><span>${escape(label)}</span><div class="tr">${parts.join('')}</div></div>`;
+/** The numbers of the story's sentences. Those that would overlap share a label. */
+function renderNumbers(sentences: readonly Sentence[], axis: Axis): Html {
+  const labels: { left: number; first: number; last: number }[] = [];
+  for (const [i, { atMs }] of sentences.entries()) {
+    const left = share(atMs, axis);
+    const previous = labels.at(-1);
+    if (previous !== undefined && left - previous.left < numberWidth) previous.last = i + 1;
+    else labels.push({ left, first: i + 1, last: i + 1 });
+  }
+  if (labels.length === 0) return noHtml;
+  const marks = labels.map(
+    ({ left, first, last }) => html`<u class="number" style="left:${left}%">${first}${last > first && `–${last}`}</u>`,
+  );
+  return html`<div class="ln"><span>story</span><div class="tr">${marks}</div></div>`;
+}
+
+function renderLane({ label, server, bars, marks }: Lane, axis: Axis): Html {
+  const parts = [
+    bars.filter(({ toMs }) => toMs >= axis.fromMs).map((bar) => renderBar(bar, axis)),
+    marks.filter(({ atMs }) => atMs >= axis.fromMs).map((mark) => renderMark(mark, axis)),
+  ];
+  return html`<div class="ln"${server !== undefined && html` data-server="${server}"`}><span>${label}</span><div class="tr">${parts}</div></div>`;
 }
 
 /** The minimum width, in percent, of a bar that shows its label. */
 const labelledFrom = 4;
 
-function renderBar({ fromMs, toMs, kind, label, text }: Bar, span: TimeSpan): string {
-  const left = share(fromMs, span);
-  const width = Math.max(0.2, round(share(toMs, span) - left));
-  const when = `${seconds(fromMs, span)}–${seconds(toMs, span)} s`;
-  const shown = width >= labelledFrom ? escape(label) : '';
-  return `<i class="${kind}" style="left:${left}%;width:${width}%" title="${escape(`${when} ${text}`)}">${shown}</i>`;
+function renderBar({ fromMs, toMs, kind, label, text }: Bar, axis: Axis): Html {
+  const left = share(fromMs, axis);
+  const width = Math.max(0.2, rounded(share(toMs, axis) - left));
+  const when = `${seconds(fromMs, axis)}–${seconds(toMs, axis)} s`;
+  return html`<i class="${kind}" style="left:${left}%;width:${width}%" title="${when} ${text}">${width >= labelledFrom && label}</i>`;
 }
 
 const markSigns: Readonly<Record<string, string>> = {
@@ -96,33 +134,19 @@ const markSigns: Readonly<Record<string, string>> = {
   SIGSTOP: '❚❚',
   SIGCONT: '▶',
   ended: '|',
-  moment: '▼',
 };
 
-function renderMark({ atMs, kind, text }: Mark, span: TimeSpan): string {
-  const what = escape(`${seconds(atMs, span)} s ${text}`);
-  return `<u class="${kind}" style="left:${share(atMs, span)}%" title="${what}">${markSigns[kind] ?? '•'}</u>`;
+function renderMark({ atMs, kind, text }: Mark, axis: Axis): Html {
+  return html`<u class="${kind}" style="left:${share(atMs, axis)}%" title="${seconds(atMs, axis)} s ${text}">${markSigns[kind] ?? '•'}</u>`;
 }
 
 /** Heights follow the square root of the count, so that small counts stay visible next to large ones. */
-function renderStrip(end: SendCategory, counts: readonly number[], total: number): string {
+function renderStrip(end: SendCategory, counts: readonly number[], total: number): Html {
   const most = Math.max(1, ...counts);
   const height = (count: number) => (count === 0 ? 0 : Math.max(2, Math.round(Math.sqrt(count / most) * stripHeight)));
   const steps = counts.map((count, i) => `V${stripHeight - height(count)}H${i + 1}`);
   const path = `M0 ${stripHeight}${steps.join('')}V${stripHeight}Z`;
   const label = `${total.toLocaleString('en')} ${sendWords[end]}`;
-  return `<div class="ln"><span>${label}</span><div class="tr"><svg class="${end}" viewBox="0 0 ${columns} ${stripHeight}" preserveAspectRatio="none" aria-hidden="true"><path d="${path}"/></svg></div></div>`;
+  return html`<div class="ln"><span>${label}</span><div class="tr"><svg class="${end}" viewBox="0 0 ${columns} ${stripHeight}" preserveAspectRatio="none" aria-hidden="true"><path d="${path}"/></svg></div></div>`;
 }
 
-/** The position of a time on the axis, in percent. */
-function share(atMs: number, { fromMs, toMs }: TimeSpan): number {
-  return round(Math.min(100, Math.max(0, ((atMs - fromMs) / (toMs - fromMs)) * 100)));
-}
-
-function round(percent: number): number {
-  return Math.round(percent * 100) / 100;
-}
-
-function seconds(atMs: number, { fromMs }: TimeSpan): string {
-  return ((atMs - fromMs) / 1000).toFixed(2);
-}

@@ -4,29 +4,29 @@ import { type RunReport, type Verdict, verdicts } from '../types.ts';
 import { overallVerdict, runRemarks } from '../verdict.ts';
 import { badge, copyableCommand, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
-import { escape } from '../../../base/text/html.ts';
+import { type Html, html } from '../../../base/text/html.ts';
 import { countFalseStatements, runHeadline } from '../statements/summary.ts';
 import { notTestedIn, runEvidence } from '../text/run-scope.ts';
 
-export function renderVerdict(report: RunReport): string {
+export function renderVerdict(report: RunReport): Html {
   const { profile, startedMs, table } = report;
   // That the scenarios passed says nothing about the user's cluster, so a table leads with its own summary.
   if (table !== undefined) {
     const [first = '', ...others] = table.summary;
-    const rest = others.map((line) => `<p class="rest">${escape(line)}</p>`).join('');
-    return `<header class="top ${colorOf(report)}"><h1>${escape(table.title)}</h1><p class="verdict">${escape(first)}</p>${rest}${renderRun(report)}</header>`;
+    const rest = others.map((line) => html`<p class="rest">${line}</p>`);
+    return html`<header class="top ${colorOf(report)}"><h1>${table.title}</h1><p class="verdict">${first}</p>${rest}${renderRun(report)}</header>`;
   }
   const count = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
   const counts = verdicts.filter((verdict) => verdict === 'pass' || count(verdict) > 0);
-  const chips = counts.map((verdict) => `<li>${badge(verdict)} <b>${count(verdict)}</b></li>`);
+  const chips = counts.map((verdict) => html`<li>${badge(verdict)} <b>${count(verdict)}</b></li>`);
   const rest = [...runEvidence(report), `Not tested: ${notTestedIn(report).join('; ')}.`].join('\n');
   const remarks = runRemarks(report);
   const folded =
     remarks === ''
       ? ''
-      : `<details class="fold"><summary>What was checked, and what was left out</summary><p class="rest">${escape(remarks)}</p></details>`;
+      : html`<details class="fold"><summary>What was checked, and what was left out</summary><p class="rest">${remarks}</p></details>`;
   const about = `${new Date(startedMs).toISOString().slice(0, 10)} · profile ${profile}`;
-  return `<header class="top ${colorOf(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(runHeadline(report))}</p><p class="rest">${escape(rest)}</p><ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${folded}${renderRun(report)}</header>`;
+  return html`<header class="top ${colorOf(report)}"><h1>Conformance of ${reportTitle(report)}</h1><p class="verdict">${runHeadline(report)}</p><p class="rest">${rest}</p><ul class="chips">${chips}<li><small>${about}</small></li></ul>${folded}${renderRun(report)}</header>`;
 }
 
 /** Known issues and false statements do not fail a run, but such a run must not look green. */
@@ -40,7 +40,7 @@ function colorOf(report: RunReport): Verdict {
   return overall === 'pass' && isAffected ? 'deviates' : overall;
 }
 
-function renderRun(report: RunReport): string {
+function renderRun(report: RunReport): Html {
   const { guest, roles, labDefect, profile, seed, shard, startedMs, durationMs, versions, run } = report;
   const named = (list: string) => withTitles(list, report.titles).join(', ');
   const facts: (readonly [string, string])[] = [
@@ -57,5 +57,5 @@ function renderRun(report: RunReport): string {
     ['took', durationText(durationMs)],
     ['run', run],
   ];
-  return `<details class="about"><summary>About this run, and how to repeat it</summary>${factsList(facts)}<p class="again">Repeat the whole run: ${copyableCommand(replayRunCommand(report))}</p></details>`;
+  return html`<details class="about"><summary>About this run, and how to repeat it</summary>${factsList(facts)}<p class="again">Repeat the whole run: ${copyableCommand(replayRunCommand(report))}</p></details>`;
 }

@@ -1,0 +1,69 @@
+// The story, timeline and merged log of each scenario that did not pass, within the page's size.
+import { type Html, html } from '../../../base/text/html.ts';
+import { readEvidence } from '../evidence.ts';
+import { failurePointOf } from '../failure.ts';
+import { analyseFailure } from '../story/analysis.ts';
+import { lostMessagesOf } from '../story/lost-messages.ts';
+import { isNarrated } from '../text/narrative.ts';
+import { severityRank } from '../text/reason.ts';
+import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
+import { logSizes, renderMergedLog } from './merged-log.ts';
+import { renderStory } from './story.ts';
+import { renderTimeline } from './timeline.ts';
+
+export type FailureViews = ReadonlyMap<ScenarioResult, Html>;
+
+interface Parts {
+  readonly story: Html;
+  readonly timeline: Html;
+  readonly wholeLog: Html;
+  readonly briefLog: Html;
+}
+
+/** The room for whole logs in the page of a large run. The other failures get their key lines. */
+const wholeLogCharacters = 384 * 1024;
+/** The verdicts that have a story. Their order decides which logs are whole. */
+const toldVerdicts: readonly Verdict[] = ['fail', 'inconclusive', 'deviates'];
+
+export function renderFailureViews(report: RunReport, runFolder: string): FailureViews {
+  const told = report.scenarios
+    .filter(({ verdict }) => toldVerdicts.includes(verdict))
+    .sort((a, b) => toldVerdicts.indexOf(a.verdict) - toldVerdicts.indexOf(b.verdict) || severityRank(a) - severityRank(b));
+  const views = new Map<ScenarioResult, Html>();
+  let room = isNarrated(report) ? Infinity : wholeLogCharacters;
+  for (const scenario of told) {
+    const parts = rememberedParts(scenario, runFolder);
+    if (parts === null) continue;
+    const { story, timeline, wholeLog, briefLog } = parts;
+    const { length } = wholeLog.toString();
+    const log = length <= room ? wholeLog : briefLog;
+    if (log === wholeLog) room -= length;
+    views.set(scenario, html`<div class="failure">${story}${!timeline.isEmpty && html`<h4>Timeline</h4>${timeline}`}<h4>Log of all servers</h4>${log}</div>`);
+  }
+  return views;
+}
+
+/** The page of a run in progress is written again and again, and reading the logs takes time. */
+const remembered = new Map<string, Parts | null>();
+
+function rememberedParts(scenario: ScenarioResult, runFolder: string): Parts | null {
+  const { evidence, startedMs, verdict, knownIssue, knownIssues } = scenario;
+  const key = JSON.stringify([runFolder, evidence, startedMs, verdict, knownIssue, knownIssues]);
+  const parts = remembered.get(key) ?? renderParts(scenario, runFolder);
+  remembered.set(key, parts);
+  return parts;
+}
+
+function renderParts(scenario: ScenarioResult, runFolder: string): Parts | null {
+  const evidence = readEvidence(runFolder, scenario);
+  if (evidence === null) return null;
+  const losses = lostMessagesOf(scenario, evidence);
+  const analysis = analyseFailure(scenario, evidence, failurePointOf(scenario, evidence)!, losses);
+  const { replicas, lostRange, story } = analysis;
+  return {
+    story: renderStory(scenario, analysis, runFolder),
+    timeline: renderTimeline(scenario, evidence, { losses, replicas, lostRange, sentences: story.sentences }),
+    wholeLog: renderMergedLog(scenario, analysis, logSizes.whole),
+    briefLog: renderMergedLog(scenario, analysis, logSizes.brief),
+  };
+}

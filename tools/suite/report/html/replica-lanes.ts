@@ -1,0 +1,176 @@
+// A lane for each replica's commit log: its height is the log's end, and each epoch is a layer in the colour of its master.
+import { type Html, html, noHtml } from '../../../base/text/html.ts';
+import { counted } from '../../../base/text/units.ts';
+import type { Timed } from '../../../lab/judge/history/events.ts';
+import { masterObservations } from '../../../lab/judge/history/master-terms.ts';
+import { replicaOf } from '../lanes.ts';
+import type { LostRange } from '../story/analysis.ts';
+import { holds } from '../story/copies.ts';
+import { type LogState, type ReplicaHistory, truncationsOf } from '../story/replica-logs.ts';
+import { offsetText } from '../text/replica-words.ts';
+import { type Axis, rounded, seconds, share } from './axis.ts';
+
+type Point = Pick<LogState, 'atMs' | 'endOffset' | 'epochs'>;
+/** Converts an offset into a height, in percent. */
+type Scale = (offset: number) => number;
+
+const columns = 200;
+const epochsMax = 8;
+/** The least part of a lane's height that the lost range gets, in percent. It may be a single message. */
+const lostHeightLeast = 28;
+/** Leaves room for the labels of truncations. */
+const heightMost = 96;
+/** The observer polls four times a second. */
+const unpolledFromMs = 1200;
+/** The least distance between two labels, in percent of the axis. */
+const labelWidth = 7;
+
+export function renderReplicaLanes(
+  replicas: readonly ReplicaHistory[],
+  timeline: readonly Timed[],
+  lost: LostRange | null,
+  axis: Axis,
+): Html {
+  const polled = replicas
+    .map((replica) => ({ ...replica, states: replica.states.filter(({ atMs }) => atMs <= axis.toMs) }))
+    .filter(({ group, states }) => group !== null && states.length > 0);
+  const lanes = [...Map.groupBy(polled, ({ group }) => group!)].map(([group, members]) => {
+    const range = lost?.place.group === group ? lost : null;
+    const ends = members.flatMap(({ states }) => states.map(({ endOffset }) => endOffset));
+    const highest = ends.reduce((a, b) => Math.max(a, b), (range?.lastOffset ?? 0) + 1);
+    const scale = scaleOf(highest, range);
+    const masters = new Map(masterObservations(timeline, group).map((seen) => [seen.masterEpoch, seen.masterAddress]));
+    const drawn = members.map((replica) => renderLane(replica, { axis, scale, masters, range }));
+    return html`${drawn}${renderLegend(highest, range)}`;
+  });
+  return html`${lanes}`;
+}
+
+function scaleOf(highest: number, lost: LostRange | null): Scale {
+  const linear = (offset: number) => (offset / highest) * heightMost;
+  if (lost === null) return linear;
+  const from = lost.place.offset;
+  const to = lost.lastOffset + 1;
+  if (linear(to - from) >= lostHeightLeast) return linear;
+  const rest = (heightMost - lostHeightLeast) / Math.max(1, highest - (to - from));
+  return (offset) =>
+    (Math.min(offset, from) + Math.max(0, offset - to)) * rest +
+    (Math.min(Math.max(offset - from, 0), to - from) / (to - from)) * lostHeightLeast;
+}
+
+interface Drawing {
+  readonly axis: Axis;
+  readonly scale: Scale;
+  /** By epoch. */
+  readonly masters: ReadonlyMap<number, string>;
+  readonly range: LostRange | null;
+}
+
+function renderLane(replica: ReplicaHistory, drawing: Drawing): Html {
+  const { axis, scale, masters, range } = drawing;
+  const points = withAcknowledged(replica, range);
+  const epochs = [...new Set(points.flatMap((point) => point.epochs.slice(-epochsMax).map(({ epoch }) => epoch)))];
+  // Each layer reaches down to the baseline, so earlier epochs are painted over later ones.
+  const layers = epochs
+    .sort((a, b) => b - a)
+    .slice(0, epochsMax)
+    .map((epoch) => {
+      const path = areaPath(points, (point) => scale(endOfEpoch(point, epoch)), 0, axis);
+      return html`<path class="r${replicaOf(masters.get(epoch) ?? '')}" d="${path}"/>`;
+    });
+  const whole = html`<path d="${areaPath(points, ({ endOffset }) => scale(endOffset), 0, axis)}"/>`;
+  const chart = html`<svg viewBox="0 0 ${columns} 100" preserveAspectRatio="none" aria-hidden="true">${whole}${layers}${range !== null && renderHeld(points, range, drawing)}</svg>`;
+  return html`<div class="ln log-end" data-server="${replica.broker}"><span>log of ${replica.broker}</span><div class="tr">${chart}${renderUnpolled(replica, axis)}${range !== null && renderRange(range, drawing)}${renderEpochs(replica, axis)}${renderTruncations(replica, axis)}</div></div>`;
+}
+
+/** An acknowledgement proves that the log reached its offset, even if the broker failed before the next poll. */
+function withAcknowledged({ broker, states }: ReplicaHistory, lost: LostRange | null): readonly Point[] {
+  if (lost?.place.broker !== broker) return states;
+  const before = states.findLast(({ atMs }) => atMs <= lost.lastMs);
+  if (before === undefined || before.endOffset > lost.lastOffset) return states;
+  const acknowledged = { atMs: lost.lastMs, endOffset: lost.lastOffset + 1, epochs: before.epochs };
+  return [...states, acknowledged].sort((a, b) => a.atMs - b.atMs);
+}
+
+function endOfEpoch({ epochs, endOffset }: Point, epoch: number): number {
+  const index = epochs.findLastIndex((entry) => entry.epoch === epoch);
+  return index === -1 ? 0 : Math.min(endOffset, epochs[index + 1]?.startOffset ?? endOffset);
+}
+
+/** A step chart that keeps each height until the next point. Of the points in one column, it shows the highest. */
+function areaPath(points: readonly Point[], heightOf: (point: Point) => number, baseline: number, axis: Axis): string {
+  const byColumn = Map.groupBy(points, ({ atMs }) => Math.floor((share(atMs, axis) / 100) * columns));
+  const floor = Math.round(100 - baseline);
+  const steps: string[] = [];
+  let y = floor;
+  const stepTo = (x: number, height: number) => {
+    const next = Math.round(100 - height);
+    if (next !== y) steps.push(`H${x}V${next}`);
+    y = next;
+  };
+  for (const [column, same] of byColumn) {
+    stepTo(column, Math.max(...same.map(heightOf)));
+    if (!byColumn.has(column + 1)) stepTo(column + 1, heightOf(same.at(-1)!));
+  }
+  return `M0 ${floor}${steps.join('')}H${columns}V${floor}Z`;
+}
+
+/** The part of the lost range that the replica has. */
+function renderHeld(points: readonly Point[], { place, lastOffset }: LostRange, { axis, scale }: Drawing): Html {
+  const bottom = scale(place.offset);
+  const heightOf = (point: Point) => {
+    if (!holds(point, place) || point.atMs < place.sentMs) return bottom;
+    return scale(Math.min(place.epoch === null ? point.endOffset : endOfEpoch(point, place.epoch), lastOffset + 1));
+  };
+  if (points.every((point) => heightOf(point) === bottom)) return noHtml;
+  return html`<path class="lost" d="${areaPath(points, heightOf, bottom, axis)}"/>`;
+}
+
+function renderRange({ place, lastOffset }: LostRange, { axis, scale }: Drawing): Html {
+  const bottom = rounded(scale(place.offset));
+  const height = rounded(scale(lastOffset + 1) - bottom);
+  return html`<s style="left:${share(place.acknowledgedMs, axis)}%;bottom:${bottom}%;height:${height}%"></s>`;
+}
+
+function renderUnpolled({ broker, states }: ReplicaHistory, axis: Axis): Html[] {
+  return states.flatMap(({ atMs }, i) => {
+    const untilMs = states[i + 1]?.atMs ?? axis.toMs;
+    if (untilMs - atMs < unpolledFromMs) return [];
+    const left = share(atMs, axis);
+    const text = `${seconds(atMs, axis)}–${seconds(untilMs, axis)} s the log end of ${broker} is unknown`;
+    return html`<i class="unpolled" style="left:${left}%;width:${rounded(share(untilMs, axis) - left)}%" title="${text}"></i>`;
+  });
+}
+
+function renderEpochs({ broker, states }: ReplicaHistory, axis: Axis): Html[] {
+  const lastOf = (state: LogState | undefined) => state?.epochs.at(-1);
+  const changes = states.filter((state, i) => lastOf(state) && lastOf(state)!.epoch !== lastOf(states[i - 1])?.epoch);
+  return changes.slice(-epochsMax).map((state, i, shown) => {
+    const { epoch, startOffset } = lastOf(state)!;
+    const left = share(state.atMs, axis);
+    const hasRoom = share(shown[i + 1]?.atMs ?? Infinity, axis) - left >= labelWidth || i === shown.length - 1;
+    const text = `${seconds(state.atMs, axis)} s the log of ${broker} is in epoch ${epoch}, which begins at ${offsetText(startOffset)}`;
+    const place = left > 100 - labelWidth ? 'right:0' : `left:${left}%`;
+    return html`<b style="${place}" title="${text}">${hasRoom && `epoch ${epoch}`}</b>`;
+  });
+}
+
+function renderTruncations(replica: ReplicaHistory, axis: Axis): Html[] {
+  const cuts = truncationsOf(replica).slice(-epochsMax);
+  return cuts.map(({ after, fromOffset, toOffset }, i) => {
+    const left = share(after.atMs, axis);
+    const verb = after.evidence.meaning?.cut === undefined ? 'loses' : 'truncates';
+    const removed = `${verb} ${counted(fromOffset - toOffset, 'byte')}`;
+    const text = `${seconds(after.atMs, axis)} s ${replica.broker} ${removed}, from ${offsetText(fromOffset)} to ${offsetText(toOffset)}`;
+    const hasRoom = i === 0 || left - share(cuts[i - 1]!.after.atMs, axis) >= 2 * labelWidth;
+    return html`<em${left > 80 && html` class="late"`} style="left:${left}%" title="${text}">${hasRoom && html`<span>${removed}</span>`}</em>`;
+  });
+}
+
+function renderLegend(highest: number, lost: LostRange | null): Html {
+  const scale = `Height: the end of the log, from offset 0 to ${offsetText(highest)}. Hatched: not polled.`;
+  if (lost === null) return html`<div class="ln note"><span></span><div>${scale}</div></div>`;
+  const { place, lastOffset, count } = lost;
+  const offsets = lastOffset === place.offset ? `offset ${offsetText(lastOffset)}` : `offsets ${offsetText(place.offset)} to ${offsetText(lastOffset)}`;
+  return html`<div class="ln note"><span></span><div><strong>Dashed: the ${counted(count, 'lost message')} at ${offsets}, not to scale. Red: the replica has that range.</strong> ${scale}</div></div>`;
+}

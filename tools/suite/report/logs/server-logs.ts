@@ -1,0 +1,87 @@
+// Reads the logs of a scenario's servers, and gives each recognized line its meaning.
+import { statSync } from 'node:fs';
+import path from 'node:path';
+import { rcompare, valid } from 'semver';
+import type { Timed } from '../../../lab/judge/history/events.ts';
+import { textFrom } from '../../../lab/machine/file-part.ts';
+import type { FoundTrace } from '../../../operate/explain/diagnosis/traces.ts';
+import type { LogEvent } from '../../../operate/explain/input/evidence.ts';
+import { type RecognizedLines, recognizeLines } from '../../../operate/explain/recognize.ts';
+import type { ScenarioEvidence } from '../evidence.ts';
+import type { ScenarioResult } from '../types.ts';
+import { type Entry, entryId, type Meaning } from './entry.ts';
+import { eventMeaning, lineMeaning, type ReplicaNames } from './meanings.ts';
+import { parseLog } from './parse-log.ts';
+
+/** Only this much of a log is read. */
+const bytesMax = 32 * 1024 * 1024;
+
+export interface ServerLogs {
+  readonly entries: readonly Entry[];
+  /** The known causes of loss whose lines the logs have. */
+  readonly traces: readonly FoundTrace[];
+  /** The files that are too large to be read to their end. */
+  readonly partlyRead: readonly string[];
+}
+
+export function readServerLogs(scenario: ScenarioResult, { folder, logs, timeline }: ScenarioEvidence): ServerLogs {
+  const texts = new Map(logs.map((file) => [file, textFrom(path.join(folder, file), 0, bytesMax)]));
+  const [newest = null] = (scenario.releases ?? []).filter((release) => valid(release) !== null).sort(rcompare);
+  const recognized = recognizeLines(texts, newest);
+  const entries = [...texts].flatMap(([file, text]) => {
+    const source = processOf(file);
+    const start = timeline.find((event) => event.kind === 'process' && event.process === source);
+    const parsed = parseLog(source, file, text, start?.atMs ?? scenario.startedMs);
+    const sourceGroup = groupOf(source, timeline);
+    const namesFor = (group: unknown) => replicaNames(timeline, group ?? sourceGroup);
+    const meanings = meaningsIn(file, recognized, namesFor);
+    for (const [i, entry] of parsed.entries()) {
+      const meaning = meanings.get(entryId(entry)) ?? lineMeaning(entry, namesFor(entry.fields?.brokerName));
+      if (meaning !== undefined) parsed[i] = { ...entry, meaning };
+    }
+    return parsed;
+  });
+  const partlyRead = logs.filter((file) => statSync(path.join(folder, file)).size > bytesMax);
+  return { entries, traces: recognized.traces, partlyRead };
+}
+
+/** `broker-a-0.log`, or a distribution's `broker-a-0-logs/…/store.log`. */
+function processOf(file: string): string {
+  return file.replace(/(?:-logs\/.*|\.log)$/, '');
+}
+
+/** By the id of an entry. Of several meanings, the later one here is the more specific. */
+function meaningsIn(
+  file: string,
+  { events, symptoms, traces }: RecognizedLines,
+  namesFor: (group: unknown) => ReplicaNames,
+): Map<string, Meaning> {
+  const meanings = new Map<string, Meaning>();
+  for (const symptom of symptoms.filter((found) => found.file === file).reverse()) {
+    const { id, impact } = symptom.signature;
+    meanings.set(entryId(symptom), { kind: impact === 'notice' ? 'routine' : 'symptom', note: symptom.text, topic: id });
+  }
+  for (const { text, places } of traces)
+    for (const place of places) meanings.set(entryId(place), { kind: 'trace', note: text });
+  let logEnd: LogEvent | undefined;
+  for (const event of events.filter(({ place }) => place.file === file)) {
+    if (event.what === 'logEnds') logEnd = event;
+    const meaning = eventMeaning(event, logEnd, namesFor(event.words.group));
+    if (meaning.kind !== 'routine' || !meanings.has(entryId(event.place))) meanings.set(entryId(event.place), meaning);
+  }
+  return meanings;
+}
+
+function groupOf(broker: string, timeline: readonly Timed[]): string | undefined {
+  const records = timeline.filter((event) => event.kind === 'record');
+  return records.find(({ ids }) => ids?.[broker] !== undefined)?.group;
+}
+
+function replicaNames(timeline: readonly Timed[], group: unknown): ReplicaNames {
+  return (id) => {
+    const assigned = timeline.flatMap((event) =>
+      event.kind === 'record' && event.group === group ? Object.entries(event.ids ?? {}) : [],
+    );
+    return assigned.findLast(([, known]) => known === Number(id))?.[0] ?? `broker ${String(id)}`;
+  };
+}

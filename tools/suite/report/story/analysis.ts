@@ -1,0 +1,92 @@
+// Everything that the page of a failure shows beyond the timeline.
+import path from 'node:path';
+import { counted } from '../../../base/text/units.ts';
+import { physicalOffsetOf } from '../../../lab/judge/history/ledger.ts';
+import { type LogEndSample, logEndsFile } from '../../../lab/run/log-ends.ts';
+import { readLines, type ScenarioEvidence } from '../evidence.ts';
+import type { FailurePoint } from '../failure.ts';
+import { failureEntry, labEntries } from '../logs/lab-entries.ts';
+import { type MergedLog, mergeLogs } from '../logs/merged-log.ts';
+import { readServerLogs } from '../logs/server-logs.ts';
+import { detailsOfStep } from '../failure-details.ts';
+import { isLoss, violationsIn } from '../../../lab/judge/checks.ts';
+import { failedSteps } from '../decide.ts';
+import { plainFailure } from '../text/plain-failure.ts';
+import { shortened } from '../text/readable-json.ts';
+import { failedStep } from '../text/reason.ts';
+import type { ScenarioResult } from '../types.ts';
+import type { Place } from './copies.ts';
+import { failureStory } from './failure-story.ts';
+import { type KnownCause, knownCauses } from './known-causes.ts';
+import { lossStory, placeOf } from './loss-story.ts';
+import { firstLostMessage, type LostMessage, type LostMessages } from './lost-messages.ts';
+import { type ReplicaHistory, replicaHistories } from './replica-logs.ts';
+import type { Story } from './story.ts';
+
+/** The offsets of the lost messages that one broker acknowledged. */
+export interface LostRange {
+  /** The first of them. */
+  readonly place: Place;
+  readonly lastOffset: number;
+  readonly lastMs: number;
+  readonly count: number;
+}
+
+export interface FailureAnalysis {
+  readonly story: Story;
+  readonly causes: readonly KnownCause[];
+  readonly replicas: readonly ReplicaHistory[];
+  readonly lostRange: LostRange | null;
+  readonly log: MergedLog;
+  readonly partlyRead: readonly string[];
+}
+
+const failureTextMax = 300;
+
+export function analyseFailure(
+  scenario: ScenarioResult,
+  evidence: ScenarioEvidence,
+  point: FailurePoint,
+  losses: LostMessages,
+): FailureAnalysis {
+  const { timeline } = evidence;
+  const { entries, traces, partlyRead } = readServerLogs(scenario, evidence);
+  const servers = entries.toSorted((a, b) => a.atMs - b.atMs);
+  const replicas = replicaHistories(readLogEnds(evidence), servers);
+  const message = firstLostMessage(losses, evidence);
+  const sources = { scenario, timeline, replicas, entries: servers, failure: failedCheck(scenario, message !== null) };
+  const place = message && placeOf(message, sources);
+  const story = message === null ? failureStory(point.momentMs, sources) : lossStory(message, place, sources);
+  const cited = story.sentences.flatMap((sentence) => sentence.evidence ?? []);
+  return {
+    story,
+    causes: knownCauses(scenario, traces),
+    replicas,
+    lostRange: message && place && lostRangeOf(message, place),
+    log: mergeLogs({ servers, lab: labEntries(scenario, timeline), cited }, story.troubleMs),
+    partlyRead,
+  };
+}
+
+export function readLogEnds({ folder }: ScenarioEvidence): LogEndSample[] {
+  return readLines<LogEndSample>(path.join(folder, logEndsFile));
+}
+
+/** The check that found the loss, or else the one that decided the verdict. */
+function failedCheck(scenario: ScenarioResult, hasLoss: boolean) {
+  const ofLoss = failedSteps(scenario.steps).find((step) => violationsIn(detailsOfStep(step)).some(isLoss));
+  const step = (hasLoss ? ofLoss : undefined) ?? failedStep(scenario);
+  if (step === null) return failureEntry(scenario.startedMs + scenario.durationMs, 'The scenario ends.');
+  const details = detailsOfStep(step);
+  const loss = violationsIn(details).find(isLoss);
+  const seen = loss?.count === undefined ? plainFailure(details).text : `It misses ${counted(loss.count, 'acknowledged message')}.`;
+  const name = step.kind === 'Hook' ? 'The final audit' : `The step “${step.text}”`;
+  return failureEntry(step.endedMs, `${name} fails. ${shortened(seen, failureTextMax)}`);
+}
+
+function lostRangeOf({ companions }: LostMessage, place: Place): LostRange {
+  // A later term of the same broker can store other lost messages at lower offsets.
+  const inRange = companions.filter((send) => physicalOffsetOf(send) >= place.offset && physicalOffsetOf(send) < Infinity);
+  const lastOffset = inRange.reduce((last, send) => Math.max(last, physicalOffsetOf(send)), place.offset);
+  return { place, lastOffset, lastMs: inRange.at(-1)!.answeredMs, count: inRange.length };
+}

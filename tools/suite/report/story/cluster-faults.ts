@@ -1,0 +1,104 @@
+// What was amiss in the cluster when a check failed, according to the lab's last observations.
+import { counted, secondsText } from '../../../base/text/units.ts';
+import type { ProcessEvent, RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
+import { eventEntry } from '../logs/lab-entries.ts';
+import { offsetText, setText } from '../text/replica-words.ts';
+import { recordAt } from './happenings.ts';
+import type { LogState, ReplicaHistory } from './replica-logs.ts';
+import { type Sentence, sentenceOn, type StorySources } from './story.ts';
+
+/** Anything may differ for this long while a cluster changes. */
+const transientMs = 1500;
+
+/** The sentences have the time of the failure. */
+export function clusterFaults(sources: StorySources): Sentence[] {
+  const { atMs } = sources.failure;
+  const timeline = sources.timeline.filter((event) => event.atMs <= atMs);
+  const seen = { ...sources, timeline };
+  const groups = new Set(timeline.flatMap((event) => (event.kind === 'record' ? event.group : [])));
+  const records = [...groups].map((group) => recordAt(timeline, group, atMs)!);
+  const found = [missingMaster, staleRoutes, replicaFaults].flatMap((find) => records.flatMap((record) => find(record, seen)));
+  return [...exits(timeline), ...found].map(({ text, role, evidence }) => ({ atMs, text, role, evidence }));
+}
+
+function processEvents(timeline: readonly Timed[], name: string): Timed<ProcessEvent>[] {
+  return timeline.filter((event) => event.kind === 'process').filter(({ process }) => process === name);
+}
+
+function isRunning(timeline: readonly Timed[], name: string): boolean {
+  return ['serves', 'SIGCONT'].includes(processEvents(timeline, name).at(-1)?.what ?? '');
+}
+
+function exits(timeline: readonly Timed[]): Sentence[] {
+  const names = new Set(timeline.flatMap((event) => (event.kind === 'process' ? event.process : [])));
+  return [...names].flatMap((name) => {
+    const [last, previous] = processEvents(timeline, name).reverse();
+    if (last?.isExit !== true || previous?.what.startsWith('SIG')) return [];
+    return sentenceOn(eventEntry(last, timeline), 'fact', `${name} has exited without a signal from the lab (${last.what}).`);
+  });
+}
+
+function missingMaster(record: Timed<RecordEvent>, { timeline, failure }: StorySources): Sentence[] {
+  const { master, inSync, group } = record;
+  const running = inSync.filter((name) => name !== master && isRunning(timeline, name));
+  const candidates =
+    running.length === 0
+      ? `No ${master === null ? '' : 'other '}member of the SyncStateSet ${setText(inSync)} is running.`
+      : `${running.join(' and ')} is running and in the SyncStateSet, but has not been elected.`;
+  const evidence = eventEntry(record, timeline);
+  if (master === null) return [sentenceOn(evidence, 'fact', `The controllers have no master for ${group}. ${candidates}`)];
+  const last = processEvents(timeline, master).at(-1);
+  if (last === undefined || isRunning(timeline, master) || failure.atMs - last.atMs < transientMs) return [];
+  const absence = `has ${last.what === 'SIGSTOP' ? 'been paused' : 'not been serving'} for ${secondsText(failure.atMs - last.atMs)}`;
+  const text = `The controllers were last seen with the master ${master}, which ${absence}. ${candidates}`;
+  return [sentenceOn(evidence, 'fact', text)];
+}
+
+function staleRoutes(record: Timed<RecordEvent>, { timeline }: StorySources): Sentence[] {
+  const { master, group } = record;
+  if (master === null || !isRunning(timeline, master)) return [];
+  const routes = timeline.filter((event) => event.kind === 'route').filter((route) => route.group === group);
+  const latest = new Map(routes.map((route) => [route.namesrv, route]));
+  return [...latest.values()].flatMap((route) => {
+    if (route.master === master || !isRunning(timeline, route.namesrv)) return [];
+    const text = `${route.namesrv} routes clients to ${route.master ?? 'no master'}, but the controllers’ master is ${master}.`;
+    return sentenceOn(eventEntry(route, timeline), 'fact', text);
+  });
+}
+
+function replicaFaults({ group, master, inSync }: RecordEvent, { replicas, timeline, failure }: StorySources): Sentence[] {
+  const statesOf = ({ states }: ReplicaHistory) => states.filter(({ atMs }) => atMs <= failure.atMs);
+  const running = replicas.filter((replica) => replica.group === group && isRunning(timeline, replica.broker));
+  const leader = running.find(({ broker }) => broker === master);
+  const masterState = leader && statesOf(leader).at(-1);
+  if (masterState === undefined) return [];
+  return running.flatMap((replica) => {
+    const states = statesOf(replica);
+    const last = states.at(-1);
+    if (replica === leader || last === undefined) return [];
+    const stillMs = last.atMs - (states.findLast(({ endOffset }) => endOffset !== last.endOffset) ?? states[0]!).atMs;
+    const isMember = inSync.includes(replica.broker);
+    const fault = logFault(last, masterState, stillMs);
+    if (isMember && fault === null) return [];
+    const text = `${replica.broker} is running, and is ${isMember ? '' : 'not '}in the SyncStateSet.${fault ?? ''}`;
+    return sentenceOn(last.evidence, 'fact', text);
+  });
+}
+
+/** @param stillMs for how long the slave's log end has not moved */
+function logFault(slave: LogState, master: LogState, stillMs: number): string | null {
+  const conflict = slave.epochs.find(({ epoch, startOffset }) =>
+    master.epochs.some((entry) => entry.epoch === epoch && entry.startOffset !== startOffset),
+  );
+  if (conflict !== undefined) {
+    const { startOffset } = master.epochs.find(({ epoch }) => epoch === conflict.epoch)!;
+    return ` Its epoch ${conflict.epoch} begins at ${offsetText(conflict.startOffset)}, but the master’s at ${offsetText(startOffset)}.`;
+  }
+  if (stillMs < transientMs) return null;
+  const lastEpoch = slave.epochs.at(-1)?.epoch ?? Infinity;
+  const sharedEnd = master.epochs.find(({ epoch }) => epoch > lastEpoch)?.startOffset ?? master.endOffset;
+  if (slave.endOffset > sharedEnd)
+    return ` Its log has ${counted(slave.endOffset - sharedEnd, 'byte')} of epoch ${lastEpoch} that the master lacks, and has not truncated them.`;
+  if (slave.endOffset === master.endOffset) return null;
+  return ` Its log is ${counted(master.endOffset - slave.endOffset, 'byte')} behind the master’s, and has not grown for ${secondsText(stillMs)}.`;
+}

@@ -1,0 +1,85 @@
+// Which replicas had a lost message, and when each lost it. A replica's log is taken to have the message if it reaches
+// past the message's offset, and assigns that offset to the message's epoch.
+import type { Timed } from '../../../lab/judge/history/events.ts';
+import { masterObservations } from '../../../lab/judge/history/master-terms.ts';
+import { recordAt } from './happenings.ts';
+import { epochAt, type LogState, type ReplicaHistory } from './replica-logs.ts';
+import type { StorySources } from './story.ts';
+
+/** Where and when a message was stored. */
+export interface Place {
+  readonly group: string;
+  readonly broker: string;
+  readonly offset: number;
+  /** Null if the broker's epochs are unknown. */
+  readonly epoch: number | null;
+  readonly sentMs: number;
+  readonly acknowledgedMs: number;
+}
+
+export interface Copy {
+  readonly broker: string;
+  /** The first state with the message. */
+  readonly held: LogState | undefined;
+  /** The last state without it from before this replica led, if it was never seen with the message. */
+  readonly lacked: LogState | undefined;
+  /** The first state without the message after the replica had it. */
+  readonly gone: LogState | undefined;
+  /** The first state in which the replica was the controllers' master, and did not have the message. */
+  readonly ledWithout: LogState | undefined;
+  /** The last state between the acknowledgement and the failed check. */
+  readonly last: LogState | undefined;
+}
+
+/** The lab sees a new master up to a poll after its first acknowledgement, and later on a busy machine. */
+const noticeMs = 1000;
+
+/** The last epoch that the broker had begun, as master, at or below the offset. */
+export function epochOfMessage(
+  { group, broker, offset, acknowledgedMs }: Omit<Place, 'epoch'>,
+  replicas: readonly ReplicaHistory[],
+  timeline: readonly Timed[],
+): number | null {
+  const led = masterObservations(timeline, group)
+    .filter(({ masterAddress, seenMs }) => masterAddress === broker && seenMs <= acknowledgedMs + noticeMs)
+    .map(({ masterEpoch }) => masterEpoch);
+  const states = replicas.find((replica) => replica.broker === broker)?.states ?? [];
+  const begun = states.flatMap(({ epochs }) => epochs.at(-1) ?? []).filter(({ startOffset }) => startOffset <= offset);
+  return begun.findLast(({ epoch }) => led.includes(epoch))?.epoch ?? null;
+}
+
+export function holds(state: Pick<LogState, 'endOffset' | 'epochs'>, { offset, epoch }: Place): boolean {
+  return state.endOffset > offset && (epoch === null || epochAt(state, offset) === epoch);
+}
+
+/** @param foundIn the replicas that are known to have had the message, besides the one that acknowledged it */
+export function copyOf(
+  { broker, states }: ReplicaHistory,
+  place: Place,
+  foundIn: readonly string[],
+  { timeline, failure }: StorySources,
+): Copy {
+  const isOrigin = broker === place.broker;
+  const isLeading = (state: LogState) => recordAt(timeline, place.group, state.atMs)?.master === broker;
+  // A new master whose list lacks its own epoch assigns its own messages to the former master's.
+  const isOwnData = (state: LogState) =>
+    !isOrigin && isLeading(state) && state.epochs.at(-1)?.epoch === place.epoch && state.endOffset > place.offset;
+  const since = states.filter(({ atMs }) => atMs >= place.sentMs);
+  const held = since.find((state) => holds(state, place) && !isOwnData(state));
+  const without = since.filter((state) => state.fromMs > place.acknowledgedMs && !holds(state, place));
+  const ledWithout = without.find(isLeading);
+  const asSlave = without.filter((state) => !isLeading(state) && state.atMs < (ledWithout?.atMs ?? Infinity));
+  // Once a slave follows a later epoch, it may have removed the message unseen.
+  const inEpoch = asSlave.filter(({ epochs }) => (epochs.at(-1)?.epoch ?? 0) <= (place.epoch ?? 0));
+  const hadIt = isOrigin || held !== undefined || foundIn.includes(broker);
+  const afterHeld = without.filter((state) => held === undefined || since.indexOf(state) > since.indexOf(held));
+  const gone = isOrigin || held !== undefined ? afterHeld[0] : afterHeld.find((state) => !inEpoch.includes(state));
+  return {
+    broker,
+    held,
+    lacked: hadIt ? undefined : inEpoch.at(-1),
+    gone: hadIt ? gone : undefined,
+    ledWithout,
+    last: since.findLast(({ fromMs, atMs }) => fromMs > place.acknowledgedMs && atMs <= failure.atMs),
+  };
+}

@@ -1,0 +1,104 @@
+// What the lab did to the cluster, and how the roles changed, as sentences of a story.
+import { isProcessFault, type RecordEvent, type Timed } from '../../../lab/judge/history/events.ts';
+import { listText } from '../../../base/text/list.ts';
+import { linkWords } from '../lanes.ts';
+import { eventEntry, stepEntry } from '../logs/lab-entries.ts';
+import { setText } from '../text/replica-words.ts';
+import { inTimeOrder, type Sentence, sentenceOn, type StorySources } from './story.ts';
+
+/** The signals and link changes this soon after a fault's event are part of that fault. */
+const togetherMs = 700;
+
+/** Faults, restarts and operators' requests. An action that left none of these in the timeline is told by its step. */
+export function interventions({ scenario, timeline }: StorySources): Sentence[] {
+  const events = timeline.filter((event) => isIntervention(event, timeline));
+  const ofEvents = events.map((event) => sentenceOn(eventEntry(event, timeline), 'context'));
+  const told = [...ofEvents, ...linkChanges(timeline)];
+  const actions = scenario.steps.filter(({ kind, status }) => kind === 'Action' && status !== 'SKIPPED');
+  const untold = actions.filter(
+    ({ endedMs, durationMs }) =>
+      !timeline.some(({ kind, atMs }) => kind === 'fault' && atMs >= endedMs - durationMs && atMs < endedMs),
+  );
+  const ofSteps = untold.map((step) => sentenceOn(stepEntry(step, scenario), 'context', `In the test, ${step.text}.`));
+  return inTimeOrder([...ofSteps, ...told]);
+}
+
+function isIntervention(event: Timed, timeline: readonly Timed[]): boolean {
+  if (event.kind === 'request') return true;
+  // A process that starts or resumes has an event of its own.
+  if (event.kind === 'fault') return event.what === 'begins' || !isProcessFault(event);
+  if (event.kind !== 'process' || event.what === 'serves') return false;
+  const earlier = timeline.slice(0, timeline.indexOf(event));
+  const previous = earlier.filter((other) => other.kind === 'process').findLast(({ process }) => process === event.process);
+  if (event.what === 'started') return previous !== undefined;
+  if (event.what === 'SIGCONT') return true;
+  if (event.isExit) return previous?.what.startsWith('SIG') !== true;
+  const fault = earlier.filter((other) => other.kind === 'fault').findLast(({ server }) => server === event.process);
+  return fault?.what !== 'begins' || (!isProcessFault(fault) && event.atMs - fault.atMs > togetherMs);
+}
+
+/** The changes of links that are no part of a server's fault. Those of one moment share a sentence. */
+function linkChanges(timeline: readonly Timed[]): Sentence[] {
+  const faults = timeline.filter((event) => event.kind === 'fault');
+  const links = timeline
+    .filter((event) => event.kind === 'link')
+    .filter(({ link, atMs }) =>
+      faults.every((fault) => !link.includes(fault.server) || Math.abs(fault.atMs - atMs) > togetherMs),
+    );
+  const groups: (typeof links)[] = [];
+  for (const event of links) {
+    const last = groups.at(-1);
+    if (last?.[0]!.what === event.what && event.atMs - last[0].atMs <= togetherMs) last.push(event);
+    else groups.push([event]);
+  }
+  return groups.map((group) => {
+    const paths = listText([...new Set(group.map(({ link }) => link.join(' to ')))]);
+    const text = `${group.length === 1 ? 'The' : 'Each'} link from ${paths} ${linkWords(group[0]!.what).sentence}.`;
+    return sentenceOn(eventEntry(group[0]!, timeline), 'context', text);
+  });
+}
+
+/** The records in which the controllers changed the master or the SyncStateSet, with the record before each. */
+export function recordChanges(timeline: readonly Timed[]): { record: Timed<RecordEvent>; before?: Timed<RecordEvent> }[] {
+  const newest = new Map<string, Timed<RecordEvent>>();
+  return timeline.flatMap((record) => {
+    if (record.kind !== 'record') return [];
+    const before = newest.get(record.group);
+    const isNewer =
+      before === undefined ||
+      record.masterEpoch > before.masterEpoch ||
+      (record.masterEpoch === before.masterEpoch && record.syncStateSetEpoch > before.syncStateSetEpoch);
+    if (!isNewer) return [];
+    newest.set(record.group, record);
+    // Each election that finds no candidate raises the epoch.
+    return record.master === null && before?.master === null ? [] : [{ record, before }];
+  });
+}
+
+/** The controllers' newest record of a group that the lab had seen at a time. */
+export function recordAt(timeline: readonly Timed[], group: string, atMs: number): Timed<RecordEvent> | undefined {
+  return recordChanges(timeline).findLast(({ record }) => record.group === group && record.atMs <= atMs)?.record;
+}
+
+export function roleChanges(timeline: readonly Timed[]): Sentence[] {
+  return recordChanges(timeline).map(({ record, before }) =>
+    sentenceOn(eventEntry(record, timeline), 'context', changeText(record, before)),
+  );
+}
+
+export function changeText({ group, master, masterEpoch, inSync }: RecordEvent, before: RecordEvent | undefined): string {
+  if (master === null) return `The controllers have no master for ${group}. The SyncStateSet is ${setText(inSync)}.`;
+  if (before === undefined) return `${master} is the first master, in epoch ${masterEpoch}.`;
+  if (masterEpoch === before.masterEpoch) return `The controllers change the SyncStateSet to ${setText(inSync)}.`;
+  const place = before.inSync.includes(master) ? 'from' : 'from outside';
+  const next = inSync.length > 1 ? ` The new set is ${setText(inSync)}.` : '';
+  return `The controllers elect ${master} for epoch ${masterEpoch}, ${place} the SyncStateSet ${setText(before.inSync)}.${next}`;
+}
+
+/** Keeps the first few and the last of a long list, and says how many are between them. */
+export function shortened(sentences: readonly Sentence[], first: number, last: number): Sentence[] {
+  const left = sentences.slice(first, -last);
+  if (left.length <= 1) return [...sentences];
+  const gap = { ...left[0]!, text: `${left.length} more events follow, which the log has.` };
+  return [...sentences.slice(0, first), gap, ...sentences.slice(-last)];
+}

@@ -1,0 +1,22 @@
+// The known issues that a failure's page names.
+import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
+import type { FoundTrace } from '../../../operate/explain/diagnosis/traces.ts';
+import type { ScenarioResult } from '../types.ts';
+
+export interface KnownCause {
+  readonly issue: KnownIssue;
+  /** `verdict`: the judge credited the failure to the issue. `part`: only some of it. `trace`: the logs have its lines. */
+  readonly basis: 'verdict' | 'part' | 'trace';
+}
+
+export function knownCauses(scenario: ScenarioResult, traces: readonly FoundTrace[]): KnownCause[] {
+  const { knownIssue, knownIssues: others = [], verdict } = scenario;
+  const ids = new Set([...(knownIssue === undefined ? [] : [knownIssue]), ...others]);
+  const credited = [...ids].flatMap((id) => knownIssues().find((issue) => issue.id === id) ?? []);
+  if (verdict === 'deviates' && credited.length > 0) return credited.map((issue) => ({ issue, basis: 'verdict' }));
+  const traced = [...new Set(traces.map(({ issue }) => issue))].filter(({ id }) => !ids.has(id));
+  return [
+    ...credited.map((issue) => ({ issue, basis: 'part' as const })),
+    ...traced.map((issue) => ({ issue, basis: 'trace' as const })),
+  ];
+}

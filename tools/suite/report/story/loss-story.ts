@@ -1,0 +1,140 @@
+// The story of one lost message: who acknowledged it, which replicas had it, who was elected, and who removed it.
+import { counted, secondsText } from '../../../base/text/units.ts';
+import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
+import { historyFile } from '../../../lab/run/history-file.ts';
+import { labEntry } from '../logs/lab-entries.ts';
+import { offsetText, setText } from '../text/replica-words.ts';
+import { type Copy, copyOf, epochOfMessage, holds, type Place } from './copies.ts';
+import { interventions, recordAt, roleChanges, shortened } from './happenings.ts';
+import { lossSummary } from './loss-summary.ts';
+import type { LostMessage } from './lost-messages.ts';
+import { epochAt, type LogState } from './replica-logs.ts';
+import { inTimeOrder, type Sentence, sentenceOn, type Story, type StorySources } from './story.ts';
+
+/** How many events are told from before the acknowledgement, and from the beginning and the end of the time after it. */
+const told = { before: 3, first: 5, last: 3 };
+
+/** Null if the response does not say where the message was stored. */
+export function placeOf({ send, broker, offset }: LostMessage, { replicas, timeline }: StorySources): Place | null {
+  if (broker === undefined || offset === null) return null;
+  const place = { group: send.brokerName, broker, offset, sentMs: send.sentMs, acknowledgedMs: send.answeredMs };
+  return { ...place, epoch: epochOfMessage(place, replicas, timeline) };
+}
+
+export function lossStory(message: LostMessage, place: Place | null, sources: StorySources): Story {
+  const { timeline, replicas, failure } = sources;
+  const { answeredMs } = message.send;
+  // Without epochs, the same offset on another replica may hold another message.
+  const comparable = replicas.filter(
+    ({ broker, group }) => broker === place?.broker || (group === place?.group && place.epoch !== null),
+  );
+  const copies = place === null ? [] : comparable.map((replica) => copyOf(replica, place, message.foundIn, sources));
+  const facts = [
+    ...setRequest(message, sources),
+    acknowledgement(message, place, sources),
+    ...(place === null ? [] : copies.flatMap((copy) => copySentences(copy, place, message, sources))),
+    ...(copies.some(({ broker }) => broker !== place?.broker) ? [] : [unknownCopies(message, place)]),
+    sentenceOn(failure, 'fact'),
+  ];
+  const endMs = Math.max(...facts.map(({ atMs }) => atMs));
+  const events = inTimeOrder([...interventions(sources), ...roleChanges(timeline)]);
+  const before = events.filter(({ atMs }) => atMs <= answeredMs).slice(-told.before);
+  const after = events.filter(({ atMs }) => atMs > answeredMs && atMs <= endMs);
+  const openFaults = faultPeriods(timeline).filter(({ fromMs, untilMs }) => fromMs <= answeredMs && answeredMs < untilMs);
+  return {
+    title: message.total === 1 ? 'How the message was lost' : `How the first of ${counted(message.total, 'message')} was lost`,
+    summary: lossSummary(message, place, copies, sources),
+    sentences: inTimeOrder([...before, ...shortened(after, told.first, told.last), ...facts]),
+    troubleMs: openFaults.at(-1)?.fromMs ?? answeredMs,
+  };
+}
+
+function acknowledgement({ send, broker, offset }: LostMessage, place: Place | null, { timeline }: StorySources): Sentence {
+  const { key, kind = 'ordinary', topic, queueId, queueOffset, brokerName, answeredMs, sentMs } = send;
+  const record = recordAt(timeline, brokerName, answeredMs);
+  const what = `the ${kind === 'ordinary' ? '' : `${kind} `}message ${key}`;
+  const where = offset === null ? '' : `, stored at offset ${offsetText(offset)}`;
+  const epoch = place === null || place.epoch === null ? '' : ` in epoch ${place.epoch}`;
+  const roles =
+    record === undefined
+      ? ''
+      : ` The controllers have ${record.master === null ? 'no master' : `the master ${record.master}`} and the SyncStateSet ${setText(record.inSync)}.`;
+  const response = `SEND_OK from ${broker ?? brokerName} for ${key}, after ${answeredMs - sentMs} ms`;
+  const queue = `topic ${topic ?? 'unknown'}, queue ${queueId ?? 'unknown'}, queue offset ${queueOffset ?? 'unknown'}`;
+  const evidence = labEntry(historyFile, 0, answeredMs, `${response}: ${queue}${where}.`);
+  return sentenceOn(evidence, 'fact', `${broker ?? `A broker of ${brokerName}`} acknowledges ${what}${where}${epoch}.${roles}`);
+}
+
+/** A change of the SyncStateSet that the master had asked for, and that the controllers did not have at the acknowledgement. */
+function setRequest({ send, broker }: LostMessage, { entries, timeline }: StorySources): Sentence[] {
+  const request = entries.findLast(
+    ({ source, atMs, meaning }) => source === broker && atMs <= send.answeredMs && meaning?.askedSet !== undefined,
+  );
+  if (request === undefined) return [];
+  const asked = setText(request.meaning!.askedSet!.toSorted());
+  const records = timeline.filter((event) => event.kind === 'record');
+  const isAgreed = records.some(
+    ({ master, inSync, atMs }) => master === broker && setText(inSync) === asked && atMs >= request.atMs,
+  );
+  if (isAgreed) return [];
+  const text = `${broker} asks for the SyncStateSet ${asked}. The controllers are never seen to accept that.`;
+  return [sentenceOn(request, 'fact', text)];
+}
+
+function unknownCopies({ send }: LostMessage, place: Place | null): Sentence {
+  const reason =
+    place === null
+      ? 'the response does not say where it was stored'
+      : 'this run recorded no other replica’s log end and epochs';
+  return { atMs: send.answeredMs, role: 'unknown', text: `Which replicas had it is unknown: ${reason}.`, evidence: null };
+}
+
+function copySentences(copy: Copy, place: Place, { foundIn }: LostMessage, sources: StorySources): Sentence[] {
+  const { broker, gone, ledWithout, last } = copy;
+  const sentences = broker === place.broker ? [] : [replication(copy, place, foundIn)];
+  if (gone !== undefined) sentences.push(removal(broker, gone, place, sources));
+  if (ledWithout !== undefined && ledWithout !== gone)
+    sentences.push(sentenceOn(ledWithout.evidence, 'fact', `${broker} is master without it: ${gapText(ledWithout, place)}.`));
+  if (gone === undefined && last !== undefined && holds(last, place)) {
+    const text = `The log of ${broker} still reaches past its offset, in the same epoch. No later poll shows otherwise.`;
+    sentences.push(sentenceOn(last.evidence, 'fact', text));
+  }
+  return sentences;
+}
+
+function replication({ broker, held, lacked }: Copy, place: Place, foundIn: readonly string[]): Sentence {
+  const atMs = place.acknowledgedMs;
+  if (held !== undefined) {
+    const text = `${broker} has copied it: its log ends at ${offsetText(held.endOffset)}, in the same epoch.`;
+    return { ...sentenceOn(held.evidence, 'fact', text), atMs: Math.max(atMs, held.atMs) };
+  }
+  if (foundIn.includes(broker)) {
+    const text = `${broker} has copied it: when the master failed, the lab found it in the log files of ${broker}.`;
+    return sentenceOn(labEntry(historyFile, 1 + foundIn.indexOf(broker), atMs, text), 'fact');
+  }
+  if (lacked !== undefined) {
+    const text = `${broker} has not copied it, ${secondsText(lacked.fromMs - atMs)} after the acknowledgement: ${gapText(lacked, place)}.`;
+    return sentenceOn(lacked.evidence, 'fact', text);
+  }
+  const text = `Whether ${broker} copied it is unknown: no poll after the acknowledgement saw ${broker} as a slave in that epoch.`;
+  return { atMs, role: 'unknown', text, evidence: null };
+}
+
+function removal(broker: string, gone: LogState, place: Place, { timeline }: StorySources): Sentence {
+  const cut = gone.evidence.meaning?.cut;
+  if (cut !== undefined) {
+    const text = `${broker} removes it: it truncates its log from ${offsetText(cut.fromOffset)} to ${offsetText(cut.toOffset)}.`;
+    return sentenceOn(gone.evidence, 'fact', text);
+  }
+  const role = recordAt(timeline, place.group, gone.atMs)?.master === broker ? ', as master,' : '';
+  const text = `${broker}${role} no longer has it: ${gapText(gone, place)}. No line of its log reports a truncation.`;
+  return sentenceOn(gone.evidence, 'fact', text);
+}
+
+/** Why a log cannot have the message. */
+function gapText(state: LogState, { offset }: Place): string {
+  const epoch = state.epochs.find((entry) => entry.epoch === epochAt(state, offset));
+  if (state.endOffset <= offset) return `its log ends at ${offsetText(state.endOffset)}`;
+  if (epoch === undefined) return 'its epochs do not cover that offset';
+  return `in its log, epoch ${epoch.epoch} begins at ${offsetText(epoch.startOffset)}`;
+}

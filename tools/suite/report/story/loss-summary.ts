@@ -1,0 +1,69 @@
+// The story of a lost message in two or three sentences.
+import type { Timed } from '../../../lab/judge/history/events.ts';
+import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
+import { type FaultName, faults } from '../../../lab/faults/faults.ts';
+import { type Copy, holds, type Place } from './copies.ts';
+import { recordAt, recordChanges } from './happenings.ts';
+import type { LostMessage } from './lost-messages.ts';
+import type { StorySources } from './story.ts';
+
+const names = (copies: readonly Copy[]) => copies.map(({ broker }) => broker).join(' and ');
+
+export function lossSummary(message: LostMessage, place: Place | null, copies: readonly Copy[], sources: StorySources): string[] {
+  if (place === null) return ['The evidence does not show where the message was stored, or what removed it.'];
+  const [leader] = copies.filter(({ ledWithout }) => ledWithout).sort((a, b) => a.ledWithout!.atMs - b.ledWithout!.atMs);
+  const removers = copies.filter((copy) => copy !== leader && copy.gone?.evidence.meaning?.cut !== undefined);
+  const removed = removers.length === 0 ? [] : [`${names(removers)} then truncated it.`];
+  if (leader === undefined) return [...withoutLeader(place, copies, sources), ...removed];
+  const holders = copies.filter(
+    ({ broker, held }) => broker === place.broker || held !== undefined || message.foundIn.includes(broker),
+  );
+  if (holders.includes(leader)) return [afterOwnLoss(leader, holders, place, sources.timeline), ...removed];
+  return [...afterElection(leader, holders, place, sources.timeline), ...removed];
+}
+
+/** No master was seen without the message. */
+function withoutLeader(place: Place, copies: readonly Copy[], { timeline, failure }: StorySources): string[] {
+  const master = recordAt(timeline, place.group, failure.atMs)?.master;
+  const last = copies.find(({ broker }) => broker === master)?.last;
+  if (place.epoch === null || last === undefined || !holds(last, place))
+    return [`${place.broker} acknowledged the message. The evidence does not show why the master lacks it.`];
+  return [
+    `The log of the master, ${master}, reaches past the message, and was not seen to be truncated below it.`,
+    'The evidence does not show whether the message is damaged there, or missing from its queue.',
+  ];
+}
+
+/** The replica that led without the message had it before. */
+function afterOwnLoss(leader: Copy, holders: readonly Copy[], place: Place, timeline: readonly Timed[]): string {
+  const { broker } = leader;
+  const goneMs = (leader.gone ?? leader.ledWithout)!.atMs;
+  const crash = faultPeriods(timeline).findLast(
+    ({ servers, exitMs }) => servers[0] === broker && exitMs !== null && exitMs >= place.sentMs && exitMs <= goneMs,
+  );
+  const others = holders.filter((copy) => copy !== leader && (copy.gone?.atMs ?? Infinity) > goneMs);
+  const although = others.length === 0 ? '' : `, although ${names(others)} had it`;
+  if (crash === undefined) return `${broker} had the message, lost it without a restart, and was master without it.`;
+  const fault = faults[crash.fault as FaultName]?.what ?? crash.fault;
+  return `${broker} had the message, came back without it after the fault “${fault}”, and was master without it${although}.`;
+}
+
+/** The replica that led without the message was never seen with it. */
+function afterElection(leader: Copy, holders: readonly Copy[], place: Place, timeline: readonly Timed[]): string[] {
+  const { broker, lacked, ledWithout } = leader;
+  const election = recordChanges(timeline).findLast(
+    ({ record, before }) => record.master === broker && record.masterEpoch !== before?.masterEpoch && record.atMs <= ledWithout!.atMs,
+  );
+  const candidates = election?.before?.inSync ?? [];
+  const slaves = holders.filter((copy) => copy.broker !== place.broker);
+  const wasMember = recordAt(timeline, place.group, place.acknowledgedMs)?.inSync.includes(broker) === true;
+  const member = wasMember ? `${broker}, a member of the SyncStateSet,` : `${broker}, which was not in the SyncStateSet,`;
+  const lack = lacked === undefined ? 'was never seen to have' : 'did not have';
+  const passedOver = slaves.filter((copy) => candidates.includes(copy.broker));
+  const although = passedOver.length === 0 ? '' : `, although ${names(passedOver)} had it and was in the set too`;
+  const outside = election?.before !== undefined && !candidates.includes(broker) ? ' from outside the set' : '';
+  return [
+    `${place.broker} acknowledged a message that ${member} ${lack}.`,
+    `${broker} was elected${outside} without it${although}.`,
+  ];
+}

@@ -1,0 +1,80 @@
+// The acknowledged messages that are gone, and the one whose story is told.
+import { isLoss } from '../../../lab/judge/checks.ts';
+import { physicalOffsetOf, type Send, type SendReceipt, storedBy } from '../../../lab/judge/history/ledger.ts';
+import type { GroupEvidence } from '../../../lab/judge/history/reading.ts';
+import { type History, judgeHistory } from '../../../lab/judge/judge.ts';
+import { readHistory } from '../../../lab/run/history-file.ts';
+import type { ScenarioEvidence } from '../evidence.ts';
+import type { ScenarioResult } from '../types.ts';
+
+/** By key. `allowed`: the settings allow the loss. */
+export type LostMessages = ReadonlyMap<string, 'lost' | 'allowed'>;
+
+/** The first lost message. */
+export interface LostMessage {
+  readonly send: SendReceipt;
+  /** The broker that acknowledged it, if the response says so. */
+  readonly broker: string | undefined;
+  /** Where it begins in the commit log, if the response says so. */
+  readonly offset: number | null;
+  /** The lost messages that the same broker acknowledged, including this one, in order. */
+  readonly companions: readonly SendReceipt[];
+  /** The number of all lost messages. */
+  readonly total: number;
+  /** The replicas in whose log files the lab found the message, after their master had failed. */
+  readonly foundIn: readonly string[];
+}
+
+/** The page of a run in progress is written again and again, and judging a history takes time. */
+const byAccount = new WeakMap<object, LostMessages>();
+
+export function lostMessagesOf({ messages }: ScenarioResult, { folder, violations }: ScenarioEvidence): LostMessages {
+  // Older runs have no account of their messages, only the rows of their violations.
+  if (messages === undefined) {
+    const rows = violations.filter(isLoss).flatMap((violation) => violation.rows);
+    return new Map(rows.flatMap((row) => ('key' in row ? [[String(row.key), 'lost'] as const] : [])));
+  }
+  if (messages.lost + messages.allowed === 0) return new Map();
+  if (!byAccount.has(messages)) {
+    const fates = [...judgeHistory(readHistory(folder)).fates];
+    const gone = fates.flatMap(([key, fate]) =>
+      fate.class === 'lost' || fate.class === 'allowed' ? [[key, fate.class] as const] : [],
+    );
+    byAccount.set(messages, new Map(gone));
+  }
+  return byAccount.get(messages)!;
+}
+
+/** Null if nothing is lost that the settings protect, or if no sender recorded when it was acknowledged. */
+export function firstLostMessage(losses: LostMessages, { folder, attempts }: ScenarioEvidence): LostMessage | null {
+  const total = [...losses.values()].filter((fate) => fate === 'lost').length;
+  if (total === 0) return null;
+  const { sends, groups } = sendsIn(readHistory(folder));
+  const lost = [...sends, ...attempts].filter(isReceipt).filter(({ key }) => losses.get(key) === 'lost');
+  const inOrder = [...new Map(lost.map((send) => [send.key, send])).values()].sort(
+    (a, b) => a.answeredMs - b.answeredMs || physicalOffsetOf(a) - physicalOffsetOf(b),
+  );
+  const [send] = inOrder;
+  if (send === undefined) return null;
+  const brokers = new Map(groups.flatMap((group) => [...group.brokers]));
+  const broker = storedBy(send, brokers);
+  const offset = physicalOffsetOf(send);
+  const copies = groups.flatMap((group) => group.copies).filter(({ keys }) => keys.has(send.key));
+  return {
+    send,
+    broker,
+    offset: offset === Infinity ? null : offset,
+    companions: inOrder.filter((other) => other.brokerName === send.brokerName && storedBy(other, brokers) === broker),
+    total,
+    foundIn: [...new Set(copies.map((copy) => copy.broker))],
+  };
+}
+
+function sendsIn({ readings }: History): { sends: Send[]; groups: GroupEvidence[] } {
+  const ofMessages = readings.filter((reading) => reading.type === 'messages');
+  return { sends: ofMessages.flatMap(({ sends }) => sends), groups: ofMessages.flatMap(({ group }) => group ?? []) };
+}
+
+function isReceipt(send: Send): send is SendReceipt {
+  return send.outcome === 'SEND_OK' && send.answeredMs !== undefined && send.brokerName !== undefined;
+}
