@@ -171,7 +171,7 @@ test("a loss is a known issue if it fits the issue's mechanism on the same broke
     assert.deepEqual(results[0]!.knownIssues, ['lone-master-acknowledges', 'queued-set-changes']);
     assert.equal(exitCodeOf(fixtureReport(results)), 0);
     assert.match(runSummary(fixtureReport(results)), / 1 scenario lost acknowledged messages through known issues\.$/);
-    assert.match(renderVerdict(fixtureReport(results)), /^<header class="top deviates">/);
+    assert.match(renderVerdict(fixtureReport(results)).toString(), /^<header class="top deviates">/);
   }
 });
 

@@ -28,7 +28,9 @@ const toldVerdicts: readonly Verdict[] = ['fail', 'inconclusive', 'deviates'];
 export function renderFailureViews(report: RunReport, runFolder: string): FailureViews {
   const told = report.scenarios
     .filter(({ verdict }) => toldVerdicts.includes(verdict))
-    .sort((a, b) => toldVerdicts.indexOf(a.verdict) - toldVerdicts.indexOf(b.verdict) || severityRank(a) - severityRank(b));
+    .sort(
+      (a, b) => toldVerdicts.indexOf(a.verdict) - toldVerdicts.indexOf(b.verdict) || severityRank(a) - severityRank(b),
+    );
   const views = new Map<ScenarioResult, Html>();
   let room = isNarrated(report) ? Infinity : wholeLogCharacters;
   for (const scenario of told) {
@@ -38,7 +40,10 @@ export function renderFailureViews(report: RunReport, runFolder: string): Failur
     const { length } = wholeLog.toString();
     const log = length <= room ? wholeLog : briefLog;
     if (log === wholeLog) room -= length;
-    views.set(scenario, html`<div class="failure">${story}${!timeline.isEmpty && html`<h4>Timeline</h4>${timeline}`}<h4>Log of all servers</h4>${log}</div>`);
+    views.set(
+      scenario,
+      html`<div class="failure">${story}${!timeline.isEmpty && html`<h4>Timeline</h4>${timeline}`}<h4>Log of all servers</h4>${log}</div>`,
+    );
   }
   return views;
 }

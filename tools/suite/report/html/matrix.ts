@@ -38,9 +38,7 @@ function renderCell(cell: DocumentedCell, own: RunReport, others: readonly RunRe
     const found = observeCell(cell, other);
     if (found.verdict === null) return [];
     const sign = found.verdict === 'pass' ? '' : html` ${badge(found.verdict)}`;
-    return [
-      html`<dt>${reportTitle(other)}</dt><dd>${outcomeWords(found.observed ?? 'no result')}${sign}</dd>`,
-    ];
+    return [html`<dt>${reportTitle(other)}</dt><dd>${outcomeWords(found.observed ?? 'no result')}${sign}</dd>`];
   });
   const expected = observed === documented ? '' : html`<dt>documented</dt><dd>${outcomeWords(documented)}</dd>`;
   const rest = html`${expected}${beside}`;

@@ -40,11 +40,26 @@ function selectRows({ rows, opening }: MergedLog, cited: ReadonlySet<string>, si
   return rows.filter((row) => chosen.has(row) || cited.has(entryId(row.entry)));
 }
 
-function packed(rows: readonly MergedRow[], { opening }: MergedLog, { startedMs }: ScenarioResult, size: LogSize): string {
+function packed(
+  rows: readonly MergedRow[],
+  { opening }: MergedLog,
+  { startedMs }: ScenarioResult,
+  size: LogSize,
+): string {
   const sources = [...new Set(rows.map(({ entry }) => entry.source))].filter((source) => source !== labSource).sort();
   const table = rows.map(({ entry: { atMs, source, file, line, level, text, meaning }, isKey }) => {
     const shown = withoutSecrets(text.slice(0, size.characters)) + (text.length > size.characters ? ' …' : '');
-    return [atMs - startedMs, source, file, line, level, Number(isKey), meaning?.kind ?? '', meaning?.note ?? '', shown];
+    return [
+      atMs - startedMs,
+      source,
+      file,
+      line,
+      level,
+      Number(isKey),
+      meaning?.kind ?? '',
+      meaning?.note ?? '',
+      shown,
+    ];
   });
   const data = { sources: [...sources, labSource], opening: rows.findIndex(({ entry }) => entry === opening), table };
   return gzipSync(JSON.stringify(data)).toString('base64');

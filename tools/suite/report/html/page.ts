@@ -76,7 +76,8 @@ function renderScenarios(report: RunReport, views: FailureViews, runFolder: stri
   return Array.from(features, ([uri, scenarios]) => {
     const rules = Array.from(
       Map.groupBy(scenarios, ({ rule }) => rule),
-      ([rule, members]) => html`<div class="rules">${rule !== '' && html`<p class="rule">${rule}</p>`}${members.map(render)}</div>`,
+      ([rule, members]) =>
+        html`<div class="rules">${rule !== '' && html`<p class="rule">${rule}</p>`}${members.map(render)}</div>`,
     );
     return html`<section class="feature" style="--n:${scenarios.length}"><h3>${scenarios[0]!.feature} <small>${uri}</small></h3>${rules}</section>`;
   });

@@ -171,6 +171,9 @@ function renderLegend(highest: number, lost: LostRange | null): Html {
   const scale = `Height: the end of the log, from offset 0 to ${offsetText(highest)}. Hatched: not polled.`;
   if (lost === null) return html`<div class="ln note"><span></span><div>${scale}</div></div>`;
   const { place, lastOffset, count } = lost;
-  const offsets = lastOffset === place.offset ? `offset ${offsetText(lastOffset)}` : `offsets ${offsetText(place.offset)} to ${offsetText(lastOffset)}`;
+  const offsets =
+    lastOffset === place.offset
+      ? `offset ${offsetText(lastOffset)}`
+      : `offsets ${offsetText(place.offset)} to ${offsetText(lastOffset)}`;
   return html`<div class="ln note"><span></span><div><strong>Dashed: the ${counted(count, 'lost message')} at ${offsets}, not to scale. Red: the replica has that range.</strong> ${scale}</div></div>`;
 }

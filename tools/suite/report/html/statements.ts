@@ -18,9 +18,7 @@ export function renderStatements(report: RunReport): Html {
     statements.some(({ statement, verdict }) => tagged.has(statement.id) || verdict === 'does not hold'),
   );
   const render = (isGuide: boolean) =>
-    sections
-      .filter((one) => isOfGuide(one) === isGuide)
-      .map((section) => renderSection(section, report.scenarios));
+    sections.filter((one) => isOfGuide(one) === isGuide).map((section) => renderSection(section, report.scenarios));
   const [summary, others] = [guideSummary(report), render(false)];
   const cards = (summary?.exceptions ?? []).map(renderException);
   return html`<section aria-labelledby="requirements"><h2 id="requirements">${summary?.headline ?? 'Statements on the subjects of this run'}</h2>${render(true)}${cards}${others.length === 0 ? '' : html`<h3>Other sources</h3>${others}`}</section>`;

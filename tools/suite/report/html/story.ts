@@ -5,7 +5,7 @@ import { secondsText } from '../../../base/text/units.ts';
 import { type Entry, entryId, labSource } from '../logs/entry.ts';
 import type { FailureAnalysis } from '../story/analysis.ts';
 import type { KnownCause } from '../story/known-causes.ts';
-import type { Sentence } from '../story/story.ts';
+import { momentsOf, type Sentence } from '../story/story.ts';
 import type { ScenarioResult } from '../types.ts';
 import { fileLink } from './text.ts';
 
@@ -20,8 +20,8 @@ const basisWords: Readonly<Record<KnownCause['basis'], string>> = {
 
 export function renderStory(scenario: ScenarioResult, { story, causes }: FailureAnalysis, runFolder: string): Html {
   const settings = new Set(scenario.asked.map(({ key, value }) => `${key}=${value}`));
-  const sentences = story.sentences.map((sentence) => renderSentence(sentence, scenario));
-  return html`<section class="story"><h4>${story.title}</h4><p class="summary">${story.summary.join(' ')}</p>${causes.map((cause) => renderKnownCause(cause, runFolder))}<ol>${sentences}</ol>${settings.size > 0 && html`<p><small>Settings: ${[...settings].join(', ')}</small></p>`}</section>`;
+  const moments = momentsOf(story.sentences).map((moment) => renderMoment(moment, scenario));
+  return html`<section class="story"><h4>${story.title}</h4><p class="summary">${story.summary.join(' ')}</p>${causes.map((cause) => renderKnownCause(cause, runFolder))}<ol>${moments}</ol>${settings.size > 0 && html`<p><small>Settings: ${[...settings].join(', ')}</small></p>`}</section>`;
 }
 
 /** The page has the cause's text too, because a report that is copied elsewhere cannot reach the manual. */
@@ -34,9 +34,12 @@ function renderKnownCause({ issue, basis }: KnownCause, runFolder: string): Html
   return html`<p class="cause"><b>${basisWords[basis]}: ${link}.</b> ${issue.title} ${issue.cause}</p>`;
 }
 
-function renderSentence({ atMs, text, role, evidence }: Sentence, scenario: ScenarioResult): Html {
-  const link = evidence !== null && renderEvidenceLink(evidence, scenario);
-  return html`<li class="${role}"><time>${secondsText(atMs - scenario.startedMs, 2)}</time><span>${text} ${link}</span></li>`;
+function renderMoment(sentences: readonly Sentence[], scenario: ScenarioResult): Html {
+  const { atMs, role } = sentences[0]!;
+  const texts = sentences.map(
+    ({ text, evidence }) => html`${text} ${evidence !== null && renderEvidenceLink(evidence, scenario)} `,
+  );
+  return html`<li class="${role}"><time>${secondsText(atMs - scenario.startedMs, 2)}</time><span>${texts}</span></li>`;
 }
 
 /** With scripts, the link leads to its entry in the merged log. Without, it leads to the file. */

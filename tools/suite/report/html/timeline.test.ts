@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Timed } from '../../../lab/judge/history/events.ts';
-import type { FailurePoint } from '../failure.ts';
+import type { Sentence } from '../story/story.ts';
 import type { ScenarioResult } from '../types.ts';
 import { renderTimeline } from './timeline.ts';
 
@@ -14,8 +14,11 @@ const lifeOf = (process: string): Timed[] => [
   { atMs: 115_000, kind: 'process', process, what: 'ended, SIGKILL', isExit: true },
 ];
 
+const drawn = (process: string, sentences: readonly Sentence[] = []) =>
+  renderTimeline(scenario, { timeline: lifeOf(process), attempts: [] }, { sentences }).toString();
+
 test('events are placed by their time since the start of the scenario', () => {
-  const html = renderTimeline(scenario, lifeOf('broker-a-0'), [], null);
+  const html = drawn('broker-a-0');
   assert.deepEqual(
     Array.from(html.matchAll(/<b style="left:(\d+)%">(\d+)/g), ([, left, seconds]) => `${seconds} s at ${left}`),
     ['0 s at 0', '5 s at 25', '10 s at 50', '15 s at 75', '20 s at 100'],
@@ -24,16 +27,16 @@ test('events are placed by their time since the start of the scenario', () => {
   assert.match(html, /class="SIGKILL" style="left:75%"/);
 });
 
-test('a failure after the last step is shown at the end of the axis', () => {
-  const failure = { momentMs: 150_000, violation: null } as FailurePoint;
-  assert.match(
-    renderTimeline(scenario, lifeOf('broker-a-0'), [], failure),
-    /left:100%" title="20\.00 s the check failed"/,
-  );
+test('the axis of a story skips a long start, and goes on after the last step', () => {
+  const at = (second: number): Sentence => ({ atMs: 100_000 + second * 1000, text: '', role: 'fact', evidence: null });
+  const html = drawn('broker-a-0', [at(18), at(30), at(30.1)]);
+  assert.match(html, /data-period="14000 30342"/);
+  assert.match(html, /<b style="left:0%">14<\/b>/);
+  assert.match(html, /left:24\.48%">1<\/u><u class="number" style="left:97\.91%">2–3</);
 });
 
 test("markup in a server's name stays text", () => {
-  const html = renderTimeline(scenario, lifeOf('<script>'), [], null);
+  const html = drawn('<script>');
   assert.match(html, /<span>&[^<]*script/);
   assert.doesNotMatch(html, /<script/);
 });

@@ -6,7 +6,7 @@ import { sendCategories, type SendCategory, sendDensity } from '../send-density.
 import type { LostRange } from '../story/analysis.ts';
 import type { LostMessages } from '../story/lost-messages.ts';
 import type { ReplicaHistory } from '../story/replica-logs.ts';
-import type { Sentence } from '../story/story.ts';
+import { momentsOf, type Sentence } from '../story/story.ts';
 import type { ScenarioResult } from '../types.ts';
 import { type Axis, rounded, seconds, share } from './axis.ts';
 import { renderReplicaLanes } from './replica-lanes.ts';
@@ -97,8 +97,8 @@ function renderAxis(axis: Axis, tickMs: number): Html {
 /** The numbers of the story's sentences. Those that would overlap share a label. */
 function renderNumbers(sentences: readonly Sentence[], axis: Axis): Html {
   const labels: { left: number; first: number; last: number }[] = [];
-  for (const [i, { atMs }] of sentences.entries()) {
-    const left = share(atMs, axis);
+  for (const [i, moment] of momentsOf(sentences).entries()) {
+    const left = share(moment[0]!.atMs, axis);
     const previous = labels.at(-1);
     if (previous !== undefined && left - previous.left < numberWidth) previous.last = i + 1;
     else labels.push({ left, first: i + 1, last: i + 1 });
@@ -149,4 +149,3 @@ function renderStrip(end: SendCategory, counts: readonly number[], total: number
   const label = `${total.toLocaleString('en')} ${sendWords[end]}`;
   return html`<div class="ln"><span>${label}</span><div class="tr"><svg class="${end}" viewBox="0 0 ${columns} ${stripHeight}" preserveAspectRatio="none" aria-hidden="true"><path d="${path}"/></svg></div></div>`;
 }
-

@@ -32,6 +32,8 @@ export interface Meaning {
   readonly note: string;
   /** Entries of one source with the same topic repeat each other. */
   readonly topic?: string;
+  /** For a trace or symptom: lower is graver. */
+  readonly rank?: number;
   /** For a truncation: where the log ended before and after it. */
   readonly cut?: { readonly fromOffset: number; readonly toOffset: number };
   /** The SyncStateSet that a master asks for. */

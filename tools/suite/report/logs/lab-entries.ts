@@ -1,6 +1,7 @@
 // The steps and the timeline as entries of the merged log.
+import { failpointFaultNames } from '../../../lab/faults/failpoint-faults.ts';
 import { type FaultName, faults } from '../../../lab/faults/faults.ts';
-import type { ProcessEvent, Timed } from '../../../lab/judge/history/events.ts';
+import type { FaultEvent, ProcessEvent, Timed } from '../../../lab/judge/history/events.ts';
 import { linkWords } from '../lanes.ts';
 import { setText } from '../text/replica-words.ts';
 import type { ScenarioResult, StepResult } from '../types.ts';
@@ -33,11 +34,8 @@ export function labEntries(scenario: ScenarioResult, timeline: readonly Timed[])
 
 function eventText(event: Timed): string {
   switch (event.kind) {
-    case 'fault': {
-      const fault = faults[event.fault as FaultName] as (typeof faults)[FaultName] | undefined;
-      if (event.what === 'mended') return `The fault “${event.fault}” of ${event.server} ends.`;
-      return `${event.server} ${fault === undefined ? `has the fault “${event.fault}”` : `${fault.what} (${fault.how})`}.`;
-    }
+    case 'fault':
+      return faultText(event);
     case 'process':
       return `${event.process} ${processWords(event)}.`;
     case 'link':
@@ -51,6 +49,16 @@ function eventText(event: Timed): string {
     default:
       return `An operator sends ${event.operator} for ${event.group}.`;
   }
+}
+
+/** The faults whose `how` adds nothing to their `what`. */
+const plainFaults: ReadonlySet<string> = new Set(['killed', 'terminated', 'paused', ...failpointFaultNames]);
+
+function faultText({ server, fault, what }: FaultEvent): string {
+  if (what === 'mended') return `The fault “${fault}” of ${server} ends.`;
+  if (!Object.hasOwn(faults, fault)) return `${server} gets the fault “${fault}”.`;
+  const known = faults[fault as FaultName];
+  return `${server} ${known.what}${plainFaults.has(fault) ? '' : ` (${known.how})`}.`;
 }
 
 const processStates: Readonly<Record<string, string>> = {

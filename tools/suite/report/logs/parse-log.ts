@@ -39,7 +39,14 @@ function jsonLine(line: string): ParsedLine | null {
   if (!line.startsWith('{"level"')) return null;
   try {
     // Every line of a file has the same name, pid and host.
-    const { level, time, name: _name, pid: _pid, hostname: _host, ...fields } = JSON.parse(line) as Record<string, unknown>;
+    const {
+      level,
+      time,
+      name: _name,
+      pid: _pid,
+      hostname: _host,
+      ...fields
+    } = JSON.parse(line) as Record<string, unknown>;
     const { msg, ...values } = fields;
     const atMs = typeof time === 'number' ? time : Date.parse(String(time));
     if (Number.isNaN(atMs)) return null;

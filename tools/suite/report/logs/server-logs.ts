@@ -4,6 +4,7 @@ import path from 'node:path';
 import { rcompare, valid } from 'semver';
 import type { Timed } from '../../../lab/judge/history/events.ts';
 import { textFrom } from '../../../lab/machine/file-part.ts';
+import { impacts } from '../../../operate/explain/diagnosis/signatures.ts';
 import type { FoundTrace } from '../../../operate/explain/diagnosis/traces.ts';
 import type { LogEvent } from '../../../operate/explain/input/evidence.ts';
 import { type RecognizedLines, recognizeLines } from '../../../operate/explain/recognize.ts';
@@ -59,10 +60,11 @@ function meaningsIn(
   const meanings = new Map<string, Meaning>();
   for (const symptom of symptoms.filter((found) => found.file === file).reverse()) {
     const { id, impact } = symptom.signature;
-    meanings.set(entryId(symptom), { kind: impact === 'notice' ? 'routine' : 'symptom', note: symptom.text, topic: id });
+    const meaning = { kind: 'symptom', note: symptom.text, topic: id, rank: impacts.indexOf(impact) } as const;
+    meanings.set(entryId(symptom), impact === 'notice' ? { kind: 'routine', note: symptom.text } : meaning);
   }
   for (const { text, places } of traces)
-    for (const place of places) meanings.set(entryId(place), { kind: 'trace', note: text });
+    for (const place of places) meanings.set(entryId(place), { kind: 'trace', note: text, rank: -1 });
   let logEnd: LogEvent | undefined;
   for (const event of events.filter(({ place }) => place.file === file)) {
     if (event.what === 'logEnds') logEnd = event;

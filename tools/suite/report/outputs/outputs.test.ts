@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { fixtureReport } from '../fixture/run.ts';
-import { renderCause, renderSurroundings } from '../html/failure.ts';
+import { renderCause } from '../html/failure.ts';
 import { scenarioAnchor } from '../html/text.ts';
 import { overloaded, type ScenarioResult } from '../types.ts';
 import { failurePointOf } from '../failure.ts';
@@ -67,16 +67,10 @@ test('a report is read from any path and in UTF-16, and a folder without one get
   assert.throws(() => readReport(path.join(folder.path, 'matrix')), /matrix has no report\.json\. For a matrix/);
 });
 
-test("no logs are read once the page's excerpt budget is used up", () => {
-  const failure = { step: null, violation: null, momentMs: 0, rows: [], offending: new Set<string>() };
-  const evidence = { folder: '/nowhere', timeline: [], attempts: [], violations: [], logs: ['broker-a-0.log'] };
-  assert.match(renderSurroundings(failed, failure, evidence, { left: -1 }), /too large for this page/);
-});
-
 test('the cause of an inconclusive result mentions an overloaded machine', () => {
   const causeOf = (observations: ScenarioResult['observations']) => {
     const scenario = { ...failed, verdict: 'inconclusive', observations } as const;
-    return renderCause(scenario, failurePointOf(scenario, null)!);
+    return renderCause(scenario, failurePointOf(scenario, null)!).toString();
   };
   assert.match(causeOf([{ what: overloaded, value: 3, text: '', atMs: 0 }]), /machine was overloaded/);
   assert.doesNotMatch(causeOf([]), /overloaded/);

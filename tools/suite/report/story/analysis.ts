@@ -79,14 +79,19 @@ function failedCheck(scenario: ScenarioResult, hasLoss: boolean) {
   if (step === null) return failureEntry(scenario.startedMs + scenario.durationMs, 'The scenario ends.');
   const details = detailsOfStep(step);
   const loss = violationsIn(details).find(isLoss);
-  const seen = loss?.count === undefined ? plainFailure(details).text : `It misses ${counted(loss.count, 'acknowledged message')}.`;
+  const seen =
+    loss?.count === undefined
+      ? plainFailure(details).text
+      : `It misses ${counted(loss.count, 'acknowledged message')}.`;
   const name = step.kind === 'Hook' ? 'The final audit' : `The step “${step.text}”`;
   return failureEntry(step.endedMs, `${name} fails. ${shortened(seen, failureTextMax)}`);
 }
 
 function lostRangeOf({ companions }: LostMessage, place: Place): LostRange {
   // A later term of the same broker can store other lost messages at lower offsets.
-  const inRange = companions.filter((send) => physicalOffsetOf(send) >= place.offset && physicalOffsetOf(send) < Infinity);
+  const inRange = companions.filter(
+    (send) => physicalOffsetOf(send) >= place.offset && physicalOffsetOf(send) < Infinity,
+  );
   const lastOffset = inRange.reduce((last, send) => Math.max(last, physicalOffsetOf(send)), place.offset);
   return { place, lastOffset, lastMs: inRange.at(-1)!.answeredMs, count: inRange.length };
 }

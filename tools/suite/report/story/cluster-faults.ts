@@ -1,10 +1,11 @@
 // What was amiss in the cluster when a check failed, according to the lab's last observations.
 import { counted, secondsText } from '../../../base/text/units.ts';
 import type { ProcessEvent, RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
+import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
 import { eventEntry } from '../logs/lab-entries.ts';
 import { offsetText, setText } from '../text/replica-words.ts';
 import { recordAt } from './happenings.ts';
-import type { LogState, ReplicaHistory } from './replica-logs.ts';
+import type { LogState } from './replica-logs.ts';
 import { type Sentence, sentenceOn, type StorySources } from './story.ts';
 
 /** Anything may differ for this long while a cluster changes. */
@@ -16,8 +17,10 @@ export function clusterFaults(sources: StorySources): Sentence[] {
   const timeline = sources.timeline.filter((event) => event.atMs <= atMs);
   const seen = { ...sources, timeline };
   const groups = new Set(timeline.flatMap((event) => (event.kind === 'record' ? event.group : [])));
-  const records = [...groups].map((group) => recordAt(timeline, group, atMs)!);
-  const found = [missingMaster, staleRoutes, replicaFaults].flatMap((find) => records.flatMap((record) => find(record, seen)));
+  const records = [...groups].flatMap((group) => recordAt(timeline, group, atMs) ?? []);
+  const found = [missingMaster, staleRoutes, replicaFaults].flatMap((find) =>
+    records.flatMap((record) => find(record, seen)),
+  );
   return [...exits(timeline), ...found].map(({ text, role, evidence }) => ({ atMs, text, role, evidence }));
 }
 
@@ -34,7 +37,11 @@ function exits(timeline: readonly Timed[]): Sentence[] {
   return [...names].flatMap((name) => {
     const [last, previous] = processEvents(timeline, name).reverse();
     if (last?.isExit !== true || previous?.what.startsWith('SIG')) return [];
-    return sentenceOn(eventEntry(last, timeline), 'fact', `${name} has exited without a signal from the lab (${last.what}).`);
+    return sentenceOn(
+      eventEntry(last, timeline),
+      'fact',
+      `${name} has exited without a signal from the lab (${last.what}).`,
+    );
   });
 }
 
@@ -46,7 +53,8 @@ function missingMaster(record: Timed<RecordEvent>, { timeline, failure }: StoryS
       ? `No ${master === null ? '' : 'other '}member of the SyncStateSet ${setText(inSync)} is running.`
       : `${running.join(' and ')} is running and in the SyncStateSet, but has not been elected.`;
   const evidence = eventEntry(record, timeline);
-  if (master === null) return [sentenceOn(evidence, 'fact', `The controllers have no master for ${group}. ${candidates}`)];
+  if (master === null)
+    return [sentenceOn(evidence, 'fact', `The controllers have no master for ${group}. ${candidates}`)];
   const last = processEvents(timeline, master).at(-1);
   if (last === undefined || isRunning(timeline, master) || failure.atMs - last.atMs < transientMs) return [];
   const absence = `has ${last.what === 'SIGSTOP' ? 'been paused' : 'not been serving'} for ${secondsText(failure.atMs - last.atMs)}`;
@@ -66,27 +74,29 @@ function staleRoutes(record: Timed<RecordEvent>, { timeline }: StorySources): Se
   });
 }
 
-function replicaFaults({ group, master, inSync }: RecordEvent, { replicas, timeline, failure }: StorySources): Sentence[] {
-  const statesOf = ({ states }: ReplicaHistory) => states.filter(({ atMs }) => atMs <= failure.atMs);
-  const running = replicas.filter((replica) => replica.group === group && isRunning(timeline, replica.broker));
-  const leader = running.find(({ broker }) => broker === master);
-  const masterState = leader && statesOf(leader).at(-1);
-  if (masterState === undefined) return [];
-  return running.flatMap((replica) => {
-    const states = statesOf(replica);
-    const last = states.at(-1);
-    if (replica === leader || last === undefined) return [];
-    const stillMs = last.atMs - (states.findLast(({ endOffset }) => endOffset !== last.endOffset) ?? states[0]!).atMs;
-    const isMember = inSync.includes(replica.broker);
-    const fault = logFault(last, masterState, stillMs);
+function replicaFaults(record: Timed<RecordEvent>, { replicas, timeline, failure }: StorySources): Sentence[] {
+  const { group, master, inSync } = record;
+  if (master === null || !isRunning(timeline, master)) return [];
+  const statesOf = (name: string) =>
+    replicas.find(({ broker }) => broker === name)?.states.filter(({ atMs }) => atMs <= failure.atMs) ?? [];
+  const masterState = statesOf(master).at(-1);
+  const members = Object.keys(recordsOf(timeline, group).at(-1)!.ids ?? {});
+  const slaves = members.filter((name) => name !== master && isRunning(timeline, name));
+  return slaves.flatMap((name) => {
+    const states = statesOf(name);
+    const fault = masterState === undefined ? null : logFault(states, masterState);
+    const isMember = inSync.includes(name);
     if (isMember && fault === null) return [];
-    const text = `${replica.broker} is running, and is ${isMember ? '' : 'not '}in the SyncStateSet.${fault ?? ''}`;
-    return sentenceOn(last.evidence, 'fact', text);
+    const text = `${name} is running, ${isMember ? 'and is' : 'but is not'} in the SyncStateSet.${fault ?? ''}`;
+    return sentenceOn(fault === null ? eventEntry(record, timeline) : states.at(-1)!.evidence, 'fact', text);
   });
 }
 
-/** @param stillMs for how long the slave's log end has not moved */
-function logFault(slave: LogState, master: LogState, stillMs: number): string | null {
+function logFault(states: readonly LogState[], master: LogState): string | null {
+  const slave = states.at(-1);
+  if (slave === undefined) return null;
+  const lastChange = states.findLastIndex(({ endOffset }) => endOffset !== slave.endOffset) + 1;
+  const stillMs = slave.atMs - states[lastChange]!.atMs;
   const conflict = slave.epochs.find(({ epoch, startOffset }) =>
     master.epochs.some((entry) => entry.epoch === epoch && entry.startOffset !== startOffset),
   );

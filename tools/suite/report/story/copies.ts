@@ -27,8 +27,8 @@ export interface Copy {
   readonly gone: LogState | undefined;
   /** The first state in which the replica was the controllers' master, and did not have the message. */
   readonly ledWithout: LogState | undefined;
-  /** The last state between the acknowledgement and the failed check. */
-  readonly last: LogState | undefined;
+  /** The last state before the failed check, if the replica had the message and was not seen to lose it. */
+  readonly kept: LogState | undefined;
 }
 
 /** The lab sees a new master up to a poll after its first acknowledgement, and later on a busy machine. */
@@ -74,12 +74,13 @@ export function copyOf(
   const hadIt = isOrigin || held !== undefined || foundIn.includes(broker);
   const afterHeld = without.filter((state) => held === undefined || since.indexOf(state) > since.indexOf(held));
   const gone = isOrigin || held !== undefined ? afterHeld[0] : afterHeld.find((state) => !inEpoch.includes(state));
+  const last = since.findLast(({ fromMs, atMs }) => fromMs > place.acknowledgedMs && atMs <= failure.atMs);
   return {
     broker,
     held,
     lacked: hadIt ? undefined : inEpoch.at(-1),
     gone: hadIt ? gone : undefined,
     ledWithout,
-    last: since.findLast(({ fromMs, atMs }) => fromMs > place.acknowledgedMs && atMs <= failure.atMs),
+    kept: hadIt && gone === undefined && last !== undefined && holds(last, place) ? last : undefined,
   };
 }

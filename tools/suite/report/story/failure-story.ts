@@ -7,14 +7,16 @@ import { truncationsOf } from './replica-logs.ts';
 import { inTimeOrder, type Sentence, sentenceOn, type Story, type StorySources } from './story.ts';
 
 /** How many events are told from the beginning and from the end of the run, and how many kinds of logged symptoms. */
-const told = { first: 2, last: 9, symptoms: 2 };
+const told = { first: 3, last: 9, symptoms: 2 };
 
 /** @param momentMs when the first affected message was sent, or else when the check failed */
 export function failureStory(momentMs: number, sources: StorySources): Story {
   const { timeline, failure, scenario } = sources;
   const isEarlier = ({ atMs }: Sentence) => atMs <= failure.atMs;
   const actions = interventions(sources).filter(isEarlier);
-  const lastFault = timeline.findLast((event) => event.kind === 'fault' && event.what === 'begins' && event.atMs <= momentMs);
+  const lastFault = timeline.findLast(
+    (event) => event.kind === 'fault' && event.what === 'begins' && event.atMs <= momentMs,
+  );
   const troubleMs = (lastFault ?? actions.findLast(({ atMs }) => atMs <= momentMs))?.atMs ?? scenario.startedMs;
   const reactions = [...roleChanges(timeline), ...routeRelapses(sources), ...truncations(sources)].filter(isEarlier);
   const events = shortened(inTimeOrder([...actions, ...reactions]), told.first, told.last);
@@ -22,7 +24,7 @@ export function failureStory(momentMs: number, sources: StorySources): Story {
   const summary =
     faults.length > 0
       ? faults.map(({ text }) => text)
-      : ['The lab’s last polls show nothing amiss in roles, routes or log ends, so they do not reveal the cause.'];
+      : [failure.text, 'The roles and routes that the lab saw do not reveal why.'];
   return {
     title: 'What led to the failure',
     summary,
@@ -60,11 +62,14 @@ function truncations({ replicas }: StorySources): Sentence[] {
   );
 }
 
-/** The first lines of the symptoms that `explain` knows. The traces of known causes come first. */
+/** The first lines of the gravest symptoms that `explain` knows. */
 function symptoms(troubleMs: number, { entries, failure }: StorySources): Sentence[] {
   const period = entries.filter(({ atMs }) => atMs >= troubleMs && atMs <= failure.atMs);
-  const ofKind = (kind: string) => period.filter(({ meaning }) => meaning?.kind === kind);
-  const byTopic = Map.groupBy([...ofKind('trace'), ...ofKind('symptom')], ({ meaning }) => meaning!.topic);
+  const known = period.filter(({ meaning }) => meaning?.rank !== undefined);
+  const ranked = known.sort((a, b) => a.meaning!.rank! - b.meaning!.rank!);
+  const byTopic = Map.groupBy(ranked, ({ meaning }) => meaning!.topic ?? meaning!.note);
   const first = Array.from(byTopic.values(), (same) => same[0]!).slice(0, told.symptoms);
-  return first.map((entry) => sentenceOn(entry, 'context', `${entry.source} logs a known symptom: ${entry.meaning!.note}`));
+  return first.map((entry) =>
+    sentenceOn(entry, 'context', `${entry.source} logs a known symptom: ${entry.meaning!.note}`),
+  );
 }

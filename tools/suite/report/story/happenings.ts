@@ -4,12 +4,14 @@ import { listText } from '../../../base/text/list.ts';
 import { linkWords } from '../lanes.ts';
 import { eventEntry, stepEntry } from '../logs/lab-entries.ts';
 import { setText } from '../text/replica-words.ts';
-import { inTimeOrder, type Sentence, sentenceOn, type StorySources } from './story.ts';
+import { inTimeOrder, momentsOf, type Sentence, sentenceOn, type StorySources } from './story.ts';
 
 /** The signals and link changes this soon after a fault's event are part of that fault. */
 const togetherMs = 700;
 
-/** Faults, restarts and operators' requests. An action that left none of these in the timeline is told by its step. */
+const toldKinds: ReadonlySet<Timed['kind']> = new Set(['fault', 'link', 'request']);
+
+/** Faults, restarts and operators' requests. An action that changed no server or link is told by its step. */
 export function interventions({ scenario, timeline }: StorySources): Sentence[] {
   const events = timeline.filter((event) => isIntervention(event, timeline));
   const ofEvents = events.map((event) => sentenceOn(eventEntry(event, timeline), 'context'));
@@ -17,7 +19,7 @@ export function interventions({ scenario, timeline }: StorySources): Sentence[] 
   const actions = scenario.steps.filter(({ kind, status }) => kind === 'Action' && status !== 'SKIPPED');
   const untold = actions.filter(
     ({ endedMs, durationMs }) =>
-      !timeline.some(({ kind, atMs }) => kind === 'fault' && atMs >= endedMs - durationMs && atMs < endedMs),
+      !timeline.some(({ kind, atMs }) => toldKinds.has(kind) && atMs >= endedMs - durationMs && atMs < endedMs),
   );
   const ofSteps = untold.map((step) => sentenceOn(stepEntry(step, scenario), 'context', `In the test, ${step.text}.`));
   return inTimeOrder([...ofSteps, ...told]);
@@ -29,7 +31,9 @@ function isIntervention(event: Timed, timeline: readonly Timed[]): boolean {
   if (event.kind === 'fault') return event.what === 'begins' || !isProcessFault(event);
   if (event.kind !== 'process' || event.what === 'serves') return false;
   const earlier = timeline.slice(0, timeline.indexOf(event));
-  const previous = earlier.filter((other) => other.kind === 'process').findLast(({ process }) => process === event.process);
+  const previous = earlier
+    .filter((other) => other.kind === 'process')
+    .findLast(({ process }) => process === event.process);
   if (event.what === 'started') return previous !== undefined;
   if (event.what === 'SIGCONT') return true;
   if (event.isExit) return previous?.what.startsWith('SIG') !== true;
@@ -59,10 +63,13 @@ function linkChanges(timeline: readonly Timed[]): Sentence[] {
 }
 
 /** The records in which the controllers changed the master or the SyncStateSet, with the record before each. */
-export function recordChanges(timeline: readonly Timed[]): { record: Timed<RecordEvent>; before?: Timed<RecordEvent> }[] {
+export function recordChanges(
+  timeline: readonly Timed[],
+): { record: Timed<RecordEvent>; before?: Timed<RecordEvent> }[] {
   const newest = new Map<string, Timed<RecordEvent>>();
   return timeline.flatMap((record) => {
-    if (record.kind !== 'record') return [];
+    // The set is empty until the first election.
+    if (record.kind !== 'record' || record.inSync.length === 0) return [];
     const before = newest.get(record.group);
     const isNewer =
       before === undefined ||
@@ -86,7 +93,10 @@ export function roleChanges(timeline: readonly Timed[]): Sentence[] {
   );
 }
 
-export function changeText({ group, master, masterEpoch, inSync }: RecordEvent, before: RecordEvent | undefined): string {
+export function changeText(
+  { group, master, masterEpoch, inSync }: RecordEvent,
+  before: RecordEvent | undefined,
+): string {
   if (master === null) return `The controllers have no master for ${group}. The SyncStateSet is ${setText(inSync)}.`;
   if (before === undefined) return `${master} is the first master, in epoch ${masterEpoch}.`;
   if (masterEpoch === before.masterEpoch) return `The controllers change the SyncStateSet to ${setText(inSync)}.`;
@@ -95,10 +105,11 @@ export function changeText({ group, master, masterEpoch, inSync }: RecordEvent, 
   return `The controllers elect ${master} for epoch ${masterEpoch}, ${place} the SyncStateSet ${setText(before.inSync)}.${next}`;
 }
 
-/** Keeps the first few and the last of a long list, and says how many are between them. */
+/** Keeps the first and the last moments of a long list, and says how many events are between them. */
 export function shortened(sentences: readonly Sentence[], first: number, last: number): Sentence[] {
-  const left = sentences.slice(first, -last);
+  const moments = momentsOf(sentences);
+  const left = moments.slice(first, -last).flat();
   if (left.length <= 1) return [...sentences];
-  const gap = { ...left[0]!, text: `${left.length} more events follow, which the log has.` };
-  return [...sentences.slice(0, first), gap, ...sentences.slice(-last)];
+  const gap = { ...left[0]!, text: `(${left.length} events are left out here. The log has them under “all lines”.)` };
+  return [...moments.slice(0, first).flat(), gap, ...moments.slice(-last).flat()];
 }

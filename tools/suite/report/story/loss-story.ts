@@ -4,15 +4,15 @@ import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
 import { historyFile } from '../../../lab/run/history-file.ts';
 import { labEntry } from '../logs/lab-entries.ts';
 import { offsetText, setText } from '../text/replica-words.ts';
-import { type Copy, copyOf, epochOfMessage, holds, type Place } from './copies.ts';
+import { type Copy, copyOf, epochOfMessage, type Place } from './copies.ts';
 import { interventions, recordAt, roleChanges, shortened } from './happenings.ts';
-import { lossSummary } from './loss-summary.ts';
+import { lossSummary, unacceptedRequest } from './loss-summary.ts';
 import type { LostMessage } from './lost-messages.ts';
 import { epochAt, type LogState } from './replica-logs.ts';
-import { inTimeOrder, type Sentence, sentenceOn, type Story, type StorySources } from './story.ts';
+import { inTimeOrder, momentsOf, type Sentence, sentenceOn, type Story, type StorySources } from './story.ts';
 
 /** How many events are told from before the acknowledgement, and from the beginning and the end of the time after it. */
-const told = { before: 3, first: 5, last: 3 };
+const told = { before: 3, first: 6, last: 4 };
 
 /** Null if the response does not say where the message was stored. */
 export function placeOf({ send, broker, offset }: LostMessage, { replicas, timeline }: StorySources): Place | null {
@@ -38,18 +38,29 @@ export function lossStory(message: LostMessage, place: Place | null, sources: St
   ];
   const endMs = Math.max(...facts.map(({ atMs }) => atMs));
   const events = inTimeOrder([...interventions(sources), ...roleChanges(timeline)]);
-  const before = events.filter(({ atMs }) => atMs <= answeredMs).slice(-told.before);
+  const before = momentsOf(events.filter(({ atMs }) => atMs <= answeredMs))
+    .slice(-told.before)
+    .flat();
   const after = events.filter(({ atMs }) => atMs > answeredMs && atMs <= endMs);
-  const openFaults = faultPeriods(timeline).filter(({ fromMs, untilMs }) => fromMs <= answeredMs && answeredMs < untilMs);
+  const openFaults = faultPeriods(timeline).filter(
+    ({ fromMs, untilMs }) => fromMs <= answeredMs && answeredMs < untilMs,
+  );
   return {
-    title: message.total === 1 ? 'How the message was lost' : `How the first of ${counted(message.total, 'message')} was lost`,
+    title:
+      message.total === 1
+        ? 'How the message was lost'
+        : `How the first of ${counted(message.total, 'message')} was lost`,
     summary: lossSummary(message, place, copies, sources),
     sentences: inTimeOrder([...before, ...shortened(after, told.first, told.last), ...facts]),
     troubleMs: openFaults.at(-1)?.fromMs ?? answeredMs,
   };
 }
 
-function acknowledgement({ send, broker, offset }: LostMessage, place: Place | null, { timeline }: StorySources): Sentence {
+function acknowledgement(
+  { send, broker, offset }: LostMessage,
+  place: Place | null,
+  { timeline }: StorySources,
+): Sentence {
   const { key, kind = 'ordinary', topic, queueId, queueOffset, brokerName, answeredMs, sentMs } = send;
   const record = recordAt(timeline, brokerName, answeredMs);
   const what = `the ${kind === 'ordinary' ? '' : `${kind} `}message ${key}`;
@@ -62,22 +73,17 @@ function acknowledgement({ send, broker, offset }: LostMessage, place: Place | n
   const response = `SEND_OK from ${broker ?? brokerName} for ${key}, after ${answeredMs - sentMs} ms`;
   const queue = `topic ${topic ?? 'unknown'}, queue ${queueId ?? 'unknown'}, queue offset ${queueOffset ?? 'unknown'}`;
   const evidence = labEntry(historyFile, 0, answeredMs, `${response}: ${queue}${where}.`);
-  return sentenceOn(evidence, 'fact', `${broker ?? `A broker of ${brokerName}`} acknowledges ${what}${where}${epoch}.${roles}`);
+  return sentenceOn(
+    evidence,
+    'fact',
+    `${broker ?? `A broker of ${brokerName}`} acknowledges ${what}${where}${epoch}.${roles}`,
+  );
 }
 
-/** A change of the SyncStateSet that the master had asked for, and that the controllers did not have at the acknowledgement. */
-function setRequest({ send, broker }: LostMessage, { entries, timeline }: StorySources): Sentence[] {
-  const request = entries.findLast(
-    ({ source, atMs, meaning }) => source === broker && atMs <= send.answeredMs && meaning?.askedSet !== undefined,
-  );
+function setRequest(message: LostMessage, sources: StorySources): Sentence[] {
+  const request = unacceptedRequest(message, sources);
   if (request === undefined) return [];
-  const asked = setText(request.meaning!.askedSet!.toSorted());
-  const records = timeline.filter((event) => event.kind === 'record');
-  const isAgreed = records.some(
-    ({ master, inSync, atMs }) => master === broker && setText(inSync) === asked && atMs >= request.atMs,
-  );
-  if (isAgreed) return [];
-  const text = `${broker} asks for the SyncStateSet ${asked}. The controllers are never seen to accept that.`;
+  const text = `${message.broker} asks for the SyncStateSet ${setText(request.meaning!.askedSet!)}. The controllers are never seen to accept that.`;
   return [sentenceOn(request, 'fact', text)];
 }
 
@@ -86,18 +92,25 @@ function unknownCopies({ send }: LostMessage, place: Place | null): Sentence {
     place === null
       ? 'the response does not say where it was stored'
       : 'this run recorded no other replica’s log end and epochs';
-  return { atMs: send.answeredMs, role: 'unknown', text: `Which replicas had it is unknown: ${reason}.`, evidence: null };
+  return {
+    atMs: send.answeredMs,
+    role: 'unknown',
+    text: `Which replicas had it is unknown: ${reason}.`,
+    evidence: null,
+  };
 }
 
 function copySentences(copy: Copy, place: Place, { foundIn }: LostMessage, sources: StorySources): Sentence[] {
-  const { broker, gone, ledWithout, last } = copy;
+  const { broker, gone, ledWithout, kept } = copy;
   const sentences = broker === place.broker ? [] : [replication(copy, place, foundIn)];
   if (gone !== undefined) sentences.push(removal(broker, gone, place, sources));
   if (ledWithout !== undefined && ledWithout !== gone)
-    sentences.push(sentenceOn(ledWithout.evidence, 'fact', `${broker} is master without it: ${gapText(ledWithout, place)}.`));
-  if (gone === undefined && last !== undefined && holds(last, place)) {
+    sentences.push(
+      sentenceOn(ledWithout.evidence, 'fact', `${broker} is master without it: ${gapText(ledWithout, place)}.`),
+    );
+  if (kept !== undefined) {
     const text = `The log of ${broker} still reaches past its offset, in the same epoch. No later poll shows otherwise.`;
-    sentences.push(sentenceOn(last.evidence, 'fact', text));
+    sentences.push(sentenceOn(kept.evidence, 'fact', text));
   }
   return sentences;
 }

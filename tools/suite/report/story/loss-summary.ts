@@ -2,16 +2,26 @@
 import type { Timed } from '../../../lab/judge/history/events.ts';
 import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
 import { type FaultName, faults } from '../../../lab/faults/faults.ts';
-import { type Copy, holds, type Place } from './copies.ts';
+import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
+import type { Entry } from '../logs/entry.ts';
+import { setText } from '../text/replica-words.ts';
+import type { Copy, Place } from './copies.ts';
 import { recordAt, recordChanges } from './happenings.ts';
 import type { LostMessage } from './lost-messages.ts';
 import type { StorySources } from './story.ts';
 
 const names = (copies: readonly Copy[]) => copies.map(({ broker }) => broker).join(' and ');
 
-export function lossSummary(message: LostMessage, place: Place | null, copies: readonly Copy[], sources: StorySources): string[] {
+export function lossSummary(
+  message: LostMessage,
+  place: Place | null,
+  copies: readonly Copy[],
+  sources: StorySources,
+): string[] {
   if (place === null) return ['The evidence does not show where the message was stored, or what removed it.'];
-  const [leader] = copies.filter(({ ledWithout }) => ledWithout).sort((a, b) => a.ledWithout!.atMs - b.ledWithout!.atMs);
+  const [leader] = copies
+    .filter(({ ledWithout }) => ledWithout)
+    .sort((a, b) => a.ledWithout!.atMs - b.ledWithout!.atMs);
   const removers = copies.filter((copy) => copy !== leader && copy.gone?.evidence.meaning?.cut !== undefined);
   const removed = removers.length === 0 ? [] : [`${names(removers)} then truncated it.`];
   if (leader === undefined) return [...withoutLeader(place, copies, sources), ...removed];
@@ -19,14 +29,40 @@ export function lossSummary(message: LostMessage, place: Place | null, copies: r
     ({ broker, held }) => broker === place.broker || held !== undefined || message.foundIn.includes(broker),
   );
   if (holders.includes(leader)) return [afterOwnLoss(leader, holders, place, sources.timeline), ...removed];
-  return [...afterElection(leader, holders, place, sources.timeline), ...removed];
+  return [...requestText(message, sources), ...afterElection(leader, holders, place, sources.timeline), ...removed];
+}
+
+/** The master's last request for a SyncStateSet before the acknowledgement, if the controllers never had that set. */
+export function unacceptedRequest(
+  { send, broker }: LostMessage,
+  { entries, timeline }: StorySources,
+): Entry | undefined {
+  const request = entries.findLast(
+    ({ source, atMs, meaning }) => source === broker && atMs <= send.answeredMs && meaning?.askedSet !== undefined,
+  );
+  if (request === undefined) return undefined;
+  const asked = request.meaning!.askedSet!.toSorted().join();
+  // Switchlab's own server logs its request after the response, which a poll can precede.
+  const records = [
+    recordAt(timeline, send.brokerName, request.atMs),
+    ...recordsOf(timeline, send.brokerName).filter(({ atMs }) => atMs >= request.atMs),
+  ];
+  const isAccepted = records.some((record) => record?.master === broker && record?.inSync.join() === asked);
+  return isAccepted ? undefined : request;
+}
+
+function requestText(message: LostMessage, sources: StorySources): string[] {
+  const asked = unacceptedRequest(message, sources)?.meaning?.askedSet;
+  return asked === undefined
+    ? []
+    : [`${message.broker} asked for the SyncStateSet ${setText(asked)}, and was never seen to get it.`];
 }
 
 /** No master was seen without the message. */
 function withoutLeader(place: Place, copies: readonly Copy[], { timeline, failure }: StorySources): string[] {
   const master = recordAt(timeline, place.group, failure.atMs)?.master;
-  const last = copies.find(({ broker }) => broker === master)?.last;
-  if (place.epoch === null || last === undefined || !holds(last, place))
+  const kept = copies.find(({ broker }) => broker === master)?.kept;
+  if (place.epoch === null || kept === undefined)
     return [`${place.broker} acknowledged the message. The evidence does not show why the master lacks it.`];
   return [
     `The log of the master, ${master}, reaches past the message, and was not seen to be truncated below it.`,
@@ -52,12 +88,22 @@ function afterOwnLoss(leader: Copy, holders: readonly Copy[], place: Place, time
 function afterElection(leader: Copy, holders: readonly Copy[], place: Place, timeline: readonly Timed[]): string[] {
   const { broker, lacked, ledWithout } = leader;
   const election = recordChanges(timeline).findLast(
-    ({ record, before }) => record.master === broker && record.masterEpoch !== before?.masterEpoch && record.atMs <= ledWithout!.atMs,
+    (change) =>
+      change.record.master === broker &&
+      change.record.masterEpoch !== change.before?.masterEpoch &&
+      change.record.atMs <= ledWithout!.atMs,
   );
   const candidates = election?.before?.inSync ?? [];
   const slaves = holders.filter((copy) => copy.broker !== place.broker);
-  const wasMember = recordAt(timeline, place.group, place.acknowledgedMs)?.inSync.includes(broker) === true;
-  const member = wasMember ? `${broker}, a member of the SyncStateSet,` : `${broker}, which was not in the SyncStateSet,`;
+  const record = recordAt(timeline, place.group, place.acknowledgedMs);
+  if (record?.master === broker && record.masterEpoch > (place.epoch ?? Infinity))
+    return [
+      `${place.broker} acknowledged a message after the controllers had elected ${broker}, which did not get it.`,
+    ];
+  const wasMember = record?.inSync.includes(broker) === true;
+  const member = wasMember
+    ? `${broker}, a member of the SyncStateSet,`
+    : `${broker}, which was not in the SyncStateSet,`;
   const lack = lacked === undefined ? 'was never seen to have' : 'did not have';
   const passedOver = slaves.filter((copy) => candidates.includes(copy.broker));
   const although = passedOver.length === 0 ? '' : `, although ${names(passedOver)} had it and was in the set too`;

@@ -47,7 +47,9 @@ function polledStates(polls: readonly { readonly sample: LogEndSample; readonly 
   return polls.map(({ sample, line }) => {
     const { askedMs, atMs, broker, endOffset } = sample;
     epochs = sample.epochs ?? epochs;
-    const last = epochs.slice(-3).map(({ epoch, startOffset }) => `epoch ${epoch} begins at ${offsetText(startOffset)}`);
+    const last = epochs
+      .slice(-3)
+      .map(({ epoch, startOffset }) => `epoch ${epoch} begins at ${offsetText(startOffset)}`);
     const text = `${[`The log of ${broker} ends at ${offsetText(endOffset)}`, ...last].join('; ')}.`;
     return { fromMs: askedMs, atMs, endOffset, epochs, evidence: labEntry(logEndsFile, line, atMs, text) };
   });

@@ -41,3 +41,18 @@ export function sentenceOn(evidence: Entry, role: Sentence['role'], text = evide
 export function inTimeOrder(sentences: readonly Sentence[]): Sentence[] {
   return sentences.toSorted((a, b) => a.atMs - b.atMs);
 }
+
+const sameMomentMs = 300;
+
+/** The numbered items of a story. A fact stands alone, and the context of one moment shares an item. */
+export function momentsOf(sentences: readonly Sentence[]): Sentence[][] {
+  const moments: Sentence[][] = [];
+  for (const sentence of sentences) {
+    const last = moments.at(-1);
+    const isSame =
+      last?.[0]!.role === 'context' && sentence.role === 'context' && sentence.atMs - last[0].atMs <= sameMomentMs;
+    if (isSame) last.push(sentence);
+    else moments.push([sentence]);
+  }
+  return moments;
+}
