@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import axe from 'axe-core';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { type Folder, temporaryFolder } from '../../../lab/machine/folders.ts';
 import { fixtureReport, runFixture, withFixtureEvidence } from '../fixture/run.ts';
 import type { ScenarioResult } from '../types.ts';
 import { writeReports } from '../outputs/write.ts';
 import { findChromium, howToGetChromium } from './chromium.ts';
+import { accessibilityViolations, launchBrowser, type Look, openReport, shownRows } from './page.fixture.ts';
 
 const executablePath = await findChromium();
 const skip = executablePath === null && howToGetChromium;
@@ -25,39 +25,14 @@ before(async () => {
   const deviating = ran.map((one, i) => (i === 3 ? Object.assign({}, one, known) : one));
   results = await withFixtureEvidence(deviating, folder.path);
   writeReports(fixtureReport(results), [{ ...fixtureReport(results), target: 'apache:5.3.3' }], folder.path);
-  // Chromium's sandbox does not work as root, and the page is trusted.
-  browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+  browser = await launchBrowser(executablePath);
 });
 after(async () => {
   await browser?.close();
   await folder?.[Symbol.asyncDispose]();
 });
 
-interface Opened extends AsyncDisposable {
-  readonly page: Page;
-  /** Console messages, page errors and network requests. The tests expect none. */
-  readonly complaints: readonly string[];
-}
-
-interface Look {
-  readonly colorScheme?: 'light' | 'dark';
-  readonly width?: number;
-  readonly javaScriptEnabled?: boolean;
-}
-
-async function open({ colorScheme = 'light', width = 1280, javaScriptEnabled = true }: Look = {}): Promise<Opened> {
-  const options = { colorScheme, viewport: { width, height: 900 }, javaScriptEnabled, bypassCSP: false };
-  const context = await browser.newContext(options);
-  const page = await context.newPage();
-  const complaints: string[] = [];
-  page.on('console', (message) => complaints.push(`${message.type()}: ${message.text()}`));
-  page.on('pageerror', (error) => complaints.push(error.message));
-  page.on('request', (request) => {
-    if (!request.url().startsWith('file:')) complaints.push(request.url());
-  });
-  await page.goto(`file://${folder.path}/report.html`);
-  return { page, complaints, [Symbol.asyncDispose]: () => context.close() };
-}
+const open = (look?: Look) => openReport(browser, folder.path, look);
 
 const ofVerdict = (verdict: string) => results.find((one) => one.verdict === verdict)!;
 
@@ -94,8 +69,12 @@ test('a failure shows the violated invariant, ledger rows, settings and logs, an
   assert.match(text, /2 acknowledged <messages> are lost.* Expected that no acknowledged message is lost/);
   assert.match(text, /allAckInSyncStateSet\s+true\s+false/);
   assert.equal(await scenario.locator('tr.hit').count(), 2);
-  assert.equal(await scenario.locator('.logs figure').count(), 3);
-  assert.ok((await scenario.locator('.logs').innerText()).includes('WARN BrokerController <line> 20'));
+  await scenario.getByLabel('Show').selectOption('all');
+  const rows = await shownRows(page);
+  assert.equal(new Set(rows.map(({ source }) => source)).size, 4, 'three servers and the lab');
+  assert.ok(
+    rows.some(({ source, second, text }) => source === 'broker-a-1' && second > 9 && text.includes('<line> 20')),
+  );
   const links = await scenario
     .locator('a')
     .evaluateAll((all) => all.map((one) => (one as unknown as { href: string }).href));
@@ -149,7 +128,12 @@ test("collapsed sections are rendered in idle time, so that the browser's search
   await using opened = await open();
   const { page, complaints } = opened;
   await page.locator('noscript').first().waitFor({ state: 'detached' });
-  assert.equal(await page.locator('details.sc:not([open]) ol').count(), 2 * results.length, 'steps and timelines');
+  const stories = results.filter(({ verdict }) => !['pass', 'unsupported'].includes(verdict)).length;
+  assert.equal(
+    await page.locator('details.sc:not([open]) ol').count(),
+    2 * results.length + stories,
+    'steps and timelines',
+  );
   assert.deepEqual(complaints, []);
 });
 
@@ -198,18 +182,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
     const { page } = opened;
     await page.locator('#open').click();
     await page.locator('details.fam > summary', { hasText: /^Compatibility/ }).click();
-    // The page's Content Security Policy blocks injected scripts, so axe is loaded through the DevTools protocol.
-    const client = await page.context().newCDPSession(page);
-    await client.send('Runtime.evaluate', { expression: axe.source });
-    const scan =
-      'axe.run(document, { resultTypes: ["violations"] }).then(({ violations }) => JSON.stringify(violations))';
-    const { result } = await client.send('Runtime.evaluate', { expression: scan, awaitPromise: true });
-    const violations = JSON.parse(String(result.value)) as {
-      id: string;
-      nodes: { html: string; failureSummary: string }[];
-    }[];
-    const first = violations.map(({ id, nodes }) => `${id}: ${nodes[0]!.html} ${nodes[0]!.failureSummary}`);
-    assert.deepEqual(first, []);
+    await page.locator('.pane .row').first().waitFor();
+    assert.deepEqual(await accessibilityViolations(page), []);
     await page.setViewportSize({ width: 360, height: 800 });
     const wide = await page.evaluate(() => {
       const { document, innerWidth } = globalThis as never as Dom;

@@ -29,7 +29,7 @@ export const failureStyle = `
 .row time{text-align:right;font-variant-numeric:tabular-nums}.row>span{border-radius:3px;padding:0 .3em}.row code{white-space:pre-wrap}
 .row .r0{background:var(--r0)}.row .r1{background:var(--r1)}.row .r2{background:var(--r2)}.row .r3{background:var(--r3)}.row .r4{background:var(--r4)}
 .row.of-lab{background:var(--card)}.row.of-lab code{font:inherit;font-style:italic}.row.warn small{color:var(--deviates)}.row.error small{color:var(--fail)}
-.row mark{background:none;color:inherit;font-weight:650}.row.routine mark{font-weight:400}.row mark+code{color:var(--soft)}
+.row mark{background:none;color:inherit;font-weight:650}.row.routine mark,.row.symptom mark{font-weight:400}.row mark+code{color:var(--soft)}
 .row.routine{border-left-color:var(--line)}.row.decision{border-left-color:var(--link)}.row.symptom{border-left-color:var(--deviates)}.row.trace,.row.truncation{border-left-color:var(--fail);background:var(--fail-bg)}
 .row[aria-current]{outline:2px solid var(--link);outline-offset:-2px}.row summary{padding:0;color:var(--soft);white-space:nowrap;overflow:hidden;text-overflow:ellipsis}.row details[open]>summary{border:0;margin:0;white-space:normal}
 @media(max-width:44rem){.overlay{left:5.7rem}.row{grid-template-columns:3.8rem 6.2rem 1fr}.row>div{grid-column:1/-1}}

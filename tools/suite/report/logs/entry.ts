@@ -36,6 +36,10 @@ export interface Meaning {
   readonly rank?: number;
   /** For a truncation: where the log ended before and after it. */
   readonly cut?: { readonly fromOffset: number; readonly toOffset: number };
+  /** A new master. Without a name, it is the source. */
+  readonly election?: { readonly master?: string; readonly epoch: number };
+  /** The broker that a controller has lost. */
+  readonly lostBroker?: string;
   /** The SyncStateSet that a master asks for. */
   readonly askedSet?: readonly string[];
 }

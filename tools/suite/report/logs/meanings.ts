@@ -10,9 +10,21 @@ export type ReplicaNames = (id: unknown) => string;
 
 const decision = (note: string): Meaning => ({ kind: 'decision', note });
 const routine = (note: string): Meaning => ({ kind: 'routine', note });
-const becomesMaster = (epoch: unknown) => decision(`Becomes master, in epoch ${String(epoch)}.`);
+
 const becomesSlave = (epoch: unknown) => decision(`Becomes a slave, in epoch ${String(epoch)}.`);
 const namesIn = (ids: string, nameOf: ReplicaNames) => (ids.match(/\d+/g) ?? []).map(nameOf);
+
+function becomesMaster(epoch: unknown): Meaning {
+  return { ...decision(`Becomes master, in epoch ${String(epoch)}.`), election: { epoch: Number(epoch) } };
+}
+
+function elects(master: string, epoch: number): Meaning {
+  return { ...decision(`Elects ${master}, for epoch ${epoch}.`), election: { master, epoch } };
+}
+
+function loses(lostBroker: string, how: string): Meaning {
+  return { ...decision(`${how} ${lostBroker}.`), lostBroker };
+}
 
 function asksForSet(askedSet: readonly string[]): Meaning {
   return { ...decision(`Asks for the SyncStateSet ${setText(askedSet)}.`), askedSet };
@@ -26,11 +38,11 @@ function truncation(fromOffset: number, toOffset: number): Meaning {
 type Words = LogEvent['words'];
 
 const eventMeanings: Partial<Record<EventName, (words: Words, nameOf: ReplicaNames) => Meaning>> = {
-  elected: ({ id, epoch }, nameOf) => decision(`Elects ${nameOf(id)}, for epoch ${epoch}.`),
+  elected: ({ id, epoch }, nameOf) => elects(nameOf(id), Number(epoch)),
   unelected: () => decision('Finds no replica to elect.'),
   setStored: ({ members }, nameOf) => decision(`Stores the SyncStateSet ${setText(namesIn(members!, nameOf))}.`),
-  silent: ({ id }, nameOf) => decision(`Has had no heartbeat from ${nameOf(id)} in time.`),
-  closed: ({ id }, nameOf) => decision(`Has lost its connection to ${nameOf(id)}.`),
+  silent: ({ id }, nameOf) => loses(nameOf(id), 'Misses the heartbeats of'),
+  closed: ({ id }, nameOf) => loses(nameOf(id), 'Has lost its connection to'),
   leads: () => decision('Becomes the leading controller.'),
   becomesMaster: ({ epoch }) => becomesMaster(epoch),
   becomesSlave: ({ epoch }) => becomesSlave(epoch),
@@ -58,7 +70,7 @@ const ownServerMeanings = new Map<unknown, (fields: Fields, nameOf: ReplicaNames
   ['This broker is master', ({ masterEpoch }) => becomesMaster(masterEpoch)],
   ['This broker is slave', ({ masterEpoch }) => becomesSlave(masterEpoch)],
   ['SyncStateSet proposed', ({ members }, nameOf) => asksForSet(namesIn(String(members), nameOf))],
-  ['broker is gone', ({ brokerId }, nameOf) => decision(`Takes ${nameOf(brokerId)} for dead.`)],
+  ['broker is gone', ({ brokerId }, nameOf) => loses(nameOf(brokerId), 'Has lost')],
   ['election by the controller', () => decision('Holds an election.')],
 ]);
 

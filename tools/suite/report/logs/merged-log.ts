@@ -36,8 +36,10 @@ export function mergeLogs({ servers, lab, cited }: Sources, troubleMs: number): 
   return { rows, opening: openingOf(rows, troubleMs) };
 }
 
-function isNotable({ meaning, level }: Entry): boolean {
-  return meaning === undefined ? level !== 'info' : meaning.kind !== 'routine';
+/** Apache's servers log warnings in normal operation, whereas Switchlab's own, whose lines have fields, does not. */
+function isNotable({ meaning, level, fields }: Entry): boolean {
+  if (meaning !== undefined) return meaning.kind !== 'routine';
+  return level === 'error' || (level === 'warn' && fields !== undefined);
 }
 
 /** A decision or a truncation is always news. Other lines repeat those that begin with the same words. */
@@ -50,5 +52,7 @@ function topicOf(entry: Entry): string {
 function openingOf(rows: readonly MergedRow[], troubleMs: number): Entry | undefined {
   const keys = rows.filter(({ isKey }) => isKey).map(({ entry }) => entry);
   const later = keys.filter(({ atMs, isCoarse }) => atMs + (isCoarse ? 999 : 0) >= troubleMs);
-  return later.find(({ meaning }) => meaning !== undefined) ?? later[0] ?? keys.at(-1);
+  const marked = later.filter(({ meaning }) => meaning !== undefined);
+  // A fault has many symptoms, but it is the servers' reactions that lose messages.
+  return marked.find(({ meaning }) => meaning!.kind !== 'symptom') ?? marked[0] ?? later[0] ?? keys.at(-1);
 }

@@ -4,7 +4,8 @@ import { parseLog } from './parse-log.ts';
 
 const noon = Date.UTC(2026, 4, 3, 12);
 const parsed = (lines: readonly string[], startedMs = noon) => parseLog('a', 'a.log', lines.join('\n'), startedMs);
-const times = (lines: readonly string[], startedMs = noon) => parsed(lines, startedMs).map(({ atMs }) => atMs - startedMs);
+const times = (lines: readonly string[], startedMs = noon) =>
+  parsed(lines, startedMs).map(({ atMs }) => atMs - startedMs);
 
 test('the lines of every format are on one clock, whatever their time zone', () => {
   const formats = {
@@ -14,7 +15,11 @@ test('the lines of every format are on one clock, whatever their time zone', () 
     'without a date, in New York': '08:00:15.758 INFO RocketmqBroker m',
   };
   for (const [name, line] of Object.entries(formats))
-    assert.deepEqual(parsed([line]).map(({ atMs, text }) => [atMs - noon, text]), [[15_758, 'm']], name);
+    assert.deepEqual(
+      parsed([line]).map(({ atMs, text }) => [atMs - noon, text]),
+      [[15_758, 'm']],
+      name,
+    );
 });
 
 test("a distribution's lines are in GMT+8, and have whole seconds", () => {
@@ -28,7 +33,12 @@ test('a log keeps its zone for longer than the step between two zones, and over 
 });
 
 test('a stack trace belongs to its line, and entries keep their line numbers', () => {
-  const entries = parsed(['12:00:01.000 ERROR L b', 'java.io.IOException: x', '\tat Some.class', '12:00:09.000 INFO L c']);
+  const entries = parsed([
+    '12:00:01.000 ERROR L b',
+    'java.io.IOException: x',
+    '\tat Some.class',
+    '12:00:09.000 INFO L c',
+  ]);
   assert.deepEqual(
     entries.map(({ line, text }) => [line, text]),
     [

@@ -51,7 +51,7 @@ function processOf(file: string): string {
   return file.replace(/(?:-logs\/.*|\.log)$/, '');
 }
 
-/** By the id of an entry. Of several meanings, the later one here is the more specific. */
+/** By the id of an entry. A trace says more than an event, and an event more than a symptom. */
 function meaningsIn(
   file: string,
   { events, symptoms, traces }: RecognizedLines,
@@ -63,13 +63,18 @@ function meaningsIn(
     const meaning = { kind: 'symptom', note: symptom.text, topic: id, rank: impacts.indexOf(impact) } as const;
     meanings.set(entryId(symptom), impact === 'notice' ? { kind: 'routine', note: symptom.text } : meaning);
   }
-  for (const { text, places } of traces)
-    for (const place of places) meanings.set(entryId(place), { kind: 'trace', note: text, rank: -1 });
+  for (const { text, places, issue } of traces) {
+    for (const place of places)
+      meanings.set(entryId(place), { kind: 'trace', note: `Part of the trace of ${issue.id}.` });
+    meanings.set(entryId(places.at(-1)!), { kind: 'trace', note: text, rank: -1 });
+  }
   let logEnd: LogEvent | undefined;
   for (const event of events.filter(({ place }) => place.file === file)) {
     if (event.what === 'logEnds') logEnd = event;
     const meaning = eventMeaning(event, logEnd, namesFor(event.words.group));
-    if (meaning.kind !== 'routine' || !meanings.has(entryId(event.place))) meanings.set(entryId(event.place), meaning);
+    const known = meanings.get(entryId(event.place));
+    if (known?.kind === 'trace') meanings.set(entryId(event.place), { ...meaning, ...known });
+    else if (known === undefined || meaning.kind !== 'routine') meanings.set(entryId(event.place), meaning);
   }
   return meanings;
 }

@@ -1,5 +1,6 @@
 // Everything that the page of a failure shows beyond the timeline.
 import path from 'node:path';
+import type { FailureDetails } from '../../../base/failure.ts';
 import { counted } from '../../../base/text/units.ts';
 import { physicalOffsetOf } from '../../../lab/judge/history/ledger.ts';
 import { type LogEndSample, logEndsFile } from '../../../lab/run/log-ends.ts';
@@ -81,10 +82,15 @@ function failedCheck(scenario: ScenarioResult, hasLoss: boolean) {
   const loss = violationsIn(details).find(isLoss);
   const seen =
     loss?.count === undefined
-      ? plainFailure(details).text
-      : `It misses ${counted(loss.count, 'acknowledged message')}.`;
+      ? seenText(details, scenario)
+      : `${counted(loss.count, 'acknowledged message is', 'acknowledged messages are')} missing.`;
   const name = step.kind === 'Hook' ? 'The final audit' : `The step “${step.text}”`;
   return failureEntry(step.endedMs, `${name} fails. ${shortened(seen, failureTextMax)}`);
+}
+
+/** The load of the machine matters only where it left the result open. */
+function seenText(details: FailureDetails, { verdict }: ScenarioResult): string {
+  return plainFailure(verdict === 'inconclusive' ? details : { ...details, busy: undefined }).text;
 }
 
 function lostRangeOf({ companions }: LostMessage, place: Place): LostRange {

@@ -1,10 +1,10 @@
 // What was amiss in the cluster when a check failed, according to the lab's last observations.
 import { counted, secondsText } from '../../../base/text/units.ts';
-import type { ProcessEvent, RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
+import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
 import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
 import { eventEntry } from '../logs/lab-entries.ts';
 import { offsetText, setText } from '../text/replica-words.ts';
-import { recordAt } from './happenings.ts';
+import { processEvents, recordAt } from './happenings.ts';
 import type { LogState } from './replica-logs.ts';
 import { type Sentence, sentenceOn, type StorySources } from './story.ts';
 
@@ -22,10 +22,6 @@ export function clusterFaults(sources: StorySources): Sentence[] {
     records.flatMap((record) => find(record, seen)),
   );
   return [...exits(timeline), ...found].map(({ text, role, evidence }) => ({ atMs, text, role, evidence }));
-}
-
-function processEvents(timeline: readonly Timed[], name: string): Timed<ProcessEvent>[] {
-  return timeline.filter((event) => event.kind === 'process').filter(({ process }) => process === name);
 }
 
 function isRunning(timeline: readonly Timed[], name: string): boolean {
@@ -62,9 +58,9 @@ function missingMaster(record: Timed<RecordEvent>, { timeline, failure }: StoryS
   return [sentenceOn(evidence, 'fact', text)];
 }
 
-function staleRoutes(record: Timed<RecordEvent>, { timeline }: StorySources): Sentence[] {
+function staleRoutes(record: Timed<RecordEvent>, { timeline, failure }: StorySources): Sentence[] {
   const { master, group } = record;
-  if (master === null || !isRunning(timeline, master)) return [];
+  if (master === null || !isRunning(timeline, master) || failure.atMs - record.atMs < transientMs) return [];
   const routes = timeline.filter((event) => event.kind === 'route').filter((route) => route.group === group);
   const latest = new Map(routes.map((route) => [route.namesrv, route]));
   return [...latest.values()].flatMap((route) => {
@@ -76,7 +72,7 @@ function staleRoutes(record: Timed<RecordEvent>, { timeline }: StorySources): Se
 
 function replicaFaults(record: Timed<RecordEvent>, { replicas, timeline, failure }: StorySources): Sentence[] {
   const { group, master, inSync } = record;
-  if (master === null || !isRunning(timeline, master)) return [];
+  if (master === null || !isRunning(timeline, master) || failure.atMs - record.atMs < transientMs) return [];
   const statesOf = (name: string) =>
     replicas.find(({ broker }) => broker === name)?.states.filter(({ atMs }) => atMs <= failure.atMs) ?? [];
   const masterState = statesOf(master).at(-1);

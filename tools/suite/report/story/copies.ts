@@ -2,7 +2,7 @@
 // past the message's offset, and assigns that offset to the message's epoch.
 import type { Timed } from '../../../lab/judge/history/events.ts';
 import { masterObservations } from '../../../lab/judge/history/master-terms.ts';
-import { recordAt } from './happenings.ts';
+import { processEvents, recordAt } from './happenings.ts';
 import { epochAt, type LogState, type ReplicaHistory } from './replica-logs.ts';
 import type { StorySources } from './story.ts';
 
@@ -17,12 +17,23 @@ export interface Place {
   readonly acknowledgedMs: number;
 }
 
+/**
+ * Why a replica could not confirm a message. `down`: its process had ended before the send. `stopped`: it ended between the
+ * send and the acknowledgement. `leading`: it had been elected before the send.
+ */
+export interface Absence {
+  readonly is: 'down' | 'stopped' | 'leading';
+  readonly event: Timed;
+}
+
 export interface Copy {
   readonly broker: string;
   /** The first state with the message. */
   readonly held: LogState | undefined;
   /** The last state without it from before this replica led, if it was never seen with the message. */
   readonly lacked: LogState | undefined;
+  /** Only if it was never seen with the message. */
+  readonly absence: Absence | undefined;
   /** The first state without the message after the replica had it. */
   readonly gone: LogState | undefined;
   /** The first state in which the replica was the controllers' master, and did not have the message. */
@@ -79,8 +90,18 @@ export function copyOf(
     broker,
     held,
     lacked: hadIt ? undefined : inEpoch.at(-1),
+    absence: hadIt ? undefined : absenceOf(broker, place, timeline),
     gone: hadIt ? gone : undefined,
     ledWithout,
     kept: hadIt && gone === undefined && last !== undefined && holds(last, place) ? last : undefined,
   };
+}
+
+function absenceOf(broker: string, place: Place, timeline: readonly Timed[]): Absence | undefined {
+  const last = processEvents(timeline, broker).findLast(({ atMs }) => atMs <= place.acknowledgedMs);
+  if (last?.isExit || last?.what === 'SIGKILL')
+    return { is: last.atMs <= place.sentMs ? 'down' : 'stopped', event: last };
+  const record = recordAt(timeline, place.group, place.sentMs);
+  const isLeading = record?.master === broker && record.masterEpoch > (place.epoch ?? Infinity);
+  return isLeading ? { is: 'leading', event: record } : undefined;
 }

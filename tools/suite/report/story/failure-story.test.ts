@@ -23,8 +23,18 @@ test('an exit is named only if the lab did not cause it', () => {
 
 test('a route to a former master is named', () => {
   const serves: Timed = { kind: 'process', atMs: 1000, process: 'namesrv-0', what: 'serves' };
-  const route: Timed = { kind: 'route', atMs: 9000, namesrv: 'namesrv-0', group: 'broker-a', master: 'broker-a-0', slaves: [] };
-  assert.match(summaryOf([serves, record(8, 1, 2, [0, 1]), route]), /routes clients to broker-a-0, but the controllers’ master is broker-a-1/);
+  const route: Timed = {
+    kind: 'route',
+    atMs: 9000,
+    namesrv: 'namesrv-0',
+    group: 'broker-a',
+    master: 'broker-a-0',
+    slaves: [],
+  };
+  assert.match(
+    summaryOf([serves, record(8, 1, 2, [0, 1]), route]),
+    /routes clients to broker-a-0, but the controllers’ master is broker-a-1/,
+  );
 });
 
 test('a slave that is stuck, or that keeps what its master lacks, is named', () => {

@@ -1,12 +1,14 @@
 // The story of a failure without a lost message: what the lab did, how the servers reacted, and what was amiss in the end.
-import { eventEntry } from '../logs/lab-entries.ts';
+import { impacts } from '../../../operate/explain/diagnosis/signatures.ts';
 import { offsetText } from '../text/replica-words.ts';
 import { clusterFaults } from './cluster-faults.ts';
+import { candidateLogs } from './elections.ts';
 import { interventions, roleChanges, shortened } from './happenings.ts';
+import { missteps } from './missteps.ts';
 import { truncationsOf } from './replica-logs.ts';
 import { inTimeOrder, type Sentence, sentenceOn, type Story, type StorySources } from './story.ts';
 
-/** How many events are told from the beginning and from the end of the run, and how many kinds of logged symptoms. */
+/** How many moments are told from the beginning and from the end of the run, and how many kinds of logged symptoms. */
 const told = { first: 3, last: 9, symptoms: 2 };
 
 /** @param momentMs when the first affected message was sent, or else when the check failed */
@@ -18,39 +20,29 @@ export function failureStory(momentMs: number, sources: StorySources): Story {
     (event) => event.kind === 'fault' && event.what === 'begins' && event.atMs <= momentMs,
   );
   const troubleMs = (lastFault ?? actions.findLast(({ atMs }) => atMs <= momentMs))?.atMs ?? scenario.startedMs;
-  const reactions = [...roleChanges(timeline), ...routeRelapses(sources), ...truncations(sources)].filter(isEarlier);
-  const events = shortened(inTimeOrder([...actions, ...reactions]), told.first, told.last);
-  const faults = clusterFaults(sources);
-  const summary =
-    faults.length > 0
-      ? faults.map(({ text }) => text)
-      : [failure.text, 'The roles and routes that the lab saw do not reveal why.'];
+  const reactions = [
+    ...roleChanges(sources),
+    ...candidateLogs(sources),
+    ...truncations(sources),
+    ...detection(troubleMs, sources),
+  ];
+  const events = shortened(inTimeOrder([...actions, ...reactions.filter(isEarlier)]), told.first, told.last);
+  const findings = [...missteps(sources).filter(isEarlier), ...clusterFaults(sources)];
+  const unexplained =
+    scenario.knownIssue === undefined ? ['The roles and routes that the lab saw do not reveal why.'] : [];
   return {
     title: 'What led to the failure',
-    summary,
-    sentences: inTimeOrder([...events, ...symptoms(troubleMs, sources), ...faults, sentenceOn(failure, 'fact')]),
+    summary: findings.length > 0 ? findings.map(({ text }) => text) : [failure.text, ...unexplained],
+    sentences: inTimeOrder([...events, ...symptoms(troubleMs, sources), ...findings, sentenceOn(failure, 'fact')]),
     troubleMs,
   };
 }
 
-/** A NameServer that had learned of a new master, and then went back to another broker than the controllers' master. */
-function routeRelapses({ timeline }: StorySources): Sentence[] {
-  const masters = new Map<string, string | null>();
-  const listed = new Map<string, string | null>();
-  const relapses = timeline.flatMap((event) => {
-    if (event.kind === 'record') masters.set(event.group, event.master);
-    if (event.kind !== 'route') return [];
-    const key = `${event.namesrv} ${event.group}`;
-    const before = listed.get(key);
-    listed.set(key, event.master);
-    const isChange = before !== undefined && before !== null && event.master !== null && event.master !== before;
-    const wasLater = (other: (typeof timeline)[number]) =>
-      other.kind === 'record' && other.atMs >= event.atMs && other.master === event.master;
-    if (!isChange || before !== masters.get(event.group) || timeline.some(wasLater)) return [];
-    const text = `${event.namesrv} replaces the controllers’ master, ${before}, with ${event.master} in its route.`;
-    return sentenceOn(eventEntry(event, timeline), 'fact', text);
-  });
-  return relapses.slice(0, 2);
+/** Whether a controller noticed the loss of a broker tells a missed failure from a missed election. */
+function detection(troubleMs: number, { entries }: StorySources): Sentence[] {
+  const entry = entries.find(({ atMs, meaning }) => atMs >= troubleMs && meaning?.lostBroker !== undefined);
+  if (entry === undefined) return [];
+  return [sentenceOn(entry, 'context', `${entry.source} notices that it has lost ${entry.meaning!.lostBroker}.`)];
 }
 
 function truncations({ replicas }: StorySources): Sentence[] {
@@ -65,8 +57,8 @@ function truncations({ replicas }: StorySources): Sentence[] {
 /** The first lines of the gravest symptoms that `explain` knows. */
 function symptoms(troubleMs: number, { entries, failure }: StorySources): Sentence[] {
   const period = entries.filter(({ atMs }) => atMs >= troubleMs && atMs <= failure.atMs);
-  const known = period.filter(({ meaning }) => meaning?.rank !== undefined);
-  const ranked = known.sort((a, b) => a.meaning!.rank! - b.meaning!.rank!);
+  const grave = period.filter(({ meaning }) => (meaning?.rank ?? Infinity) <= impacts.indexOf('outage'));
+  const ranked = grave.sort((a, b) => a.meaning!.rank! - b.meaning!.rank!);
   const byTopic = Map.groupBy(ranked, ({ meaning }) => meaning!.topic ?? meaning!.note);
   const first = Array.from(byTopic.values(), (same) => same[0]!).slice(0, told.symptoms);
   return first.map((entry) =>

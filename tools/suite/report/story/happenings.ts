@@ -1,7 +1,8 @@
 // What the lab did to the cluster, and how the roles changed, as sentences of a story.
-import { isProcessFault, type RecordEvent, type Timed } from '../../../lab/judge/history/events.ts';
+import { isProcessFault, type ProcessEvent, type RecordEvent, type Timed } from '../../../lab/judge/history/events.ts';
 import { listText } from '../../../base/text/list.ts';
 import { linkWords } from '../lanes.ts';
+import type { Entry } from '../logs/entry.ts';
 import { eventEntry, stepEntry } from '../logs/lab-entries.ts';
 import { setText } from '../text/replica-words.ts';
 import { inTimeOrder, momentsOf, type Sentence, sentenceOn, type StorySources } from './story.ts';
@@ -31,9 +32,7 @@ function isIntervention(event: Timed, timeline: readonly Timed[]): boolean {
   if (event.kind === 'fault') return event.what === 'begins' || !isProcessFault(event);
   if (event.kind !== 'process' || event.what === 'serves') return false;
   const earlier = timeline.slice(0, timeline.indexOf(event));
-  const previous = earlier
-    .filter((other) => other.kind === 'process')
-    .findLast(({ process }) => process === event.process);
+  const previous = processEvents(earlier, event.process).at(-1);
   if (event.what === 'started') return previous !== undefined;
   if (event.what === 'SIGCONT') return true;
   if (event.isExit) return previous?.what.startsWith('SIG') !== true;
@@ -87,16 +86,17 @@ export function recordAt(timeline: readonly Timed[], group: string, atMs: number
   return recordChanges(timeline).findLast(({ record }) => record.group === group && record.atMs <= atMs)?.record;
 }
 
-export function roleChanges(timeline: readonly Timed[]): Sentence[] {
-  return recordChanges(timeline).map(({ record, before }) =>
-    sentenceOn(eventEntry(record, timeline), 'context', changeText(record, before)),
-  );
+/** An election has the time and the evidence of its first log line, which precedes the poll that saw it. */
+export function roleChanges({ timeline, entries }: StorySources): Sentence[] {
+  return recordChanges(timeline).map(({ record, before }) => {
+    const isLogged = ({ source, meaning }: Entry) =>
+      meaning?.election?.epoch === record.masterEpoch && (meaning.election.master ?? source) === record.master;
+    const logged = record.masterEpoch === before?.masterEpoch ? undefined : entries.find(isLogged);
+    return sentenceOn(logged ?? eventEntry(record, timeline), 'context', changeText(record, before));
+  });
 }
 
-export function changeText(
-  { group, master, masterEpoch, inSync }: RecordEvent,
-  before: RecordEvent | undefined,
-): string {
+function changeText({ group, master, masterEpoch, inSync }: RecordEvent, before: RecordEvent | undefined): string {
   if (master === null) return `The controllers have no master for ${group}. The SyncStateSet is ${setText(inSync)}.`;
   if (before === undefined) return `${master} is the first master, in epoch ${masterEpoch}.`;
   if (masterEpoch === before.masterEpoch) return `The controllers change the SyncStateSet to ${setText(inSync)}.`;
@@ -112,4 +112,8 @@ export function shortened(sentences: readonly Sentence[], first: number, last: n
   if (left.length <= 1) return [...sentences];
   const gap = { ...left[0]!, text: `(${left.length} events are left out here. The log has them under “all lines”.)` };
   return [...moments.slice(0, first).flat(), gap, ...moments.slice(-last).flat()];
+}
+
+export function processEvents(timeline: readonly Timed[], name: string): Timed<ProcessEvent>[] {
+  return timeline.filter((event) => event.kind === 'process').filter(({ process }) => process === name);
 }

@@ -22,7 +22,10 @@ test('a member that lacked the message is elected, and the former master truncat
     summary,
     'broker-a-0 acknowledged a message that broker-a-1, a member of the SyncStateSet, did not have. broker-a-1 was elected without it. broker-a-0 then truncated it.',
   );
-  assert.match(text, /acknowledges the message k.* in epoch 1[^]*broker-a-1 has not copied it[^]*elect broker-a-1[^]*broker-a-0 removes it/);
+  assert.match(
+    text,
+    /acknowledges the message k.* in epoch 1[^]*broker-a-1 has not copied it[^]*elect broker-a-1[^]*broker-a-0 removes it/,
+  );
 });
 
 test('a replica that had the message and was not elected is named', () => {

@@ -2,10 +2,10 @@
 import { counted, secondsText } from '../../../base/text/units.ts';
 import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
 import { historyFile } from '../../../lab/run/history-file.ts';
-import { labEntry } from '../logs/lab-entries.ts';
+import { eventEntry, labEntry } from '../logs/lab-entries.ts';
 import { offsetText, setText } from '../text/replica-words.ts';
-import { type Copy, copyOf, epochOfMessage, type Place } from './copies.ts';
-import { interventions, recordAt, roleChanges, shortened } from './happenings.ts';
+import { type Absence, type Copy, copyOf, epochOfMessage, type Place } from './copies.ts';
+import { interventions, processEvents, recordAt, roleChanges, shortened } from './happenings.ts';
 import { lossSummary, unacceptedRequest } from './loss-summary.ts';
 import type { LostMessage } from './lost-messages.ts';
 import { epochAt, type LogState } from './replica-logs.ts';
@@ -13,6 +13,12 @@ import { inTimeOrder, momentsOf, type Sentence, sentenceOn, type Story, type Sto
 
 /** How many events are told from before the acknowledgement, and from the beginning and the end of the time after it. */
 const told = { before: 3, first: 6, last: 4 };
+
+const absenceWords: Readonly<Record<Absence['is'], string>> = {
+  down: 'has not copied it: it was down before the message was sent',
+  stopped: 'went down between the send and the acknowledgement. Whether it had copied the message by then is unknown',
+  leading: 'has not copied it: it was master of a later epoch before the message was sent',
+};
 
 /** Null if the response does not say where the message was stored. */
 export function placeOf({ send, broker, offset }: LostMessage, { replicas, timeline }: StorySources): Place | null {
@@ -23,7 +29,7 @@ export function placeOf({ send, broker, offset }: LostMessage, { replicas, timel
 
 export function lossStory(message: LostMessage, place: Place | null, sources: StorySources): Story {
   const { timeline, replicas, failure } = sources;
-  const { answeredMs } = message.send;
+  const { sentMs, answeredMs } = message.send;
   // Without epochs, the same offset on another replica may hold another message.
   const comparable = replicas.filter(
     ({ broker, group }) => broker === place?.broker || (group === place?.group && place.epoch !== null),
@@ -37,14 +43,12 @@ export function lossStory(message: LostMessage, place: Place | null, sources: St
     sentenceOn(failure, 'fact'),
   ];
   const endMs = Math.max(...facts.map(({ atMs }) => atMs));
-  const events = inTimeOrder([...interventions(sources), ...roleChanges(timeline)]);
+  const events = inTimeOrder([...interventions(sources), ...roleChanges(sources)]);
   const before = momentsOf(events.filter(({ atMs }) => atMs <= answeredMs))
     .slice(-told.before)
     .flat();
   const after = events.filter(({ atMs }) => atMs > answeredMs && atMs <= endMs);
-  const openFaults = faultPeriods(timeline).filter(
-    ({ fromMs, untilMs }) => fromMs <= answeredMs && answeredMs < untilMs,
-  );
+  const openFaults = faultPeriods(timeline).filter(({ fromMs, untilMs }) => fromMs <= answeredMs && sentMs < untilMs);
   return {
     title:
       message.total === 1
@@ -102,7 +106,7 @@ function unknownCopies({ send }: LostMessage, place: Place | null): Sentence {
 
 function copySentences(copy: Copy, place: Place, { foundIn }: LostMessage, sources: StorySources): Sentence[] {
   const { broker, gone, ledWithout, kept } = copy;
-  const sentences = broker === place.broker ? [] : [replication(copy, place, foundIn)];
+  const sentences = broker === place.broker ? [] : [replication(copy, place, foundIn, sources)];
   if (gone !== undefined) sentences.push(removal(broker, gone, place, sources));
   if (ledWithout !== undefined && ledWithout !== gone)
     sentences.push(
@@ -115,7 +119,12 @@ function copySentences(copy: Copy, place: Place, { foundIn }: LostMessage, sourc
   return sentences;
 }
 
-function replication({ broker, held, lacked }: Copy, place: Place, foundIn: readonly string[]): Sentence {
+function replication(
+  { broker, held, lacked, absence }: Copy,
+  place: Place,
+  foundIn: readonly string[],
+  { timeline }: StorySources,
+): Sentence {
   const atMs = place.acknowledgedMs;
   if (held !== undefined) {
     const text = `${broker} has copied it: its log ends at ${offsetText(held.endOffset)}, in the same epoch.`;
@@ -124,6 +133,10 @@ function replication({ broker, held, lacked }: Copy, place: Place, foundIn: read
   if (foundIn.includes(broker)) {
     const text = `${broker} has copied it: when the master failed, the lab found it in the log files of ${broker}.`;
     return sentenceOn(labEntry(historyFile, 1 + foundIn.indexOf(broker), atMs, text), 'fact');
+  }
+  if (absence !== undefined) {
+    const text = `${broker} ${absenceWords[absence.is]}.`;
+    return { ...sentenceOn(eventEntry(absence.event, timeline), 'fact', text), atMs };
   }
   if (lacked !== undefined) {
     const text = `${broker} has not copied it, ${secondsText(lacked.fromMs - atMs)} after the acknowledgement: ${gapText(lacked, place)}.`;
@@ -139,15 +152,21 @@ function removal(broker: string, gone: LogState, place: Place, { timeline }: Sto
     const text = `${broker} removes it: it truncates its log from ${offsetText(cut.fromOffset)} to ${offsetText(cut.toOffset)}.`;
     return sentenceOn(gone.evidence, 'fact', text);
   }
-  const role = recordAt(timeline, place.group, gone.atMs)?.master === broker ? ', as master,' : '';
-  const text = `${broker}${role} no longer has it: ${gapText(gone, place)}. No line of its log reports a truncation.`;
+  const subject = recordAt(timeline, place.group, gone.atMs)?.master === broker ? `${broker}, the master,` : broker;
+  const hasRestarted = processEvents(timeline, broker).some(
+    ({ what, atMs }) => what === 'started' && atMs > place.acknowledgedMs && atMs <= gone.atMs,
+  );
+  const text = hasRestarted
+    ? `${subject} no longer has it after its restart: ${gapText(gone, place)}.`
+    : `${subject} no longer has it: ${gapText(gone, place)}. No known line of its log reports a truncation.`;
   return sentenceOn(gone.evidence, 'fact', text);
 }
 
 /** Why a log cannot have the message. */
-function gapText(state: LogState, { offset }: Place): string {
-  const epoch = state.epochs.find((entry) => entry.epoch === epochAt(state, offset));
-  if (state.endOffset <= offset) return `its log ends at ${offsetText(state.endOffset)}`;
-  if (epoch === undefined) return 'its epochs do not cover that offset';
-  return `in its log, epoch ${epoch.epoch} begins at ${offsetText(epoch.startOffset)}`;
+function gapText(state: LogState, place: Place): string {
+  const covering = state.epochs.find(({ epoch }) => epoch === epochAt(state, place.offset));
+  if (covering !== undefined && place.epoch !== null && covering.epoch > place.epoch)
+    return `in its log, epoch ${covering.epoch} begins at ${offsetText(covering.startOffset)}`;
+  if (state.endOffset <= place.offset) return `its log ends at ${offsetText(state.endOffset)}`;
+  return `in its log, that offset is not in epoch ${place.epoch}`;
 }

@@ -29,7 +29,8 @@ export function lossSummary(
     ({ broker, held }) => broker === place.broker || held !== undefined || message.foundIn.includes(broker),
   );
   if (holders.includes(leader)) return [afterOwnLoss(leader, holders, place, sources.timeline), ...removed];
-  return [...requestText(message, sources), ...afterElection(leader, holders, place, sources.timeline), ...removed];
+  const [acknowledged, ...elected] = afterElection(leader, holders, place, sources.timeline);
+  return [acknowledged!, ...requestText(message, sources), ...elected, ...removed];
 }
 
 /** The master's last request for a SyncStateSet before the acknowledgement, if the controllers never had that set. */
@@ -55,7 +56,7 @@ function requestText(message: LostMessage, sources: StorySources): string[] {
   const asked = unacceptedRequest(message, sources)?.meaning?.askedSet;
   return asked === undefined
     ? []
-    : [`${message.broker} asked for the SyncStateSet ${setText(asked)}, and was never seen to get it.`];
+    : [`It had asked for the SyncStateSet ${setText(asked)}, but the controllers were never seen to accept that.`];
 }
 
 /** No master was seen without the message. */
@@ -86,7 +87,7 @@ function afterOwnLoss(leader: Copy, holders: readonly Copy[], place: Place, time
 
 /** The replica that led without the message was never seen with it. */
 function afterElection(leader: Copy, holders: readonly Copy[], place: Place, timeline: readonly Timed[]): string[] {
-  const { broker, lacked, ledWithout } = leader;
+  const { broker, lacked, absence, ledWithout } = leader;
   const election = recordChanges(timeline).findLast(
     (change) =>
       change.record.master === broker &&
@@ -97,19 +98,18 @@ function afterElection(leader: Copy, holders: readonly Copy[], place: Place, tim
   const slaves = holders.filter((copy) => copy.broker !== place.broker);
   const record = recordAt(timeline, place.group, place.acknowledgedMs);
   if (record?.master === broker && record.masterEpoch > (place.epoch ?? Infinity))
-    return [
-      `${place.broker} acknowledged a message after the controllers had elected ${broker}, which did not get it.`,
-    ];
+    return [`${place.broker} acknowledged a message after the controllers had elected ${broker}, whose log lacks it.`];
   const wasMember = record?.inSync.includes(broker) === true;
   const member = wasMember
     ? `${broker}, a member of the SyncStateSet,`
     : `${broker}, which was not in the SyncStateSet,`;
   const lack = lacked === undefined ? 'was never seen to have' : 'did not have';
+  const isDown = absence !== undefined && absence.is !== 'leading';
   const passedOver = slaves.filter((copy) => candidates.includes(copy.broker));
   const although = passedOver.length === 0 ? '' : `, although ${names(passedOver)} had it and was in the set too`;
   const outside = election?.before !== undefined && !candidates.includes(broker) ? ' from outside the set' : '';
   return [
-    `${place.broker} acknowledged a message that ${member} ${lack}.`,
+    `${place.broker} acknowledged a message ${isDown ? `while ${member} was down` : `that ${member} ${lack}`}.`,
     `${broker} was elected${outside} without it${although}.`,
   ];
 }

@@ -26,7 +26,13 @@ export function record(second: number, master: number | null, masterEpoch: numbe
 }
 
 export function processEvent(second: number, replica: number, what: string): Timed {
-  return { kind: 'process', atMs: second * 1000, process: nameOf(replica), what, ...(what.startsWith('ended') && { isExit: true }) };
+  return {
+    kind: 'process',
+    atMs: second * 1000,
+    process: nameOf(replica),
+    what,
+    ...(what.startsWith('ended') && { isExit: true }),
+  };
 }
 
 /** @param starts where the epochs 1, 2 … begin */
@@ -41,7 +47,11 @@ export function loggedCut(second: number, replica: number, fromOffset: number, t
   return { source, file: `${source}.log`, line: 7, atMs: second * 1000, level: 'info', text: '', meaning };
 }
 
-export function sourcesOf(timeline: readonly Timed[], polls: readonly LogEndSample[], entries: readonly Entry[] = []): StorySources {
+export function sourcesOf(
+  timeline: readonly Timed[],
+  polls: readonly LogEndSample[],
+  entries: readonly Entry[] = [],
+): StorySources {
   const steps: ScenarioResult['steps'] = [];
   return {
     scenario: { startedMs: 0, steps } as ScenarioResult,
@@ -52,5 +62,19 @@ export function sourcesOf(timeline: readonly Timed[], polls: readonly LogEndSamp
   };
 }
 
-const send = { key: 'k', brokerName: group, sentMs: 4990, answeredMs: 5000, outcome: 'SEND_OK', offsetMsgId: null } as const;
-export const lostMessage: LostMessage = { send, broker: nameOf(0), offset: 500, companions: [send], total: 1, foundIn: [] };
+const send = {
+  key: 'k',
+  brokerName: group,
+  sentMs: 4990,
+  answeredMs: 5000,
+  outcome: 'SEND_OK',
+  offsetMsgId: null,
+} as const;
+export const lostMessage: LostMessage = {
+  send,
+  broker: nameOf(0),
+  offset: 500,
+  companions: [send],
+  total: 1,
+  foundIn: [],
+};

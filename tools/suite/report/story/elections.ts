@@ -1,0 +1,49 @@
+// The elections in which the controllers had a choice, and how long the candidates' logs were.
+import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
+import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
+import { offsetText } from '../text/replica-words.ts';
+import { recordChanges } from './happenings.ts';
+import type { LogState } from './replica-logs.ts';
+import type { Sentence, StorySources } from './story.ts';
+
+interface Candidate {
+  readonly broker: string;
+  /** Its last state before the election. */
+  readonly state: LogState;
+}
+
+interface ContestedElection {
+  readonly record: Timed<RecordEvent>;
+  /** All states of the new master. */
+  readonly states: readonly LogState[];
+  readonly winner: Candidate | undefined;
+  /** The other members of the SyncStateSet, except the former master. */
+  readonly rivals: readonly Candidate[];
+}
+
+export function contestedElections({ timeline, replicas }: StorySources): ContestedElection[] {
+  const statesOf = (name: string) => replicas.find(({ broker }) => broker === name)?.states ?? [];
+  return recordChanges(timeline).flatMap(({ record, before }) => {
+    const { master, masterEpoch, group } = record;
+    if (master === null || before === undefined || masterEpoch === before.masterEpoch) return [];
+    const former = recordsOf(timeline, group).findLast(
+      (other) => other.master !== null && other.masterEpoch < masterEpoch,
+    );
+    const isBefore = ({ atMs, epochs }: LogState) => atMs <= record.atMs && (epochs.at(-1)?.epoch ?? 0) < masterEpoch;
+    const candidate = (broker: string) => {
+      const state = statesOf(broker).findLast(isBefore);
+      return state === undefined ? [] : [{ broker, state }];
+    };
+    const rivals = before.inSync.filter((name) => name !== master && name !== former?.master).flatMap(candidate);
+    return rivals.length === 0 ? [] : { record, states: statesOf(master), winner: candidate(master)[0], rivals };
+  });
+}
+
+export function candidateLogs(sources: StorySources): Sentence[] {
+  return contestedElections(sources).flatMap(({ record, winner, rivals }) => {
+    if (winner === undefined) return [];
+    const ends = [winner, ...rivals].map(({ broker, state }) => `${offsetText(state.endOffset)} on ${broker}`);
+    const text = `When last polled before that, the logs ended at ${ends.join(' and ')}.`;
+    return { atMs: record.atMs, text, role: 'context', evidence: winner.state.evidence } as const;
+  });
+}
