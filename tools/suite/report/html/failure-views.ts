@@ -21,7 +21,7 @@ interface Parts {
 }
 
 /** The room for whole logs in the page of a large run. The other failures get their key lines. */
-const wholeLogCharacters = 384 * 1024;
+const wholeLogCharacters = 256 * 1024;
 /** The verdicts that have a story. Their order decides which logs are whole. */
 const toldVerdicts: readonly Verdict[] = ['fail', 'inconclusive', 'deviates'];
 

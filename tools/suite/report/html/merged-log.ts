@@ -12,7 +12,7 @@ import { fileLink } from './text.ts';
 /** How many rows a page gets around the opening one, besides the key rows, and how many characters of each. */
 export const logSizes = {
   whole: { rows: 20_000, keyRows: 2000, characters: 2000 },
-  brief: { rows: 30, keyRows: 60, characters: 240 },
+  brief: { rows: 0, keyRows: 60, characters: 200 },
 } as const;
 type LogSize = (typeof logSizes)[keyof typeof logSizes];
 

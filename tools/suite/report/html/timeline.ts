@@ -144,7 +144,8 @@ function renderMark({ atMs, kind, text }: Mark, axis: Axis): Html {
 function renderStrip(end: SendCategory, counts: readonly number[], total: number): Html {
   const most = Math.max(1, ...counts);
   const height = (count: number) => (count === 0 ? 0 : Math.max(2, Math.round(Math.sqrt(count / most) * stripHeight)));
-  const steps = counts.map((count, i) => `V${stripHeight - height(count)}H${i + 1}`);
+  const tops = counts.map((count) => stripHeight - height(count));
+  const steps = tops.map((top, i) => (top === tops[i + 1] ? '' : `V${top}H${i + 1}`));
   const path = `M0 ${stripHeight}${steps.join('')}V${stripHeight}Z`;
   const label = `${total.toLocaleString('en')} ${sendWords[end]}`;
   return html`<div class="ln"><span>${label}</span><div class="tr"><svg class="${end}" viewBox="0 0 ${columns} ${stripHeight}" preserveAspectRatio="none" aria-hidden="true"><path d="${path}"/></svg></div></div>`;

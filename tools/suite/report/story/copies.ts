@@ -77,13 +77,14 @@ export function copyOf(
     !isOrigin && isLeading(state) && state.epochs.at(-1)?.epoch === place.epoch && state.endOffset > place.offset;
   const since = states.filter(({ atMs }) => atMs >= place.sentMs);
   const held = since.find((state) => holds(state, place) && !isOwnData(state));
-  const without = since.filter((state) => state.fromMs > place.acknowledgedMs && !holds(state, place));
+  const isWithout = (state: LogState) => state.fromMs > place.acknowledgedMs && !holds(state, place);
+  const without = since.filter(isWithout);
   const ledWithout = without.find(isLeading);
   const asSlave = without.filter((state) => !isLeading(state) && state.atMs < (ledWithout?.atMs ?? Infinity));
   // Once a slave follows a later epoch, it may have removed the message unseen.
   const inEpoch = asSlave.filter(({ epochs }) => (epochs.at(-1)?.epoch ?? 0) <= (place.epoch ?? 0));
   const hadIt = isOrigin || held !== undefined || foundIn.includes(broker);
-  const afterHeld = without.filter((state) => held === undefined || since.indexOf(state) > since.indexOf(held));
+  const afterHeld = since.slice(held === undefined ? 0 : since.indexOf(held)).filter(isWithout);
   const gone = isOrigin || held !== undefined ? afterHeld[0] : afterHeld.find((state) => !inEpoch.includes(state));
   const last = since.findLast(({ fromMs, atMs }) => fromMs > place.acknowledgedMs && atMs <= failure.atMs);
   return {

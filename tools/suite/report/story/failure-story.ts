@@ -1,11 +1,9 @@
 // The story of a failure without a lost message: what the lab did, how the servers reacted, and what was amiss in the end.
 import { impacts } from '../../../operate/explain/diagnosis/signatures.ts';
-import { offsetText } from '../text/replica-words.ts';
 import { clusterFaults } from './cluster-faults.ts';
 import { candidateLogs } from './elections.ts';
-import { interventions, roleChanges, shortened } from './happenings.ts';
+import { interventions, roleChanges, shortened, truncations } from './happenings.ts';
 import { missteps } from './missteps.ts';
-import { truncationsOf } from './replica-logs.ts';
 import { inTimeOrder, type Sentence, sentenceOn, type Story, type StorySources } from './story.ts';
 
 /** How many moments are told from the beginning and from the end of the run, and how many kinds of logged symptoms. */
@@ -43,15 +41,6 @@ function detection(troubleMs: number, { entries }: StorySources): Sentence[] {
   const entry = entries.find(({ atMs, meaning }) => atMs >= troubleMs && meaning?.lostBroker !== undefined);
   if (entry === undefined) return [];
   return [sentenceOn(entry, 'context', `${entry.source} notices that it has lost ${entry.meaning!.lostBroker}.`)];
-}
-
-function truncations({ replicas }: StorySources): Sentence[] {
-  return replicas.flatMap((replica) =>
-    truncationsOf(replica).map(({ after, fromOffset, toOffset }) => {
-      const text = `The log of ${replica.broker} shrinks from ${offsetText(fromOffset)} to ${offsetText(toOffset)}.`;
-      return sentenceOn(after.evidence, 'context', text);
-    }),
-  );
 }
 
 /** The first lines of the gravest symptoms that `explain` knows. */

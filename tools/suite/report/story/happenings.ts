@@ -1,10 +1,12 @@
 // What the lab did to the cluster, and how the roles changed, as sentences of a story.
 import { isProcessFault, type ProcessEvent, type RecordEvent, type Timed } from '../../../lab/judge/history/events.ts';
+import { memoized } from '../../../base/memoized.ts';
 import { listText } from '../../../base/text/list.ts';
 import { linkWords } from '../lanes.ts';
 import type { Entry } from '../logs/entry.ts';
 import { eventEntry, stepEntry } from '../logs/lab-entries.ts';
-import { setText } from '../text/replica-words.ts';
+import { offsetText, setText } from '../text/replica-words.ts';
+import { truncationsOf } from './replica-logs.ts';
 import { inTimeOrder, momentsOf, type Sentence, sentenceOn, type StorySources } from './story.ts';
 
 /** The signals and link changes this soon after a fault's event are part of that fault. */
@@ -61,10 +63,13 @@ function linkChanges(timeline: readonly Timed[]): Sentence[] {
   });
 }
 
-/** The records in which the controllers changed the master or the SyncStateSet, with the record before each. */
-export function recordChanges(
-  timeline: readonly Timed[],
-): { record: Timed<RecordEvent>; before?: Timed<RecordEvent> }[] {
+interface RecordChange {
+  readonly record: Timed<RecordEvent>;
+  readonly before: Timed<RecordEvent> | undefined;
+}
+
+/** The records in which the controllers changed the master or the SyncStateSet. */
+export const recordChanges = memoized((timeline: readonly Timed[]): RecordChange[] => {
   const newest = new Map<string, Timed<RecordEvent>>();
   return timeline.flatMap((record) => {
     // The set is empty until the first election.
@@ -79,7 +84,7 @@ export function recordChanges(
     // Each election that finds no candidate raises the epoch.
     return record.master === null && before?.master === null ? [] : [{ record, before }];
   });
-}
+});
 
 /** The controllers' newest record of a group that the lab had seen at a time. */
 export function recordAt(timeline: readonly Timed[], group: string, atMs: number): Timed<RecordEvent> | undefined {
@@ -105,6 +110,15 @@ function changeText({ group, master, masterEpoch, inSync }: RecordEvent, before:
   return `The controllers elect ${master} for epoch ${masterEpoch}, ${place} the SyncStateSet ${setText(before.inSync)}.${next}`;
 }
 
+export function truncations({ replicas }: StorySources): Sentence[] {
+  return replicas.flatMap((replica) =>
+    truncationsOf(replica).map(({ after, fromOffset, toOffset }) => {
+      const text = `The log of ${replica.broker} shrinks from ${offsetText(fromOffset)} to ${offsetText(toOffset)}.`;
+      return sentenceOn(after.evidence, 'context', text);
+    }),
+  );
+}
+
 /** Keeps the first and the last moments of a long list, and says how many events are between them. */
 export function shortened(sentences: readonly Sentence[], first: number, last: number): Sentence[] {
   const moments = momentsOf(sentences);
@@ -116,4 +130,10 @@ export function shortened(sentences: readonly Sentence[], first: number, last: n
 
 export function processEvents(timeline: readonly Timed[], name: string): Timed<ProcessEvent>[] {
   return timeline.filter((event) => event.kind === 'process').filter(({ process }) => process === name);
+}
+
+export function hasRestarted(timeline: readonly Timed[], name: string, afterMs: number, untilMs: number): boolean {
+  return processEvents(timeline, name).some(
+    ({ what, atMs }) => what === 'started' && atMs > afterMs && atMs <= untilMs,
+  );
 }

@@ -57,7 +57,7 @@ test("a new master's own messages at that offset are no copy, even without an ep
 
 test('a master that returns with a shorter log makes its slave truncate', () => {
   const fault: Timed = { kind: 'fault', atMs: 7000, server: 'broker-a-0', fault: 'power-loss', what: 'begins' };
-  const timeline = [...start, fault, processEvent(7.1, 0, 'ended, SIGKILL')];
+  const timeline = [...start, fault, processEvent(7.1, 0, 'ended, SIGKILL'), processEvent(9, 0, 'started')];
   const polls = [...ofMaster, poll(6, 1, 600), poll(10, 0, 300)];
   assert.match(
     told(sourcesOf(timeline, polls, [loggedCut(12, 1, 600, 300)])).summary,

@@ -5,7 +5,7 @@ import { historyFile } from '../../../lab/run/history-file.ts';
 import { eventEntry, labEntry } from '../logs/lab-entries.ts';
 import { offsetText, setText } from '../text/replica-words.ts';
 import { type Absence, type Copy, copyOf, epochOfMessage, type Place } from './copies.ts';
-import { interventions, processEvents, recordAt, roleChanges, shortened } from './happenings.ts';
+import { hasRestarted, interventions, recordAt, roleChanges, shortened, truncations } from './happenings.ts';
 import { lossSummary, unacceptedRequest } from './loss-summary.ts';
 import type { LostMessage } from './lost-messages.ts';
 import { epochAt, type LogState } from './replica-logs.ts';
@@ -43,7 +43,8 @@ export function lossStory(message: LostMessage, place: Place | null, sources: St
     sentenceOn(failure, 'fact'),
   ];
   const endMs = Math.max(...facts.map(({ atMs }) => atMs));
-  const events = inTimeOrder([...interventions(sources), ...roleChanges(sources)]);
+  const otherCuts = truncations(sources).filter((cut) => facts.every(({ evidence }) => evidence !== cut.evidence));
+  const events = inTimeOrder([...interventions(sources), ...roleChanges(sources), ...otherCuts]);
   const before = momentsOf(events.filter(({ atMs }) => atMs <= answeredMs))
     .slice(-told.before)
     .flat();
@@ -153,10 +154,7 @@ function removal(broker: string, gone: LogState, place: Place, { timeline }: Sto
     return sentenceOn(gone.evidence, 'fact', text);
   }
   const subject = recordAt(timeline, place.group, gone.atMs)?.master === broker ? `${broker}, the master,` : broker;
-  const hasRestarted = processEvents(timeline, broker).some(
-    ({ what, atMs }) => what === 'started' && atMs > place.acknowledgedMs && atMs <= gone.atMs,
-  );
-  const text = hasRestarted
+  const text = hasRestarted(timeline, broker, place.acknowledgedMs, gone.atMs)
     ? `${subject} no longer has it after its restart: ${gapText(gone, place)}.`
     : `${subject} no longer has it: ${gapText(gone, place)}. No known line of its log reports a truncation.`;
   return sentenceOn(gone.evidence, 'fact', text);

@@ -6,7 +6,7 @@ import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
 import type { Entry } from '../logs/entry.ts';
 import { setText } from '../text/replica-words.ts';
 import type { Copy, Place } from './copies.ts';
-import { recordAt, recordChanges } from './happenings.ts';
+import { hasRestarted, recordAt, recordChanges } from './happenings.ts';
 import type { LostMessage } from './lost-messages.ts';
 import type { StorySources } from './story.ts';
 
@@ -67,7 +67,7 @@ function withoutLeader(place: Place, copies: readonly Copy[], { timeline, failur
     return [`${place.broker} acknowledged the message. The evidence does not show why the master lacks it.`];
   return [
     `The log of the master, ${master}, reaches past the message, and was not seen to be truncated below it.`,
-    'The evidence does not show whether the message is damaged there, or missing from its queue.',
+    'The evidence does not show why consumers do not get it.',
   ];
 }
 
@@ -80,9 +80,11 @@ function afterOwnLoss(leader: Copy, holders: readonly Copy[], place: Place, time
   );
   const others = holders.filter((copy) => copy !== leader && (copy.gone?.atMs ?? Infinity) > goneMs);
   const although = others.length === 0 ? '' : `, although ${names(others)} had it`;
-  if (crash === undefined) return `${broker} had the message, lost it without a restart, and was master without it.`;
-  const fault = faults[crash.fault as FaultName]?.what ?? crash.fault;
-  return `${broker} had the message, came back without it after the fault “${fault}”, and was master without it${although}.`;
+  if (!hasRestarted(timeline, broker, place.acknowledgedMs, goneMs))
+    return `${broker} had the message, lost it without a restart, and was master without it.`;
+  const fault =
+    crash === undefined ? '' : ` after the fault “${faults[crash.fault as FaultName]?.what ?? crash.fault}”`;
+  return `${broker} had the message, came back without it${fault}, and was master without it${although}.`;
 }
 
 /** The replica that led without the message was never seen with it. */
