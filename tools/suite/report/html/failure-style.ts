@@ -1,7 +1,8 @@
 /** The style of a failure's story, of the lanes of the replicas' logs, and of the merged log. */
 export const failureStyle = `
 .told{scroll-margin-top:3rem}.told>h2{margin-top:1.2rem}
-.story{border-left:4px solid var(--fail);padding-left:.9rem}.story h4{margin:0;color:var(--soft);font-weight:500}.story p{margin:.3rem 0}
+.failure h3{font-size:.95rem;margin:1.1rem 0 .3rem}
+.story{border-left:4px solid var(--fail);padding-left:.9rem}.failure .story h3{margin:0;color:var(--soft);font-weight:500}.story p{margin:.3rem 0}
 .story .summary{font-size:1.15rem;line-height:1.35;font-weight:650}.story .cause{background:var(--deviates-bg);border-radius:6px;padding:.4rem .7rem;margin:.5rem 0}
 .story ol{list-style:none;counter-reset:sentence;padding:0;margin:.5rem 0}
 .story li{counter-increment:sentence;display:grid;grid-template-columns:1.5rem 4.2rem minmax(0,1fr);gap:.5rem;align-items:baseline;padding:.08rem 0;overflow-wrap:anywhere}

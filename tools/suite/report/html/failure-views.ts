@@ -42,7 +42,7 @@ export function renderFailureViews(report: RunReport, runFolder: string): Failur
     if (log === wholeLog) room -= length;
     views.set(
       scenario,
-      html`<div class="failure">${story}${!timeline.isEmpty && html`<h4>Timeline</h4>${timeline}`}<h4>Log of all servers</h4>${log}</div>`,
+      html`<div class="failure">${story}${!timeline.isEmpty && html`<h3>Timeline</h3>${timeline}`}<h3>Log of all servers</h3>${log}</div>`,
     );
   }
   return views;

@@ -21,7 +21,7 @@ const basisWords: Readonly<Record<KnownCause['basis'], string>> = {
 export function renderStory(scenario: ScenarioResult, { story, causes }: FailureAnalysis, runFolder: string): Html {
   const settings = new Set(scenario.asked.map(({ key, value }) => `${key}=${value}`));
   const moments = momentsOf(story.sentences).map((moment) => renderMoment(moment, scenario));
-  return html`<section class="story"><h4>${story.title}</h4><p class="summary">${story.summary.join(' ')}</p>${causes.map((cause) => renderKnownCause(cause, runFolder))}<ol>${moments}</ol>${settings.size > 0 && html`<p><small>Settings: ${[...settings].join(', ')}</small></p>`}</section>`;
+  return html`<section class="story"><h3>${story.title}</h3><p class="summary">${story.summary.join(' ')}</p>${causes.map((cause) => renderKnownCause(cause, runFolder))}<ol>${moments}</ol>${settings.size > 0 && html`<p><small>Settings: ${[...settings].join(', ')}</small></p>`}</section>`;
 }
 
 /** The page has the cause's text too, because a report that is copied elsewhere cannot reach the manual. */
