@@ -31,7 +31,7 @@ describe('the page of a failure', { skip: executablePath === null && howToGetChr
     const [defect] = plantedDefects(['lost-member-not-waited-for'], 'reference');
     const env = { [programsVariable]: await changedPrograms(defect!) };
     const options = ['--no-endings', '--no-confirm', '--output', folder.path, '--name', 'loss'];
-    const { exitCode, all } = await startCommand(['tools/cli/conformance.ts', ...defect!.noticedBy, ...options], {
+    const { exitCode, all } = await startCommand(['tools/cli/switchlab.ts', 'conformance', ...defect!.noticedBy, ...options], {
       env,
     });
     assert.equal(exitCode, 1, all);

@@ -15,7 +15,7 @@ test('the story, the lanes and the log of a simulated loss show the same truncat
 }, async () => {
   await using folder = await temporaryFolder();
   const scenario = ['disconnected-master-acknowledges-nothing', '--simulated', '--target', '5.5.1', '--no-endings'];
-  await startCommand(['tools/cli/conformance.ts', ...scenario, '--output', folder.path, '--name', 'loss']);
+  await startCommand(['tools/cli/switchlab.ts', 'conformance', ...scenario, '--output', folder.path, '--name', 'loss']);
   await using browser = await launchBrowser(executablePath!);
   await using opened = await openReport(browser, path.join(folder.path, 'loss'));
   const { page, complaints } = opened;

@@ -1,5 +1,7 @@
 /** The style of a failure's story, of the lanes of the replicas' logs, and of the merged log. */
 export const failureStyle = `
+#overview:has(>.told>.failure)>.top{padding:.5rem .9rem;display:flex;flex-wrap:wrap;gap:0 1.2rem;align-items:baseline;font-size:.85rem}
+#overview:has(>.told>.failure)>.top>*{margin:0;font-size:inherit}#overview:has(>.told>.failure)>.top>:is(h1,p,[open]){width:100%}#overview:has(>.told>.failure)>.top>.verdict{font-size:1.05rem}
 .told{scroll-margin-top:3rem}.told>h2{margin-top:1.2rem}
 .failure h3{font-size:.95rem;margin:1.1rem 0 .3rem}
 .story{border-left:4px solid var(--fail);padding-left:.9rem}.failure .story h3{margin:0;color:var(--soft);font-weight:500}.story p{margin:.3rem 0}
@@ -7,13 +9,13 @@ export const failureStyle = `
 .story ol{list-style:none;counter-reset:sentence;padding:0;margin:.5rem 0}
 .story li{counter-increment:sentence;display:grid;grid-template-columns:1.5rem 4.2rem minmax(0,1fr);gap:.5rem;align-items:baseline;padding:.08rem 0;overflow-wrap:anywhere}
 .story li::before{content:counter(sentence);text-align:center}.story li::before,.tr u.number{font-size:.72rem;font-weight:700;border-radius:999px;background:var(--dim-bg);color:var(--fg)}
-.story li.fact::before{background:var(--fg);color:var(--bg)}.story li.fact{font-weight:550}.story li.unknown{font-style:italic}.story li.context{color:var(--soft)}
+.story li.fact::before{background:var(--fg);color:var(--bg)}.story li.unknown{font-style:italic}.story li.context{color:var(--soft)}
 .story time{text-align:right;font-weight:400;color:var(--soft);font-variant-numeric:tabular-nums;white-space:nowrap}.story li a{font-size:.8em;font-weight:400}
 .tr u.number{padding:0 .45em;white-space:nowrap;text-shadow:none}
 .failure .tl{position:relative;user-select:none;touch-action:pan-y}.failure .tr{cursor:col-resize}.failure [data-server]>span{cursor:pointer}
 .overlay{position:absolute;inset:0 0 0 9rem;pointer-events:none}.overlay>div{position:absolute;top:0;bottom:0}.cursor{border-left:1px solid var(--link)}
 .selection{background:color-mix(in srgb,var(--link) 14%,transparent);border:solid var(--link);border-width:0 1px}
-.log-end{margin-top:.3rem}.log-end>span{align-self:center;color:var(--fg)}.log-end .tr{height:4.6rem;border-bottom:1px solid var(--line)}
+.log-end{margin-top:.3rem}.log-end>span{align-self:center;color:var(--fg)}.log-end .tr{height:5.4rem;border-bottom:1px solid var(--line)}
 .log-end path{fill:var(--dim-bg);stroke:var(--soft);stroke-width:.5;vector-effect:non-scaling-stroke}
 .log-end path.r0{fill:var(--r0)}.log-end path.r1{fill:var(--r1)}.log-end path.r2{fill:var(--r2)}.log-end path.r3{fill:var(--r3)}.log-end path.r4{fill:var(--r4)}
 .log-end path.lost{fill:light-dark(#e5534b,#f85149);stroke:none}.ln.log-end:has(.lost)>span{color:var(--fg);font-weight:400}
@@ -32,6 +34,8 @@ export const failureStyle = `
 .row.of-lab{background:var(--card)}.row.of-lab code{font:inherit;font-style:italic}.row.warn small{color:var(--deviates)}.row.error small{color:var(--fail)}
 .row mark{background:none;color:inherit;font-weight:650}.row.routine mark,.row.symptom mark{font-weight:400}.row mark+code{color:var(--soft)}
 .row.routine{border-left-color:var(--line)}.row.decision{border-left-color:var(--link)}.row.symptom{border-left-color:var(--deviates)}.row.trace,.row.truncation{border-left-color:var(--fail);background:var(--fail-bg)}
+.pane.compact .row:not(:focus-within,[aria-current],.trace,.of-lab)>div{white-space:nowrap;overflow:hidden;text-overflow:ellipsis}.pane.compact .row:not(:focus-within,[aria-current],.trace,.of-lab) code{white-space:inherit}
+.pane.compact .row:not(:focus-within,[aria-current]) details{display:none}
 .row[aria-current]{outline:2px solid var(--link);outline-offset:-2px}.row summary{padding:0;color:var(--soft);white-space:nowrap;overflow:hidden;text-overflow:ellipsis}.row details[open]>summary{border:0;margin:0;white-space:normal}
 @media(max-width:44rem){.overlay{left:5.7rem}.row{grid-template-columns:3.8rem 6.2rem 1fr}.row>div{grid-column:1/-1}}
 @media print{.merged form,.overlay{display:none}.pane{max-height:none}}

@@ -71,6 +71,8 @@ async function showLog(failure) {
     const first = Math.max(0, at - rowsAtATime / 2);
     const part = shown.slice(first, first + rowsAtATime);
     const drawn = part.map(logRow);
+    // Key lines take one line each, until they are clicked.
+    pane.classList.toggle('compact', form.elements.lines.value === 'key');
     const more = (row, text) => row ? [element('button', { type: 'button', onclick: () => draw(row).focus({ preventScroll: true }) }, text)] : [];
     pane.replaceChildren(...more(shown[first - 1], 'Earlier lines'), ...drawn, ...more(shown[first + rowsAtATime], 'Later lines'));
     drawn[part.indexOf(current)]?.setAttribute('aria-current', 'true');

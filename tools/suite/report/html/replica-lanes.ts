@@ -17,9 +17,9 @@ type Scale = (offset: number) => number;
 const columns = 200;
 const epochsMax = 8;
 /** The least part of a lane's height that the lost range gets, in percent. It may be a single message. */
-const lostHeightLeast = 28;
+const lostHeightLeast = 24;
 /** Leaves room for the labels of truncations. */
-const heightMost = 96;
+const heightMost = 80;
 /** The observer polls four times a second. */
 const unpolledFromMs = 1200;
 /** The least distance between two labels, in percent of the axis. */
@@ -118,11 +118,16 @@ function areaPath(points: readonly Point[], heightOf: (point: Point) => number, 
 /** The part of the lost range that the replica has. */
 function renderHeld(points: readonly Point[], { place, lastOffset }: LostRange, { axis, scale }: Drawing): Html {
   const bottom = scale(place.offset);
+  const first = points.findIndex((point) => point.atMs >= place.sentMs && holds(point, place));
+  if (first === -1) return noHtml;
+  // A log that grows again in the same epoch has other messages at these offsets.
+  const end = points.findIndex((point, i) => i > first && !holds(point, place));
+  const held = new Set(points.slice(first, end === -1 ? undefined : end));
   const heightOf = (point: Point) => {
-    if (!holds(point, place) || point.atMs < place.sentMs) return bottom;
+    if (!held.has(point)) return bottom;
     return scale(Math.min(place.epoch === null ? point.endOffset : endOfEpoch(point, place.epoch), lastOffset + 1));
   };
-  if (points.every((point) => heightOf(point) === bottom)) return noHtml;
+  
   return html`<path class="lost" d="${areaPath(points, heightOf, bottom, axis)}"/>`;
 }
 

@@ -47,7 +47,9 @@ export function renderTimeline(
   { losses, replicas = [], lostRange = null, sentences = [] }: TimelineExtras = {},
 ): Html {
   const axis = axisOf(scenario, sentences);
-  const lanes = lanesOf(scenario, timeline, axis);
+  // The axis of a story has a margin, in which the cleanup kills the servers.
+  const endMs = Math.max(spanOf(scenario).toMs, sentences.at(-1)?.atMs ?? 0);
+  const lanes = lanesOf(scenario, timeline, { fromMs: axis.fromMs, toMs: endMs });
   if (lanes.length === 0) return noHtml;
   const tickMs = tickOf(axis);
   const density = sendDensity(attempts, axis, columns, losses);

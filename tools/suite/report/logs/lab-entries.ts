@@ -71,5 +71,5 @@ const processStates: Readonly<Record<string, string>> = {
 };
 
 function processWords({ what, isExit }: ProcessEvent): string {
-  return processStates[what] ?? `${isExit ? 'has' : 'gets'} ${what}`;
+  return processStates[what] ?? (isExit ? `has exited (${what})` : `gets ${what}`);
 }

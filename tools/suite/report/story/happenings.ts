@@ -96,8 +96,10 @@ export function roleChanges({ timeline, entries }: StorySources): Sentence[] {
   return recordChanges(timeline).map(({ record, before }) => {
     const isLogged = ({ source, meaning }: Entry) =>
       meaning?.election?.epoch === record.masterEpoch && (meaning.election.master ?? source) === record.master;
-    const logged = record.masterEpoch === before?.masterEpoch ? undefined : entries.find(isLogged);
-    return sentenceOn(logged ?? eventEntry(record, timeline), 'context', changeText(record, before));
+    const isElection = record.masterEpoch !== before?.masterEpoch;
+    const logged = isElection ? entries.find(isLogged) : undefined;
+    const role = isElection && before !== undefined ? 'fact' : 'context';
+    return sentenceOn(logged ?? eventEntry(record, timeline), role, changeText(record, before));
   });
 }
 

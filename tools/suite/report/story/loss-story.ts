@@ -62,7 +62,7 @@ export function lossStory(message: LostMessage, place: Place | null, sources: St
 }
 
 function acknowledgement(
-  { send, broker, offset }: LostMessage,
+  { send, file, broker, offset }: LostMessage,
   place: Place | null,
   { timeline }: StorySources,
 ): Sentence {
@@ -74,10 +74,10 @@ function acknowledgement(
   const roles =
     record === undefined
       ? ''
-      : ` The controllers have ${record.master === null ? 'no master' : `the master ${record.master}`} and the SyncStateSet ${setText(record.inSync)}.`;
+      : ` The controllers’ record has ${record.master === null ? 'no master' : `the master ${record.master}`} and the SyncStateSet ${setText(record.inSync)}.`;
   const response = `SEND_OK from ${broker ?? brokerName} for ${key}, after ${answeredMs - sentMs} ms`;
   const queue = `topic ${topic ?? 'unknown'}, queue ${queueId ?? 'unknown'}, queue offset ${queueOffset ?? 'unknown'}`;
-  const evidence = labEntry(historyFile, 0, answeredMs, `${response}: ${queue}${where}.`);
+  const evidence = labEntry(file, 0, answeredMs, `${response}: ${queue}${where}.`);
   return sentenceOn(
     evidence,
     'fact',

@@ -3,7 +3,7 @@ import { isLoss } from '../../../lab/judge/checks.ts';
 import { physicalOffsetOf, type Send, type SendReceipt, storedBy } from '../../../lab/judge/history/ledger.ts';
 import type { GroupEvidence } from '../../../lab/judge/history/reading.ts';
 import { type History, judgeHistory } from '../../../lab/judge/judge.ts';
-import { readHistory } from '../../../lab/run/history-file.ts';
+import { historyFile, readHistory } from '../../../lab/run/history-file.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
 import type { ScenarioResult } from '../types.ts';
 
@@ -13,6 +13,8 @@ export type LostMessages = ReadonlyMap<string, 'lost' | 'allowed'>;
 /** The first lost message. */
 export interface LostMessage {
   readonly send: SendReceipt;
+  /** The file that records the send. */
+  readonly file: string;
   /** The broker that acknowledged it, if the response says so. */
   readonly broker: string | undefined;
   /** Where it begins in the commit log, if the response says so. */
@@ -54,17 +56,22 @@ export function firstLostMessage(losses: LostMessages, { folder, attempts }: Sce
   const inOrder = [...new Map(lost.map((send) => [send.key, send])).values()].sort(
     (a, b) => a.answeredMs - b.answeredMs || physicalOffsetOf(a) - physicalOffsetOf(b),
   );
-  const [send] = inOrder;
-  if (send === undefined) return null;
+  const [earliest] = inOrder;
+  if (earliest === undefined) return null;
   const brokers = new Map(groups.flatMap((group) => [...group.brokers]));
-  const broker = storedBy(send, brokers);
+  const broker = storedBy(earliest, brokers);
+  const companions = inOrder.filter((other) => other.brokerName === earliest.brokerName && storedBy(other, brokers) === broker);
+  // Responses can overtake each other, so the first message is the one that was stored first.
+  const concurrent = companions.filter(({ sentMs }) => sentMs <= earliest.answeredMs);
+  const send = concurrent.reduce((a, b) => (physicalOffsetOf(b) < physicalOffsetOf(a) ? b : a), earliest);
   const offset = physicalOffsetOf(send);
   const copies = groups.flatMap((group) => group.copies).filter(({ keys }) => keys.has(send.key));
   return {
     send,
+    file: attempts.some(({ key }) => key === send.key) ? 'attempts.jsonl' : historyFile,
     broker,
     offset: offset === Infinity ? null : offset,
-    companions: inOrder.filter((other) => other.brokerName === send.brokerName && storedBy(other, brokers) === broker),
+    companions,
     total,
     foundIn: [...new Set(copies.map((copy) => copy.broker))],
   };
