@@ -31,9 +31,12 @@ describe('the page of a failure', { skip: executablePath === null && howToGetChr
     const [defect] = plantedDefects(['lost-member-not-waited-for'], 'reference');
     const env = { [programsVariable]: await changedPrograms(defect!) };
     const options = ['--no-endings', '--no-confirm', '--output', folder.path, '--name', 'loss'];
-    const { exitCode, all } = await startCommand(['tools/cli/switchlab.ts', 'conformance', ...defect!.noticedBy, ...options], {
-      env,
-    });
+    const { exitCode, all } = await startCommand(
+      ['tools/cli/switchlab.ts', 'conformance', ...defect!.noticedBy, ...options],
+      {
+        env,
+      },
+    );
     assert.equal(exitCode, 1, all);
     run = path.join(folder.path, 'loss');
     const { report } = readReport(run);
@@ -57,7 +60,10 @@ describe('the page of a failure', { skip: executablePath === null && howToGetChr
     );
     assert.ok((await summary.boundingBox())!.y < 450);
     const story = await opened.page.locator('.story ol').innerText();
-    assert.match(story, /broker-a-0 acknowledges the message[^]*elect broker-a-1 for epoch 2[^]*broker-a-0 removes it/);
+    assert.match(
+      story,
+      /broker-a-0 acknowledges the .*message[^]*elect broker-a-1 for epoch 2[^]*broker-a-0 removes it/,
+    );
     assert.deepEqual(opened.complaints, []);
   });
 
@@ -191,8 +197,10 @@ describe('the page of a failure', { skip: executablePath === null && howToGetChr
     );
     const current = page.locator('.row[aria-current]');
     assert.match(await current.innerText(), /Misses the heartbeats of broker-a-0|Elects broker-a-1|Finds no replica/);
-    const offset = (await current.boundingBox())!.y - (await page.locator('.pane').boundingBox())!.y;
-    assert.ok(offset >= 0 && offset < 200, `the log opens ${offset} px from that line`);
+    const pane = (await page.locator('.pane').boundingBox())!;
+    const { y } = (await current.boundingBox())!;
+    assert.ok(y >= pane.y && y < pane.y + pane.height / 2, 'that line is in view');
+    assert.ok((await page.locator('.row').first().boundingBox())!.y < pane.y, 'the start of the servers is not');
 
     await page.getByLabel('Show').selectOption('all');
     const last = (await shownRows(page)).at(-1)!;

@@ -127,7 +127,7 @@ function renderHeld(points: readonly Point[], { place, lastOffset }: LostRange, 
     if (!held.has(point)) return bottom;
     return scale(Math.min(place.epoch === null ? point.endOffset : endOfEpoch(point, place.epoch), lastOffset + 1));
   };
-  
+
   return html`<path class="lost" d="${areaPath(points, heightOf, bottom, axis)}"/>`;
 }
 

@@ -56,7 +56,9 @@ function requestText(message: LostMessage, sources: StorySources): string[] {
   const asked = unacceptedRequest(message, sources)?.meaning?.askedSet;
   return asked === undefined
     ? []
-    : [`${message.broker} had asked for the SyncStateSet ${setText(asked)}, but the controllers were never seen to accept that.`];
+    : [
+        `${message.broker} had asked for the SyncStateSet ${setText(asked)}, but the controllers were never seen to accept that.`,
+      ];
 }
 
 /** No master was seen without the message. */

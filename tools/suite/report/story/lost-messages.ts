@@ -60,7 +60,9 @@ export function firstLostMessage(losses: LostMessages, { folder, attempts }: Sce
   if (earliest === undefined) return null;
   const brokers = new Map(groups.flatMap((group) => [...group.brokers]));
   const broker = storedBy(earliest, brokers);
-  const companions = inOrder.filter((other) => other.brokerName === earliest.brokerName && storedBy(other, brokers) === broker);
+  const companions = inOrder.filter(
+    (other) => other.brokerName === earliest.brokerName && storedBy(other, brokers) === broker,
+  );
   // Responses can overtake each other, so the first message is the one that was stored first.
   const concurrent = companions.filter(({ sentMs }) => sentMs <= earliest.answeredMs);
   const send = concurrent.reduce((a, b) => (physicalOffsetOf(b) < physicalOffsetOf(a) ? b : a), earliest);

@@ -73,7 +73,8 @@ const send = {
 export const lostMessage: LostMessage = {
   send,
   broker: nameOf(0),
-  offset: 500, file: 'attempts.jsonl',
+  offset: 500,
+  file: 'attempts.jsonl',
   companions: [send],
   total: 1,
   foundIn: [],
