@@ -38,6 +38,8 @@ export interface Meaning {
   readonly cut?: { readonly fromOffset: number; readonly toOffset: number };
   /** A new master. Without a name, it is the source. */
   readonly election?: { readonly master?: string; readonly epoch: number };
+  /** The source becomes a slave. */
+  readonly isDemotion?: true;
   /** The broker that a controller has lost. */
   readonly lostBroker?: string;
   /** The SyncStateSet that a master asks for. */

@@ -11,11 +11,14 @@ export type ReplicaNames = (id: unknown) => string;
 const decision = (note: string): Meaning => ({ kind: 'decision', note });
 const routine = (note: string): Meaning => ({ kind: 'routine', note });
 
-const becomesSlave = (epoch: unknown) => decision(`Becomes a slave, in epoch ${String(epoch)}.`);
 const namesIn = (ids: string, nameOf: ReplicaNames) => (ids.match(/\d+/g) ?? []).map(nameOf);
 
 function becomesMaster(epoch: unknown): Meaning {
   return { ...decision(`Becomes master, in epoch ${String(epoch)}.`), election: { epoch: Number(epoch) } };
+}
+
+function becomesSlave(epoch: unknown): Meaning {
+  return { ...decision(`Becomes a slave, in epoch ${String(epoch)}.`), isDemotion: true };
 }
 
 function elects(master: string, epoch: number): Meaning {
@@ -49,7 +52,6 @@ const eventMeanings: Partial<Record<EventName, (words: Words, nameOf: ReplicaNam
   becomesDledgerMaster: () => decision('Becomes master.'),
   leaderSilent: () => decision('Has had no heartbeat from its leader in time.'),
   killed: () => decision('Starts after an unclean stop.'),
-  logEnds: ({ end }) => routine(`Its log ends at ${offsetText(Number(end))}.`),
 };
 
 /** @param logEnd the latest `logEnds` event before it in the same file */
@@ -57,7 +59,8 @@ export function eventMeaning({ what, words }: LogEvent, logEnd: LogEvent | undef
   if (what !== 'cutAt') return eventMeanings[what]?.(words, nameOf) ?? routine('');
   const fromOffset = Number(logEnd?.words.end);
   const toOffset = Number(words.offset);
-  if (Number.isNaN(fromOffset)) return decision(`Keeps its log up to ${offsetText(toOffset)}.`);
+  // A slave logs the largest long if its last epoch has no end.
+  if (!Number.isSafeInteger(fromOffset)) return decision(`Keeps its log up to ${offsetText(toOffset)}.`);
   return fromOffset > toOffset ? truncation(fromOffset, toOffset) : routine('Has nothing to remove.');
 }
 

@@ -1,6 +1,7 @@
 // What was amiss in the cluster when a check failed, according to the lab's last observations.
 import { counted, secondsText } from '../../../base/text/units.ts';
 import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
+import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
 import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
 import { eventEntry } from '../logs/lab-entries.ts';
 import { offsetText, setText } from '../text/replica-words.ts';
@@ -83,9 +84,19 @@ function replicaFaults(record: Timed<RecordEvent>, { replicas, timeline, failure
     const fault = masterState === undefined ? null : logFault(states, masterState);
     const isMember = inSync.includes(name);
     if (isMember && fault === null) return [];
-    const text = `${name} is running, ${isMember ? 'and is' : 'but is not'} in the SyncStateSet.${fault ?? ''}`;
+    const membership = isMember
+      ? 'and is in the SyncStateSet.'
+      : `but is not in the SyncStateSet.${calmText(name, timeline, failure.atMs)}`;
+    const text = `${name} is running, ${membership}${fault ?? ''}`;
     return sentenceOn(fault === null ? eventEntry(record, timeline) : states.at(-1)!.evidence, 'fact', text);
   });
+}
+
+/** Says for how long the lab has left a server and its links alone. Empty while one of them has a fault. */
+function calmText(name: string, timeline: readonly Timed[], nowMs: number): string {
+  const ofLinks = faultPeriods(timeline).filter(({ servers, exitMs }) => servers.includes(name) && exitMs === null);
+  const sinceMs = Math.max(processEvents(timeline, name).at(-1)!.atMs, ...ofLinks.map(({ untilMs }) => untilMs));
+  return sinceMs > nowMs ? '' : ` It has had no fault for ${secondsText(nowMs - sinceMs)}.`;
 }
 
 function logFault(states: readonly LogState[], master: LogState): string | null {

@@ -44,7 +44,10 @@ function isIntervention(event: Timed, timeline: readonly Timed[]): boolean {
 
 /** The changes of links that are no part of a server's fault. Those of one moment share a sentence. */
 function linkChanges(timeline: readonly Timed[]): Sentence[] {
-  const faults = timeline.filter((event) => event.kind === 'fault');
+  // Of the faults of a process, only a power loss cuts its links.
+  const faults = timeline
+    .filter((event) => event.kind === 'fault')
+    .filter((event) => !isProcessFault(event) || event.fault === 'power-loss');
   const links = timeline
     .filter((event) => event.kind === 'link')
     .filter(({ link, atMs }) =>

@@ -37,6 +37,7 @@ export function lossStory(message: LostMessage, place: Place | null, sources: St
   const copies = place === null ? [] : comparable.map((replica) => copyOf(replica, place, message.foundIn, sources));
   const facts = [
     ...setRequest(message, sources),
+    ...demotion(message, sources),
     acknowledgement(message, place, sources),
     ...(place === null ? [] : copies.flatMap((copy) => copySentences(copy, place, message, sources))),
     ...(copies.some(({ broker }) => broker !== place?.broker) ? [] : [unknownCopies(message, place)]),
@@ -70,7 +71,7 @@ function acknowledgement(
   const record = recordAt(timeline, brokerName, answeredMs);
   const what = `the ${kind === 'ordinary' ? '' : `${kind} `}message ${key}`;
   const where = offset === null ? '' : `, stored at offset ${offsetText(offset)}`;
-  const epoch = place === null || place.epoch === null ? '' : ` in epoch ${place.epoch}`;
+  const epoch = place === null || place.epoch === null ? '' : `, in epoch ${place.epoch} of its log`;
   const roles =
     record === undefined
       ? ''
@@ -90,6 +91,15 @@ function setRequest(message: LostMessage, sources: StorySources): Sentence[] {
   if (request === undefined) return [];
   const text = `${message.broker} asks for the SyncStateSet ${setText(request.meaning!.askedSet!)}. The controllers are never seen to accept that.`;
   return [sentenceOn(request, 'fact', text)];
+}
+
+/** Only if the broker's last change of role before its response was to a slave. */
+function demotion({ send, broker }: LostMessage, { entries }: StorySources): Sentence[] {
+  const role = entries.findLast(
+    ({ source, atMs, meaning }) =>
+      source === broker && atMs <= send.answeredMs && (meaning?.isDemotion ?? meaning?.election) !== undefined,
+  );
+  return role?.meaning?.isDemotion ? [sentenceOn(role, 'fact', `${broker} begins to become a slave.`)] : [];
 }
 
 function unknownCopies({ send }: LostMessage, place: Place | null): Sentence {

@@ -86,18 +86,16 @@ function afterOwnLoss(leader: Copy, holders: readonly Copy[], place: Place, time
     return `${broker} had the message, lost it without a restart, and was master without it.`;
   const fault =
     crash === undefined ? '' : ` after the fault “${faults[crash.fault as FaultName]?.what ?? crash.fault}”`;
-  return `${broker} had the message, came back without it${fault}, and was master without it${although}.`;
+  const election = electionOf(leader, timeline);
+  const isElectedSince = election?.before?.inSync.includes(broker) === true && election.record.atMs > goneMs;
+  const led = isElectedSince ? 'counted as in sync, and was elected' : 'and was master';
+  return `${broker} had the message, came back without it${fault}, ${led} without it${although}.`;
 }
 
 /** The replica that led without the message was never seen with it. */
 function afterElection(leader: Copy, holders: readonly Copy[], place: Place, timeline: readonly Timed[]): string[] {
-  const { broker, lacked, absence, ledWithout } = leader;
-  const election = recordChanges(timeline).findLast(
-    (change) =>
-      change.record.master === broker &&
-      change.record.masterEpoch !== change.before?.masterEpoch &&
-      change.record.atMs <= ledWithout!.atMs,
-  );
+  const { broker, lacked, absence } = leader;
+  const election = electionOf(leader, timeline);
   const candidates = election?.before?.inSync ?? [];
   const slaves = holders.filter((copy) => copy.broker !== place.broker);
   const record = recordAt(timeline, place.group, place.acknowledgedMs);
@@ -116,4 +114,12 @@ function afterElection(leader: Copy, holders: readonly Copy[], place: Place, tim
     `${place.broker} acknowledged a message ${isDown ? `while ${member} was down` : `that ${member} ${lack}`}.`,
     `${broker} was elected${outside} without it${although}.`,
   ];
+}
+
+/** The election after which a replica led without the message. */
+function electionOf({ broker, ledWithout }: Copy, timeline: readonly Timed[]) {
+  return recordChanges(timeline).findLast(
+    ({ record, before }) =>
+      record.master === broker && record.masterEpoch !== before?.masterEpoch && record.atMs <= ledWithout!.atMs,
+  );
 }
