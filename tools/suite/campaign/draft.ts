@@ -9,7 +9,7 @@ import { readProfile } from '../../lab/settings/profile.ts';
 import { javaVersion } from '../../lab/targets/java.ts';
 import { type ScenarioEvidence, readEvidence } from '../report/evidence.ts';
 import { type FailurePoint, failurePointOf } from '../report/failure.ts';
-import { logExcerpt } from '../report/log-excerpt.ts';
+import { logExcerpt } from './log-excerpt.ts';
 import { markdownCodeBlock, markdownCodeCell, markdownText } from '../report/text/markdown.ts';
 import { capitalized, withFullStop } from '../report/text/plain-failure.ts';
 import { type FailureReason, reasonFor } from '../report/text/reason.ts';
@@ -137,7 +137,7 @@ function timelineParts(scenario: ScenarioResult, evidence: ScenarioEvidence | nu
 function evidenceParts(folder: string, evidence: ScenarioEvidence, { momentMs }: FailurePoint): string[] {
   let left = logsMost;
   const logs = evidence.logs.flatMap((file) => {
-    const text = logExcerpt(evidence.folder, file, momentMs).lines.join('\n');
+    const text = logExcerpt(evidence, file, momentMs).join('\n');
     left -= text.length;
     return left < 0 ? [] : [`<details><summary>${file}</summary>`, markdownCodeBlock(text), '</details>'];
   });

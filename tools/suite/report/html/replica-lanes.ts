@@ -2,7 +2,7 @@
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import { counted } from '../../../base/text/units.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
-import { masterObservations } from '../../../lab/judge/history/master-terms.ts';
+import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
 import { replicaOf } from '../lanes.ts';
 import type { LostRange } from '../story/analysis.ts';
 import { holds } from '../story/copies.ts';
@@ -39,7 +39,7 @@ export function renderReplicaLanes(
     const ends = members.flatMap(({ states }) => states.map(({ endOffset }) => endOffset));
     const highest = ends.reduce((a, b) => Math.max(a, b), (range?.lastOffset ?? 0) + 1);
     const scale = scaleOf(highest, range);
-    const masters = new Map(masterObservations(timeline, group).map((seen) => [seen.masterEpoch, seen.masterAddress]));
+    const masters = new Map(recordsOf(timeline, group).map(({ masterEpoch, master }) => [masterEpoch, master ?? '']));
     const drawn = members.map((replica) => renderLane(replica, { axis, scale, masters, range }));
     return html`${drawn}${renderLegend(highest, range)}`;
   });
@@ -180,5 +180,5 @@ function renderLegend(highest: number, lost: LostRange | null): Html {
     lastOffset === place.offset
       ? `offset ${offsetText(lastOffset)}`
       : `offsets ${offsetText(place.offset)} to ${offsetText(lastOffset)}`;
-  return html`<div class="ln note"><span></span><div><strong>Dashed: the ${counted(count, 'lost message')} at ${offsets}, not to scale. Red: the replica has that range.</strong> ${scale}</div></div>`;
+  return html`<div class="ln note"><span></span><div><strong>Dashed: ${offsets}, where ${place.broker} stored ${counted(count, 'lost message')}; not to scale. Red: the replica has that range.</strong> ${scale}</div></div>`;
 }

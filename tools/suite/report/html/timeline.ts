@@ -31,7 +31,7 @@ const stripHeight = 16;
 const ticksMax = 8;
 const roundSeconds = [0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600];
 /** The least distance between two labels in the lane of the story, in percent. */
-const numberWidth = 3.2;
+const numberWidth = 4.2;
 
 /** What a timeline shows besides the lab's events and sends. */
 export interface TimelineExtras {

@@ -74,6 +74,8 @@ const ownServerMeanings = new Map<unknown, (fields: Fields, nameOf: ReplicaNames
   ['This broker is slave', ({ masterEpoch }) => becomesSlave(masterEpoch)],
   ['SyncStateSet proposed', ({ members }, nameOf) => asksForSet(namesIn(String(members), nameOf))],
   ['broker is gone', ({ brokerId }, nameOf) => loses(nameOf(brokerId), 'Has lost')],
+  ['HA connection closed', () => ({ kind: 'symptom', note: 'A replication connection closes.', topic: 'closed' })],
+  ['HA connection failed', () => ({ kind: 'symptom', note: 'A replication connection fails.', topic: 'failed' })],
   ['election by the controller', () => decision('Holds an election.')],
 ]);
 

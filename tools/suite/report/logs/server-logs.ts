@@ -15,7 +15,7 @@ import { eventMeaning, lineMeaning, type ReplicaNames } from './meanings.ts';
 import { parseLog } from './parse-log.ts';
 
 /** Only this much of a log is read. */
-const bytesMax = 32 * 1024 * 1024;
+export const logBytesMax = 32 * 1024 * 1024;
 
 export interface ServerLogs {
   readonly entries: readonly Entry[];
@@ -26,13 +26,13 @@ export interface ServerLogs {
 }
 
 export function readServerLogs(scenario: ScenarioResult, { folder, logs, timeline }: ScenarioEvidence): ServerLogs {
-  const texts = new Map(logs.map((file) => [file, textFrom(path.join(folder, file), 0, bytesMax)]));
+  const texts = new Map(logs.map((file) => [file, textFrom(path.join(folder, file), 0, logBytesMax)]));
   const [newest = null] = (scenario.releases ?? []).filter((release) => valid(release) !== null).sort(rcompare);
   const recognized = recognizeLines(texts, newest);
   const entries = [...texts].flatMap(([file, text]) => {
     const source = processOf(file);
-    const start = timeline.find((event) => event.kind === 'process' && event.process === source);
-    const parsed = parseLog(source, file, text, start?.atMs ?? scenario.startedMs);
+
+    const parsed = parseLog(source, file, text, logStartOf(file, timeline) ?? scenario.startedMs);
     const sourceGroup = groupOf(source, timeline);
     const namesFor = (group: unknown) => replicaNames(timeline, group ?? sourceGroup);
     const meanings = meaningsIn(file, recognized, namesFor);
@@ -42,8 +42,13 @@ export function readServerLogs(scenario: ScenarioResult, { folder, logs, timelin
     }
     return parsed;
   });
-  const partlyRead = logs.filter((file) => statSync(path.join(folder, file)).size > bytesMax);
+  const partlyRead = logs.filter((file) => statSync(path.join(folder, file)).size > logBytesMax);
   return { entries, traces: recognized.traces, partlyRead };
+}
+
+/** When the process that wrote a log first started. */
+export function logStartOf(file: string, timeline: readonly Timed[]): number | undefined {
+  return timeline.find((event) => event.kind === 'process' && event.process === processOf(file))?.atMs;
 }
 
 /** `broker-a-0.log`, or a distribution's `broker-a-0-logs/…/store.log`. */

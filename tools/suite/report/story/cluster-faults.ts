@@ -3,6 +3,8 @@ import { counted, secondsText } from '../../../base/text/units.ts';
 import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
 import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
 import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
+import type { Entry } from '../logs/entry.ts';
+import { shortened } from '../text/readable-json.ts';
 import { eventEntry } from '../logs/lab-entries.ts';
 import { offsetText, setText } from '../text/replica-words.ts';
 import { processEvents, recordAt } from './happenings.ts';
@@ -11,6 +13,7 @@ import { type Sentence, sentenceOn, type StorySources } from './story.ts';
 
 /** Anything may differ for this long while a cluster changes. */
 const transientMs = 1500;
+const silentMs = 10_000;
 
 /** The sentences have the time of the failure. */
 export function clusterFaults(sources: StorySources): Sentence[] {
@@ -71,7 +74,7 @@ function staleRoutes(record: Timed<RecordEvent>, { timeline, failure }: StorySou
   });
 }
 
-function replicaFaults(record: Timed<RecordEvent>, { replicas, timeline, failure }: StorySources): Sentence[] {
+function replicaFaults(record: Timed<RecordEvent>, { replicas, timeline, entries, failure }: StorySources): Sentence[] {
   const { group, master, inSync } = record;
   if (master === null || !isRunning(timeline, master) || failure.atMs - record.atMs < transientMs) return [];
   const statesOf = (name: string) =>
@@ -88,8 +91,19 @@ function replicaFaults(record: Timed<RecordEvent>, { replicas, timeline, failure
       ? 'and is in the SyncStateSet.'
       : `but is not in the SyncStateSet.${calmText(name, timeline, failure.atMs)}`;
     const text = `${name} is running, ${membership}${fault ?? ''}`;
-    return sentenceOn(fault === null ? eventEntry(record, timeline) : states.at(-1)!.evidence, 'fact', text);
+    const evidence = fault === null ? eventEntry(record, timeline) : states.at(-1)!.evidence;
+    return [sentenceOn(evidence, 'fact', text), ...silence(name, entries, failure.atMs)];
   });
+}
+
+/** A replica that retries logs its attempts, so a long silence is evidence too. */
+function silence(name: string, entries: readonly Entry[], nowMs: number): Sentence[] {
+  const last = entries.findLast(({ source, atMs }) => source === name && atMs <= nowMs);
+  if (last === undefined || nowMs - last.atMs < silentMs) return [];
+  const line = typeof last.fields?.msg === 'string' ? last.fields.msg : shortened(last.text.split('\n')[0]!, 120);
+  return [
+    sentenceOn(last, 'fact', `${name} has logged nothing for ${secondsText(nowMs - last.atMs)}, since “${line}”.`),
+  ];
 }
 
 /** Says for how long the lab has left a server and its links alone. Empty while one of them has a fault. */

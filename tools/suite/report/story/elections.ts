@@ -41,9 +41,9 @@ export function contestedElections({ timeline, replicas }: StorySources): Contes
 
 export function candidateLogs(sources: StorySources): Sentence[] {
   return contestedElections(sources).flatMap(({ record, winner, rivals }) => {
-    if (winner === undefined) return [];
+    if (winner === undefined || rivals.every(({ state }) => state.endOffset === winner.state.endOffset)) return [];
     const ends = [winner, ...rivals].map(({ broker, state }) => `${offsetText(state.endOffset)} on ${broker}`);
-    const text = `When last polled before that, the logs ended at ${ends.join(' and ')}.`;
+    const text = `When last polled before the election for epoch ${record.masterEpoch}, the logs ended at ${ends.join(' and ')}.`;
     return { atMs: record.atMs, text, role: 'context', evidence: winner.state.evidence } as const;
   });
 }

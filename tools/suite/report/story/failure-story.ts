@@ -1,4 +1,5 @@
 // The story of a failure without a lost message: what the lab did, how the servers reacted, and what was amiss in the end.
+import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
 import { impacts } from '../../../operate/explain/diagnosis/signatures.ts';
 import { clusterFaults } from './cluster-faults.ts';
 import { candidateLogs } from './elections.ts';
@@ -14,10 +15,8 @@ export function failureStory(momentMs: number, sources: StorySources): Story {
   const { timeline, failure, scenario } = sources;
   const isEarlier = ({ atMs }: Sentence) => atMs <= failure.atMs;
   const actions = interventions(sources).filter(isEarlier);
-  const lastFault = timeline.findLast(
-    (event) => event.kind === 'fault' && event.what === 'begins' && event.atMs <= momentMs,
-  );
-  const troubleMs = (lastFault ?? actions.findLast(({ atMs }) => atMs <= momentMs))?.atMs ?? scenario.startedMs;
+  const lastFault = faultPeriods(timeline).findLast(({ fromMs }) => fromMs <= momentMs);
+  const troubleMs = lastFault?.fromMs ?? actions.findLast(({ atMs }) => atMs <= momentMs)?.atMs ?? scenario.startedMs;
   const reactions = [
     ...roleChanges(sources),
     ...candidateLogs(sources),

@@ -12,9 +12,7 @@ import { inTimeOrder, momentsOf, type Sentence, sentenceOn, type StorySources } 
 /** The signals and link changes this soon after a fault's event are part of that fault. */
 const togetherMs = 700;
 
-const toldKinds: ReadonlySet<Timed['kind']> = new Set(['fault', 'link', 'request']);
-
-/** Faults, restarts and operators' requests. An action that changed no server or link is told by its step. */
+/** Faults, restarts and operators' requests. Any other action is told by its step. */
 export function interventions({ scenario, timeline }: StorySources): Sentence[] {
   const events = timeline.filter((event) => isIntervention(event, timeline));
   const ofEvents = events.map((event) => sentenceOn(eventEntry(event, timeline), 'context'));
@@ -22,10 +20,15 @@ export function interventions({ scenario, timeline }: StorySources): Sentence[] 
   const actions = scenario.steps.filter(({ kind, status }) => kind === 'Action' && status !== 'SKIPPED');
   const untold = actions.filter(
     ({ endedMs, durationMs }) =>
-      !timeline.some(({ kind, atMs }) => toldKinds.has(kind) && atMs >= endedMs - durationMs && atMs < endedMs),
+      !timeline.some((event) => tellsStep(event) && event.atMs >= endedMs - durationMs && event.atMs < endedMs),
   );
   const ofSteps = untold.map((step) => sentenceOn(stepEntry(step, scenario), 'context', `In the test, ${step.text}.`));
   return inTimeOrder([...ofSteps, ...told]);
+}
+
+/** The end of a fault does not, because a server may come back with other files or settings. */
+function tellsStep(event: Timed): boolean {
+  return event.kind === 'fault' ? event.what === 'begins' : event.kind === 'link' || event.kind === 'request';
 }
 
 function isIntervention(event: Timed, timeline: readonly Timed[]): boolean {
