@@ -42,7 +42,7 @@ li.broken{color:var(--fail);font-weight:600}li.skipped{color:var(--soft)}
 .find{margin-bottom:1rem;display:flex;flex-wrap:wrap;gap:.5rem 1rem;align-items:center}.find>label{display:flex;gap:.5rem;align-items:center}.find input[type=search]{font:inherit;color:inherit;background:var(--bg);border:1px solid var(--line);border-radius:6px;padding:.25rem .6rem;width:17rem;min-width:0}
 .find fieldset{border:0;padding:0;margin:0;display:flex;flex-wrap:wrap;gap:.3rem .9rem}.find legend{position:absolute;left:-99rem}
 [hidden]{display:none!important}
-.tl{font-size:.72rem;line-height:1.25rem;margin:.3rem 0 .6rem}
+.tl{overflow:clip;overflow-clip-margin:.5rem;font-size:.72rem;line-height:1.25rem;margin:.3rem 0 .6rem}
 .ln{display:grid;grid-template-columns:8.5rem 1fr;gap:.5rem}.ln>span{overflow:hidden;text-overflow:ellipsis;white-space:nowrap;text-align:right;color:var(--soft)}
 .tr{position:relative;height:1.25rem;margin:1px 0;border-left:1px solid var(--line);background:repeating-linear-gradient(to right,transparent 0 calc(var(--t) - 1px),var(--grid) calc(var(--t) - 1px) var(--t))}
 .tr i,.tr u,.tr b{position:absolute;top:0;font-style:normal;text-decoration:none}.tr b{font-weight:400;color:var(--soft);padding-left:2px}
