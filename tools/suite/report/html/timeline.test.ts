@@ -32,7 +32,7 @@ test('the axis of a story skips a long start, and goes on after the last step', 
   const html = drawn('broker-a-0', [at(18), at(30), at(30.1)]);
   assert.match(html, /data-period="14000 30342"/);
   assert.match(html, /<b style="left:0%">14<\/b>/);
-  assert.match(html, /left:24\.48%">1<\/u><u class="number" style="left:97\.91%">2–3</);
+  assert.match(html, /left:24\.48%">1<\/u><u class="number" style="left:97\.9%">2–3</);
 });
 
 test("markup in a server's name stays text", () => {

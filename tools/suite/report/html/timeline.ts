@@ -100,7 +100,7 @@ function renderAxis(axis: Axis, tickMs: number): Html {
 function renderNumbers(sentences: readonly Sentence[], axis: Axis): Html {
   const labels: { left: number; first: number; last: number }[] = [];
   for (const [i, moment] of momentsOf(sentences).entries()) {
-    const left = share(moment[0]!.atMs, axis);
+    const left = Math.min(share(moment[0]!.atMs, axis), 100 - numberWidth / 2);
     const previous = labels.at(-1);
     if (previous !== undefined && left - previous.left < numberWidth) previous.last = i + 1;
     else labels.push({ left, first: i + 1, last: i + 1 });

@@ -9,10 +9,10 @@ import type { FailurePoint } from '../failure.ts';
 import { failureEntry, labEntries } from '../logs/lab-entries.ts';
 import { type MergedLog, mergeLogs } from '../logs/merged-log.ts';
 import { readServerLogs } from '../logs/server-logs.ts';
-import { detailsOfStep } from '../failure-details.ts';
+import { detailsOfStep, violationParts } from '../failure-details.ts';
 import { isLoss, violationsIn } from '../../../lab/judge/checks.ts';
 import { failedSteps } from '../decide.ts';
-import { plainFailure } from '../text/plain-failure.ts';
+import { plainFailure, withFullStop } from '../text/plain-failure.ts';
 import { shortened } from '../text/readable-json.ts';
 import { failedStep } from '../text/reason.ts';
 import type { ScenarioResult } from '../types.ts';
@@ -88,8 +88,10 @@ function failedCheck(scenario: ScenarioResult, hasLoss: boolean) {
   return failureEntry(step.endedMs, `${name} fails. ${shortened(seen, failureTextMax)}`);
 }
 
-/** The load of the machine matters only where it left the result open. */
-function seenText(details: FailureDetails, { verdict }: ScenarioResult): string {
+/** A violation is told without its rows. The load of the machine matters only where it left the result open. */
+function seenText(details: FailureDetails, { verdict, broken }: ScenarioResult): string {
+  const violation = broken.find(({ text }) => details.message.includes(text));
+  if (violation !== undefined) return `It finds: ${withFullStop(violationParts(violation).summary)}`;
   return plainFailure(verdict === 'inconclusive' ? details : { ...details, busy: undefined }).text;
 }
 

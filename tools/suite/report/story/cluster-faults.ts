@@ -22,7 +22,7 @@ export function clusterFaults(sources: StorySources): Sentence[] {
   const seen = { ...sources, timeline };
   const groups = new Set(timeline.flatMap((event) => (event.kind === 'record' ? event.group : [])));
   const records = [...groups].flatMap((group) => recordAt(timeline, group, atMs) ?? []);
-  const found = [missingMaster, staleRoutes, replicaFaults].flatMap((find) =>
+  const found = [missingMaster, unrecordedEpoch, staleRoutes, replicaFaults].flatMap((find) =>
     records.flatMap((record) => find(record, seen)),
   );
   return [...exits(timeline), ...found].map(({ text, role, evidence }) => ({ atMs, text, role, evidence }));
@@ -60,6 +60,16 @@ function missingMaster(record: Timed<RecordEvent>, { timeline, failure }: StoryS
   const absence = `has ${last.what === 'SIGSTOP' ? 'been paused' : 'not been serving'} for ${secondsText(failure.atMs - last.atMs)}`;
   const text = `The controllers were last seen with the master ${master}, which ${absence}. ${candidates}`;
   return [sentenceOn(evidence, 'fact', text)];
+}
+
+function unrecordedEpoch(record: Timed<RecordEvent>, { replicas, timeline, failure }: StorySources): Sentence[] {
+  const { master, masterEpoch } = record;
+  const state = replicas.find(({ broker }) => broker === master)?.states.findLast(({ atMs }) => atMs <= failure.atMs);
+  const lastEpoch = state?.epochs.at(-1)?.epoch ?? Infinity;
+  if (state === undefined || lastEpoch >= masterEpoch || state.fromMs - record.atMs < transientMs) return [];
+  if (!isRunning(timeline, master!)) return [];
+  const text = `${master} is the controllers’ master in epoch ${masterEpoch}, but its own list of epochs ends with epoch ${lastEpoch}.`;
+  return [sentenceOn(state.evidence, 'fact', text)];
 }
 
 function staleRoutes(record: Timed<RecordEvent>, { timeline, failure }: StorySources): Sentence[] {

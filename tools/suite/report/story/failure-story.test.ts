@@ -44,6 +44,10 @@ test('a slave that is stuck, or that keeps what its master lacks, is named', () 
   assert.match(summaryOf([record(8, 1, 2, [1])], diverged), /200 bytes of epoch 1 that the master lacks/);
 });
 
+test('a master that has not recorded its epoch is named', () => {
+  assert.match(summaryOf([record(8, 1, 2, [0, 1])], [poll(19, 1, 400)]), /its own list of epochs ends with epoch 1/);
+});
+
 test('a cluster that looks healthy gets no cause', () => {
   const polls = [poll(10, 1, 400), poll(19, 1, 800), poll(19, 0, 900)];
   assert.equal(summaryOf([], polls), 'The check fails. The roles and routes that the lab saw do not reveal why.');
