@@ -76,8 +76,14 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
     ...model('cluster deployment known-issues procedures comparison'),
     ...lab('access'),
   ],
-
   // The page of a failure marks the lines that `explain` recognizes.
+  'tools/operate/explain': [
+    ...base,
+    ...server('config'),
+    ...model('cluster deployment known-issues procedures'),
+    ...operate('doctor'),
+  ],
+
   'tools/suite/report': [...wholeLab, ...operate('explain')],
   'tools/suite/bench': wholeLab,
   'tools/suite/matrix': [...wholeLab, ...suite('report')],
@@ -91,12 +97,6 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/campaign': [...wholeLab, ...model('deployment'), ...suite('report matrix conformance published')],
 
   'tools/operate/convert': [...base, ...server('config message raft dledger store ha'), ...lab('machine')],
-  'tools/operate/explain': [
-    ...base,
-    ...server('config'),
-    ...model('cluster deployment known-issues procedures'),
-    ...operate('doctor'),
-  ],
   'tools/operate/watch': [...base, ...clients, ...model('cluster deployment'), ...lab('machine')],
   'tools/operate/upgrade': [
     ...wholeLab,

@@ -102,7 +102,7 @@ function replicaFaults(record: Timed<RecordEvent>, { replicas, timeline, entries
       : `but is not in the SyncStateSet.${calmText(name, timeline, failure.atMs)}`;
     const text = `${name} is running, ${membership}${fault ?? ''}`;
     const evidence = fault === null ? eventEntry(record, timeline) : states.at(-1)!.evidence;
-    return [sentenceOn(evidence, 'fact', text), ...silence(name, entries, failure.atMs)];
+    return [sentenceOn(evidence, 'fact', text)].concat(silence(name, entries, failure.atMs));
   });
 }
 
