@@ -4,8 +4,7 @@
 // A line that is an event of the timeline belongs in timeline/event-lines.ts instead.
 import { globSync } from 'node:fs';
 import path from 'node:path';
-import { validRange } from 'semver';
-import { satisfies } from 'semver';
+import { satisfies, validRange } from 'semver';
 import { z } from 'zod';
 import { text } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
