@@ -139,6 +139,12 @@ test('sends are counted by outcome, and responses after the end of the axis coun
   });
 });
 
+test('a lost message is drawn as acknowledged too', () => {
+  const attempts = [{ key: 'a', outcome: 'SEND_OK', answeredMs: 0 }] as unknown as Parameters<typeof sendDensity>[0];
+  const { columns } = sendDensity(attempts, { fromMs: 0, toMs: 100 }, 1, new Map([['a', 'lost']]));
+  assert.deepEqual([columns.acknowledged, columns.lost], [[1], [1]]);
+});
+
 test('each broker group has its own lanes', () => {
   const record = (group: string, master: string, atMs: number) => {
     return {

@@ -39,13 +39,14 @@ export function sendDensity(
   const totals = { acknowledged: 0, lost: 0, allowed: 0, warned: 0, refused: 0, unknown: 0 };
   for (const { key, outcome, answeredMs } of attempts) {
     const loss = outcome === 'SEND_OK' ? losses.get(key) : undefined;
-    const end = loss ?? endOf[outcome];
-    totals[end]++;
-    // A lost message counts as acknowledged too, but is drawn only as lost.
-    if (loss !== undefined) totals.acknowledged++;
+    // A lost message was acknowledged too.
+    const ends = loss === undefined ? [endOf[outcome]] : [endOf[outcome], loss];
     const column = Math.floor(((answeredMs - fromMs) / (toMs - fromMs)) * columnCount);
-    // Responses during the cleanup count in the totals, but fall outside the axis.
-    if (column >= 0 && column < columnCount) columns[end][column]!++;
+    for (const end of ends) {
+      totals[end]++;
+      // Responses during the cleanup count in the totals, but fall outside the axis.
+      if (column >= 0 && column < columnCount) columns[end][column]!++;
+    }
   }
   return { columns, totals };
 }
