@@ -37,7 +37,7 @@ const slaveAnswerMs = 900;
 
 /**
  * Ends a scenario or a simulated run: applies `GroupAudit` and the checks of its messages, heals the cluster, and makes the final
- * restarts. Recording starts with the traffic, and the checks run after the last step.
+ * restarts. Recording starts with the first clients, and the checks run after the last step.
  */
 export class Audit {
   readonly #trial: Trial;
@@ -45,6 +45,7 @@ export class Audit {
   readonly #known: KnownFindings;
   /** The texts of violations that have already been thrown. */
   readonly #reported = new Set<string>();
+  #hasBegun = false;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -63,6 +64,7 @@ export class Audit {
   }
 
   async begin(): Promise<void> {
+    this.#hasBegun = true;
     this.#trial.cluster.afterFault.add(this.#recordCopies);
     await this.#checks.begin();
   }
@@ -78,6 +80,7 @@ export class Audit {
       if (hasTraffic) this.#skips(assigned, 'no master is running');
       this.#assertNone(lasting);
       await this.#checkAfterRecovery();
+      if (!hasTraffic && this.#hasBegun) await this.#checkWithoutTraffic();
       return await this.#compareReplicas();
     }
     this.#assertNone(await this.#remainingLosses(true));
@@ -143,6 +146,14 @@ export class Audit {
       await this.#heal();
       this.#assertNone(await this.#remainingLosses(true));
     });
+  }
+
+  /** For a scenario whose only clients are a workload or a program. Lookups need the topic of the ordinary traffic. */
+  async #checkWithoutTraffic(): Promise<void> {
+    if (!(await this.#isServed())) return;
+    this.#assertNone(await this.#checks.lostChanges());
+    await this.#checkClients();
+    this.#checks.noteUncheckedClients();
   }
 
   /** A known loss can leave a store on which anything else would be its consequence. */

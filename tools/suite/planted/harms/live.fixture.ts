@@ -17,6 +17,8 @@ const earlierChecks: Partial<Record<HarmName, readonly string[]>> = {
   'an offset vanishes': ['application-progress'],
   'no failover happens': ['another-master'],
   'a slave never rejoins': ['group-online'],
+  'a retry never arrives': ['application-progress'],
+  'a message is invented': ['exactly-once'],
   'consumption stops': ['acknowledged-delivered', 'no-skip'],
 };
 
@@ -24,7 +26,7 @@ const earlierChecks: Partial<Record<HarmName, readonly string[]>> = {
 const earlierWaits: Partial<Record<HarmName, RegExp>> = {
   'an epoch has two masters': /is not in the SyncStateSet/,
   'a slave never rejoins': /is not in the SyncStateSet/,
-  'writes stop': /messages are acknowledged|acknowledges new messages/,
+  'writes stop': /messages (of the workload )?are acknowledged|acknowledges new messages/,
 };
 
 /** @param args the command of the runner */
