@@ -2,7 +2,7 @@ import path from 'node:path';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { harms, inapplicable } from './table.fixture.ts';
-import { harmfulServers } from './defects.fixture.ts';
+import { harmfulServers, independentHarmfulServers } from './defects.fixture.ts';
 import { changedFiles } from '../source-changes.ts';
 import { type RunnerName, harmed, runners } from './runners.fixture.ts';
 import { readRun, type HealthyRun } from './recordings.fixture.ts';
@@ -55,7 +55,7 @@ for (const [i, [column, runner]] of Object.entries(runners).entries()) {
 test('each harm is also a defect that applies to the source of the server', () => {
   const servers = harmfulServers();
   assert.deepEqual(new Set(servers.map(({ name }) => name)), new Set(Object.keys(harms)));
-  for (const server of servers) assert.ok(changedFiles(server).size > 0);
+  for (const server of [...servers, ...independentHarmfulServers()]) assert.ok(changedFiles(server).size > 0);
 });
 
 test('every command has its runners in the table, or a reason to have none', () => {
