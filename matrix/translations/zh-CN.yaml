@@ -3663,8 +3663,8 @@
   "此方案让 {0} 继续运行 {1}。"
 "This plan assumes that {0} already run {1}. Their upgrade is not rehearsed.":
   "此方案假定 {0} 已运行 {1}，不演练它们的升级。"
-" {0} has a known issue: {1} Accept it as {2}.":
-  "{0} 有一个已知问题：{1}可以用 {2} 接受它。"
+" {0} has a known issue: {1}":
+  "{0} 有一个已知问题：{1}"
 "The last messages of a lost master, because no slave confirms the sends to {0}.":
   "Master 丢失时其最后写入的消息，因为发往 {0} 的消息不等待 Slave 确认。"
 "The known issues of this release are not recorded.":
@@ -3789,3 +3789,19 @@
   "逐个升级服务：先是 NameServer 和 Controller，再是每个组的 Slave 和 Master。Master 停止后，另一个副本会在它重启之前接管。如果还有其他组，写入在此期间由它们承担。"
 "The NameServers are upgraded one at a time. Then each group in turn refuses writes, upgrades its slaves and its master, and accepts writes again. The cluster has no controllers before or after the upgrade.":
   "先逐个升级 NameServer。然后各组依次禁止写入，升级 Slave 和 Master，再恢复写入。集群在升级前后都没有 Controller。"
+"{0} becomes master with an empty store, so the messages that {1} has are lost.":
+  "{0} 会以空存储成为 Master，{1} 上的消息因此丢失。"
+"Keep the store of {0}, or make {1} the master first. Empty only the store of a slave.":
+  "请保留 {0} 的存储，或先让 {1} 成为 Master。只能清空 Slave 的存储。"
+"Keep the commit log, or drain the group. {0}":
+  "请保留 CommitLog，或先排空该组。{0}"
+"After this step, no slave can take over from {0}, so {1} cannot fail over.":
+  "本步骤之后，没有 Slave 能接替 {0}，因此 {1} 无法故障切换。"
+"{0} starts with another {1} than {2}, so it cannot rejoin the other controllers.":
+  "{0} 启动时的 {1} 与 {2} 不同，因此无法重新加入其他 Controller。"
+"Keep {0}. It cannot be changed one controller at a time.":
+  "请保留 {0}。它不能逐个 Controller 修改。"
+"If another group's master takes the address of a slave's master, the slave truncates its log to the stranger's, and can then be elected.":
+  "如果另一个组的 Master 占用了某个 Slave 的 Master 的地址，该 Slave 会按这个陌生 Master 的日志截断自己的日志，之后还可能当选。"
+"If brokers can get each other's IP addresses, as pods can, give the brokers of each group ports that no other group uses. A stranger then does not listen where the slave dials.":
+  "如果 Broker 之间可能互换 IP 地址（例如 Pod），请让每个组的 Broker 使用其他组都不用的端口。这样，Slave 连接的地址上就不会有陌生的 Broker 在监听。"

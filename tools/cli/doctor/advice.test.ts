@@ -128,12 +128,17 @@ test('a runbook that raises minInSyncReplicas states the stall, and can be told 
 });
 
 test('a runbook names the loss through a busy slave only if it stops one', async () => {
+  const onlyGroup = path.join(projectRoot, 'tools/operate/upgrade/testing/procedures/embedded');
   const pair = caseNamed('issues-of-other-layouts');
   const pageOf = async (files: string, options: Parameters<typeof dryRun>[1]) =>
     String((await dryRun([files], { from: '4.9.7', to: '5.3.3', ...options })).written.get('runbook.md'));
-  const note = /Step \d+ is the first to stop a slave.* busy slave.* stop the writes to its group/;
-  assert.match(await pageOf(pair, {}), note);
-  assert.match(await pageOf(path.join(projectRoot, production), { from: '5.3.3', plan: 'rolling-restart' }), note);
+  const note = /Step \d+ is the first to stop a slave.* busy slave/;
+  assert.match(await pageOf(onlyGroup, { from: '5.3.3', plan: 'rolling-restart' }), note);
+  assert.doesNotMatch(await pageOf(pair, {}), note);
+  assert.doesNotMatch(
+    await pageOf(path.join(projectRoot, production), { from: '5.3.3', plan: 'rolling-restart' }),
+    note,
+  );
   assert.doesNotMatch(await pageOf(pair, { controllers: '10.4.0.20,10.4.0.21,10.4.0.22' }), note);
   assert.doesNotMatch(await pageOf(caseNamed('loss-without-a-scenario'), {}), note);
 });

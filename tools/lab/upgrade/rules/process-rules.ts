@@ -30,6 +30,26 @@ export const noSuccessor: OrderRule = {
   },
 };
 
+export const noStandby: OrderRule = {
+  id: 'no-standby',
+  about: 'All of several slaves in controller mode stop, while their master accepts writes.',
+  consequences: ['no-successor', 'no-writable-group', 'endless-wait'],
+  check({ group }, { state, members }) {
+    if (group === null || !state.isOpen(group)) return null;
+    const { master } = state.group(group);
+    if (state.modeOf(master) !== 'elected' || members.includes(master)) return null;
+    const isCandidate = (replica: SiteMember) =>
+      replica !== master && (!replica.joins || state.runs(replica)) && !isOn(state.of(replica).settings.asyncLearner);
+    const candidates = state.site.replicas(group).filter(isCandidate);
+    const running = candidates.filter((slave) => state.runs(slave));
+    if (candidates.length < 2 || running.length === 0 || running.some((slave) => !members.includes(slave))) return null;
+    return {
+      harm: t`After this step, no slave can take over from ${master.name}, so ${group} cannot fail over.`,
+      remedy: t`Restart one replica at a time, in a block "for: each slave". If the group is meant to be down, forbid writes before this step.`,
+    };
+  },
+};
+
 /** What it takes for one of the remaining replicas to be elected. Null if one will be, or if no order of the steps could help. */
 function successionRemedy(group: string, remaining: readonly SiteMember[], state: PlannedState): string | null {
   const { isRecorded, master } = state.group(group);

@@ -1,8 +1,10 @@
 // The rules for the start of a NameServer or a controller.
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isOn, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { raftIdOf, type SiteMember } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
+
+const raftGroupDefaults = { controllerDLegerGroup: '', controllerType: 'DLedger' };
 
 export const serverStartRules: readonly OrderRule[] = [
   {
@@ -42,6 +44,27 @@ export const serverStartRules: readonly OrderRule[] = [
         harm: t`${member.name} starts as the controller ${id}, although its peer list gives that id to ${successor.name}.`,
         remedy: retirement(member),
       };
+    },
+  },
+  {
+    id: 'other-raft-group',
+    about: 'A controller starts with another Raft group or type than the running controllers.',
+    check(member, { state }) {
+      if (state.runs(member) || !state.isController(member)) return null;
+      const { settings } = state.of(member);
+      for (const [key, byDefault] of Object.entries(raftGroupDefaults)) {
+        const valueIn = (given: Settings) => String(given[key] ?? byDefault).trim();
+        if (valueIn(settings) === valueIn(state.initialOf(member).settings)) continue;
+        const other = state.runningControllers.find(
+          (running) => valueIn(state.of(running).process!.settings) !== valueIn(settings),
+        );
+        if (other === undefined) continue;
+        return {
+          harm: t`${member.name} starts with another ${key} than ${other.name}, so it cannot rejoin the other controllers.`,
+          remedy: t`Keep ${key}. It cannot be changed one controller at a time.`,
+        };
+      }
+      return null;
     },
   },
 ];

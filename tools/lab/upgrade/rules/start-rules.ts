@@ -191,6 +191,19 @@ export const startRules: readonly OrderRule[] = [
       },
   ),
   rule(
+    'empty-master',
+    'A broker becomes master with an empty store, although another replica has the log.',
+    ({ name, group, store }, { state, number }, member) => {
+      const { master } = state.group(group);
+      if (store !== 'empty' || !takesOver(member, state) || state.of(master).store === 'empty') return false;
+      return {
+        harm: t`${name} becomes master with an empty store, so the messages that ${master.name} has are lost.`,
+        remedy: t`Keep the store of ${name}, or make ${master.name} the master first. Empty only the store of a slave.`,
+        proof: { condition: 'aligned', members: [member], step: number },
+      };
+    },
+  ),
+  rule(
     'slave-first',
     "A replica becomes master although its log may be shorter than the old master's.",
     ({ name, group }, { state, number }, member) => {

@@ -49,7 +49,8 @@ export const unreadMessages: OrderRule = {
   about: "A group's last complete log is deleted or retired before consumers have all its messages.",
   check(_, step) {
     const group = discardedGroup(step);
-    return group === undefined ? null : undrained(group, step.state);
+    const mistake = group === undefined ? null : undrained(group, step.state);
+    return mistake && { ...mistake, remedy: t`Keep the commit log, or drain the group. ${mistake.remedy}` };
   },
 };
 

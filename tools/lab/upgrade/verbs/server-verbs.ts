@@ -1,5 +1,5 @@
 import type { Condition } from '../conditions/condition.ts';
-import { noSuccessor, notRunning } from '../rules/process-rules.ts';
+import { noStandby, noSuccessor, notRunning } from '../rules/process-rules.ts';
 import { startRules } from '../rules/start-rules.ts';
 import { type SiteMember, isRunning, processOf } from '../site.ts';
 import { type Template, type Verbs, applying, areOpen, areServed, areWhole, query } from './verb.ts';
@@ -27,7 +27,7 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
     },
     instruction: (_, role) => [stopTexts[role], { use: 'stop' }],
     before: beforeStop,
-    rules: [noSuccessor],
+    rules: [noSuccessor, noStandby],
     after: (step) =>
       applying({
         stopped: true,

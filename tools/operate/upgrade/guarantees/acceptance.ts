@@ -10,6 +10,8 @@ export interface OpenPoint {
   readonly partOf?: string;
   /** The point is offered under its own name, although `partOf` settles it too. */
   readonly isGrave?: boolean;
+  /** The known issue that is the same risk. Its entry settles this point too, and is the one that is offered. */
+  readonly sameAs?: string | undefined;
 }
 
 export interface Settlement {
@@ -36,11 +38,12 @@ export function settle(
 ): Settlement {
   const named = (name?: string) =>
     acceptances.find(({ finding }) => name !== undefined && finding === upgradePrefix + name);
-  const entryOf = ({ name, partOf }: OpenPoint) => named(name) ?? named(partOf);
+  const entryOf = ({ name, partOf, sameAs }: OpenPoint) => named(name) ?? named(partOf) ?? named(sameAs);
   const known = new Set(
-    [...[...points, ...existing].flatMap(({ name, partOf = name }) => [name, partOf]), trialLoss].map(
-      (name) => upgradePrefix + name,
-    ),
+    [
+      ...[...points, ...existing].flatMap(({ name, partOf = name, sameAs = name }) => [name, partOf, sameAs]),
+      trialLoss,
+    ].map((name) => upgradePrefix + name),
   );
   const open = points.filter((point) => entryOf(point) === undefined);
   const ofTrial: OpenPoint = {
@@ -49,7 +52,7 @@ export function settle(
   };
   return {
     open: [...new Set(open.map(({ name }) => name))],
-    missing: [...new Set(open.map(({ name, partOf = name, isGrave }) => (isGrave ? name : partOf)))],
+    missing: [...new Set(open.map(({ name, partOf = name, isGrave, sameAs }) => sameAs ?? (isGrave ? name : partOf)))],
     accepted: [...points, ...existing, ofTrial].flatMap((point) => {
       const entry = entryOf(point);
       return entry === undefined

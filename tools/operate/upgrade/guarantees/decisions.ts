@@ -1,13 +1,13 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { minimumInSync } from '../../../lab/upgrade/script/synchronous-replication.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { threeReplicaCaveat, twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { OpenPoint } from './acceptance.ts';
 import { guaranteeDescriptions } from './guarantees.ts';
 import type { PlannedChange } from './planned-changes.ts';
-import { upgradePrefix } from '../../doctor/accepted.ts';
 
 type Files = Pick<PlannedFiles, 'members' | 'serverOf'> & Pick<Upgrade, 'to'>;
 
@@ -38,12 +38,23 @@ export function guaranteeChangeMessages(
     dangers: causes.length === 0 ? [] : [danger],
     decisions: [...byText].map(([text, sameText]) => {
       const groups = new Set(sameText.map(({ member }) => member.group));
-      return { name: sameText[0]!.guarantee, text: t`Decide before you begin, for ${[...groups].join(', ')}: ${text}` };
+      return {
+        name: sameText[0]!.guarantee,
+        text: t`Decide before you begin, for ${[...groups].join(', ')}: ${text}`,
+        sameAs: issueOf(sameText[0]!, files.to)?.id,
+      };
     }),
   };
 }
 
-function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: number, to: Target): string {
+/** The known issue through which a master that waits for all in-sync slaves acknowledges with fewer copies. */
+function issueOf({ guarantee, file }: PlannedChange, to: Target): KnownIssue | undefined {
+  const waitsForAll = file.flag('enableControllerMode') && file.flag('allAckInSyncStateSet');
+  return guarantee === 'copies' && waitsForAll ? minimumInSync(to)?.issue : undefined;
+}
+
+function adviceOn(change: PlannedChange, replicas: number, to: Target): string {
+  const { guarantee, before, after, file } = change;
   if (guarantee === 'slaveReads' && after === 'refused')
     return t`Consumers receive no messages while a group has no master. Rehearse again with --configure slaveReadEnable=true, or accept that.`;
   if (guarantee === 'slaveReads')
@@ -56,8 +67,8 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
     return t`No step restores it. Check ${guaranteeDescriptions[guarantee].settings}, or accept the change.`;
   if (!file.flag('allAckInSyncStateSet'))
     return t`Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
-  const issue = minimumInSync(to)?.issue;
-  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${translated(issue.title)} Accept it as ${upgradePrefix + issue.id}.`}`;
+  const issue = issueOf(change, to);
+  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${translated(issue.title)}`}`;
   const choice =
     replicas > Number(before)
       ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`

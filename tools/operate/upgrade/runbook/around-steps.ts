@@ -155,7 +155,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...releaseQuestions,
       ...decisions
         .filter(({ name }) => settlement.open.includes(name))
-        .map(({ name, text }) => `${text} (${upgradePrefix}${name})`),
+        .map(({ name, text, sameAs = name }) => `${text} (${upgradePrefix}${sameAs})`),
       ...new Set(unread.flatMap(({ name, question }) => (name === undefined ? question : []))),
     ],
     settlement,

@@ -11,6 +11,8 @@ export interface RehearsalEvidence {
   readonly checked: readonly Check[];
   readonly unproved: readonly Check[];
   readonly violations: readonly Violation[];
+  /** The texts of the violations that only the separate clusters of the trials have. */
+  readonly ofTrials?: readonly string[];
 }
 
 /** The history of the upgraded cluster, and one for each cluster of a trial. */
@@ -19,12 +21,15 @@ export function rehearsalHistories(evidenceFolder: string): History[] {
   return files.map((file) => readHistory(path.join(evidenceFolder, path.dirname(file))));
 }
 
+/** @param histories the first is that of the upgraded cluster */
 export function judgeRehearsal(histories: readonly History[]): RehearsalEvidence {
   const verdicts = histories.map(judgeHistory);
   const violations = verdicts.flatMap(({ findings }) => findings.map(({ violation }) => violation));
+  const ofSteps = new Set(verdicts[0]?.findings.map(({ violation }) => violation.text));
   return {
     checked: [...new Set(verdicts.flatMap(({ checked }) => checked))].sort(),
     unproved: [...new Set(verdicts.flatMap(({ unproved }) => unproved))],
     violations: [...new Map(violations.map((violation) => [violation.text, violation])).values()],
+    ofTrials: violations.map(({ text }) => text).filter((text) => !ofSteps.has(text)),
   };
 }

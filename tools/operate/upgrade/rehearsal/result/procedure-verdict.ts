@@ -89,15 +89,15 @@ export function procedureVerdictOf(result: RehearsalResult): ProcedureVerdict {
   return { hasFailed, answer, summary, details };
 }
 
-/** The failed checks, other than those that the trials with a disconnected master report. */
+/** The failed checks, other than those of the trials with a disconnected master. */
 function brokenChecks(result: RehearsalResult): { readonly check: string; readonly text: string }[] {
-  const { messageCheck, wayBack, failover } = result;
+  const { messageCheck, wayBack, evidence } = result;
   const afterRollback = wayBack?.messageCheck?.violations ?? [];
   const ofChecks = [
     ...(messageCheck?.violations ?? []),
     ...afterRollback.map(({ check, text }) => ({ check: t`${check}, after the rollback`, text })),
   ];
-  const ofTrials = (failover?.disconnected ?? []).flatMap(({ violations = [] }) => violations);
+  const ofTrials = (evidence?.ofTrials ?? []).map((text) => ({ text }));
   return [...ofChecks, ...unreported(result, [...ofChecks, ...ofTrials])];
 }
 

@@ -317,6 +317,7 @@ test('a loss in a trial leaves the procedure working, and passes only as the acc
       checked: [],
       unproved: [],
       violations: knownLoss.violations.map((violation) => Object.assign({ rows: [] }, violation)),
+      ofTrials: knownLoss.violations.map(({ text }) => text),
     };
     const result = { ...whole, failover: { ...whole.failover, disconnected }, evidence, ...more };
     return [rehearsalOutcomeOf(result, accepted), rehearsalVerdictOf(result, accepted).exitCode];
@@ -328,6 +329,12 @@ test('a loss in a trial leaves the procedure working, and passes only as the acc
   assert.deepEqual(judged({ knownIssues: ['lone', 'another'] }, ['lone']), ['weakened', 1]);
   const lostInSteps = { ...messageCheck, lost: [{ key: 'k' }] } as unknown as MessageCheck;
   assert.deepEqual(judged({}, ['lone'], { messageCheck: lostInSteps }), ['failed', 1]);
+  const diverged = { check: 'replica-log', text: 'The logs differ.', rows: [] } as const;
+  const foundIn = (ofTrials: string[]) => ({
+    evidence: { checked: [], unproved: [], violations: [diverged], ofTrials },
+  });
+  assert.deepEqual(judged({}, ['lone'], foundIn([diverged.text])), ['weakened', 1]);
+  assert.deepEqual(judged({}, ['lone'], foundIn([])), ['failed', 1]);
 });
 
 test("a trial's loss is a period for each kind of producer", () => {

@@ -60,10 +60,15 @@ export function rehearsalVerdictOf(result: RehearsalResult, accepted: readonly s
   };
 }
 
-function unacceptedViolations({ failover }: RehearsalResult, accepted: readonly string[]) {
-  return (failover?.disconnected ?? []).flatMap((trial) =>
-    isAccepted(trial, accepted) ? [] : (trial.violations ?? []),
-  );
+/** The failed checks of the trials with a disconnected master. Those that only their histories show cannot be accepted. */
+function unacceptedViolations({ failover, evidence }: RehearsalResult, accepted: readonly string[]) {
+  const trials = failover?.disconnected ?? [];
+  const counted = new Set(trials.flatMap(({ violations = [] }) => violations.map(({ text }) => text)));
+  const others = evidence?.violations.filter(({ text }) => evidence.ofTrials?.includes(text) && !counted.has(text));
+  return [
+    ...trials.flatMap((trial) => (isAccepted(trial, accepted) ? [] : (trial.violations ?? []))),
+    ...(others ?? []),
+  ];
 }
 
 export function rehearsalOutcomeOf(result: RehearsalResult, accepted: readonly string[] = []): RehearsalOutcome {

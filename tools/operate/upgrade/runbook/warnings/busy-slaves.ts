@@ -16,25 +16,24 @@ export function busySlaveNotes(files: UserFiles): string[] {
   const slaves = new Set(hit.files.filter((file) => !isFixedMaster(file)).map(({ path }) => path));
   const first = busyStopsOf(files).find(({ member }) => slaves.has(files.serverOf(member)?.file.path ?? ''));
   if (first === undefined) return [];
-  const remedy =
-    groupsOf(files.members).length > 1
-      ? t`To rule that out, forbid writes to the group before that step, and let the slave catch up.`
-      : t`That avoids downtime for the only group. If you prefer downtime to this risk, stop your producers before that step.`;
+  const avoidsDowntime = groupsOf(files.members).length === 1 && files.script.every(({ closes }) => !closes?.length);
+  const remedy = avoidsDowntime
+    ? t`That avoids downtime for the only group. If you prefer downtime to this risk, stop your producers before that step.`
+    : t`To rule that out, forbid writes to the group before that step, and let the slave catch up.`;
   return [
     t`Step ${first.step.number} is the first to stop a slave while its group accepts writes. ${titleWithEvidence(hit.issue)} ${remedy}`,
   ];
 }
 
-/** The stops of brokers whose group goes on accepting writes. */
+/** The stops of brokers whose group accepts writes until then. */
 function busyStopsOf({ script }: UserFiles): { step: ScriptStep; member: SiteMember }[] {
   const closed = new Set<SiteMember['group']>();
   return script.flatMap((step) => {
+    const stopped = step.effects.process === 'stops' ? step.members : [];
+    const busy = stopped.filter(({ role, group }) => role === 'broker' && !closed.has(group));
     for (const [group, sends] of step.sends ?? [])
       if (sends === 'refused') closed.add(group);
       else closed.delete(group);
-    if (step.effects.process !== 'stops') return [];
-    return step.members.flatMap((member) =>
-      member.role === 'broker' && !closed.has(member.group) ? { step, member } : [],
-    );
+    return busy.map((member) => ({ step, member }));
   });
 }

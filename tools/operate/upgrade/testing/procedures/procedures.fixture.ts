@@ -15,8 +15,9 @@ const clusters = {
   'into controller mode': ['pair', { ...upgrade, controllers: '127.0.0.21,127.0.0.22,127.0.0.23' }],
   embedded: ['embedded', { from: '5.3.3', to: '5.5.1' }],
   'embedded, same release': ['embedded', sameRelease],
+  'three replicas': [['embedded', 'third-replica'], sameRelease],
   'with a new controller': ['embedded', { ...sameRelease, add: [folderOf('new-controller')] }],
-} as const satisfies Record<string, readonly [folder: string, options: object]>;
+} as const satisfies Record<string, readonly [folders: string | readonly string[], options: object]>;
 
 export type ClusterName = keyof typeof clusters;
 
@@ -30,8 +31,12 @@ export interface Reviewed extends DryRun {
 }
 
 export async function review(cluster: ClusterName, more: Partial<RehearseArguments> = {}): Promise<Reviewed> {
-  const [folder, options] = clusters[cluster];
-  const run = await dryRun([folderOf(folder)], { ...(options as Partial<RehearseArguments>), verbose: false, ...more });
+  const [folders, options] = clusters[cluster];
+  const run = await dryRun([folders].flat().map(folderOf), {
+    ...(options as Partial<RehearseArguments>),
+    verbose: false,
+    ...more,
+  });
   const json = JSON.parse(run.printed.slice(run.printed.indexOf('\n{'))) as {
     readonly warnings: readonly Record<'rule' | 'place' | 'remedy', string>[];
     readonly notes: readonly string[];

@@ -11,7 +11,7 @@ import { siteFor } from '../../follow/simulation/sites.fixture.ts';
 import { casesFolder } from '../cases.fixture.ts';
 import { writeFiles } from '../containers.fixture.ts';
 import { dryRun } from '../dry-run.fixture.ts';
-import { type ClusterName, review, planFile, reviewSteps } from './procedures.fixture.ts';
+import { type ClusterName, type Reviewed, review, planFile, reviewSteps } from './procedures.fixture.ts';
 import { onlyInFullRun } from '../../../../../reference-impl/base/full-run.fixture.ts';
 
 const files: readonly (readonly [plan: string, cluster: ClusterName, warnings: readonly string[]])[] = [
@@ -89,6 +89,19 @@ const procedures: readonly (readonly [
     ['2 no-offsets'],
   ],
   [
+    'a master is emptied once its slave has the whole log',
+    'two groups',
+    [
+      'forbid writes: master of broker-a',
+      'freeze: master of broker-a',
+      'wait: aligned',
+      'stop: master of broker-a',
+      `${emptied}, on: master of broker-a`,
+      'start: master of broker-a',
+    ],
+    ['6 empty-master'],
+  ],
+  [
     'a slave is renamed',
     'two groups',
     ['for: broker-a-s, steps: [stop, set: { brokerName: broker-c }, upgrade, start]'],
@@ -136,6 +149,14 @@ const procedures: readonly (readonly [
     [`for: each controller, steps: [stop, ${emptied}, start]`],
     [],
   ],
+  [
+    'the Raft group is renamed one controller at a time',
+    'embedded, same release',
+    ['for: each NameServer, steps: [stop, set: { controllerDLegerGroup: other }, start]'],
+    ['1 other-raft-group'],
+  ],
+  ['both slaves stop together', 'three replicas', ['stop: slaves', 'start: slaves'], ['1 no-standby']],
+  ['the slaves stop in turn', 'three replicas', ['for: each slave, steps: [stop, start]'], []],
   [
     'the controllers are removed, and no others start',
     'embedded, same release',
@@ -244,6 +265,29 @@ test('the recommended plan goes group by group, and uses the units of each host'
   );
   assert.doesNotMatch(notes, /stop a slave while|not among these files|matched with namesrvAddr/);
   assert.doesNotMatch(String(written.get('window.md')), /mqshutdown/);
+});
+
+test('the stop of a busy slave gets a note, which claims to avoid downtime only if the plan has none', async () => {
+  const rolling = await review('embedded', { plan: planFile('good-embedded-rolling') });
+  assert.match(rolling.notes, /Step 13 is the first to stop a slave.* That avoids downtime/);
+  const withDowntime = await review('into controller mode', { plan: planFile('bad-slave-first') });
+  assert.match(withDowntime.notes, /Step 9 is the first to stop a slave.* To rule that out/);
+  const together = await reviewSteps('two groups', ['stop: replicas', 'upgrade: replicas', 'start: replicas']);
+  assert.match(together.notes, /Step 1 is the first to stop a slave/);
+});
+
+test('the loss of a lone master is accepted once, by the name of its issue', async () => {
+  await using folder = await temporaryFolder();
+  const offered = ({ printed }: Reviewed) =>
+    Array.from(printed.matchAll(/^- \{ finding: upgrade\/(\S+),/gm), ([, name]) => name);
+  assert.deepEqual(offered(await review('into controller mode')), [
+    'lone-master-acknowledges',
+    'flush',
+    'risks-of-5.5.1',
+  ]);
+  writeFiles(folder.path, { 'accept.yaml': '- { finding: upgrade/lone-master-acknowledges, reason: we resend }' });
+  const accept = path.join(folder.path, 'accept.yaml');
+  assert.deepEqual(offered(await review('into controller mode', { accept })), ['flush', 'risks-of-5.5.1']);
 });
 
 test('a path means the file of its own host, and a slave can dial the service of its master', async () => {
