@@ -119,7 +119,8 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'left-unknown',
     about: 'The controllers lose their record of a group, whose brokers do not restart.',
-    isCause: ({ removedFiles, record }) => removedFiles !== undefined || record === 'deletes',
+    isCause: ({ removedFiles, record, adminArguments }) =>
+      removedFiles !== undefined || record === 'deletes' || adminArguments?.[0] === 'cleanBrokerMetadata',
     check(member, { state }) {
       const isUnknown = (name: string) =>
         !state.group(name).isRecorded && state.running(name).some((replica) => state.modeOf(replica) === 'elected');

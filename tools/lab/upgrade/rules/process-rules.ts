@@ -36,8 +36,8 @@ export const noStandby: OrderRule = {
   consequences: ['no-successor', 'no-writable-group', 'endless-wait'],
   check({ group }, { state, members }) {
     if (group === null || !state.isOpen(group)) return null;
-    const { master } = state.group(group);
-    if (state.modeOf(master) !== 'elected' || members.includes(master)) return null;
+    const { master, isRecorded } = state.group(group);
+    if (state.modeOf(master) !== 'elected' || !isRecorded || members.includes(master)) return null;
     const isCandidate = (replica: SiteMember) =>
       replica !== master && (!replica.joins || state.runs(replica)) && !isOn(state.of(replica).settings.asyncLearner);
     const candidates = state.site.replicas(group).filter(isCandidate);

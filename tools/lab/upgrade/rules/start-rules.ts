@@ -45,6 +45,8 @@ function foldersOf({ labels, storeFolder, settings: given }: SiteMember, setting
   );
 }
 
+const listsNameServer = ({ namesrvAddr = '' }: Settings) => String(namesrvAddr).trim() !== '';
+
 /** Whether a broker's controllerAddr has the address of any controller. */
 function listsController({ controllerAddr = '' }: Settings, { site }: PlannedState): boolean {
   const entries = String(controllerAddr)
@@ -138,14 +140,17 @@ export const startRules: readonly OrderRule[] = [
   rule(
     'no-controller',
     'A broker starts in controller mode, and cannot reach a controller leader.',
-    ({ name, settings }, { state }) =>
-      roleModeOf(settings) === 'elected' &&
-      (!state.canElect || !listsController(settings, state)) && {
+    ({ name, settings }, { state, members }) => {
+      // A broker keeps asking, so the controllers may start in the same step.
+      const hasLeader = state.canElect || members.some((other) => other.group === null && state.isController(other));
+      if (roleModeOf(settings) !== 'elected' || (hasLeader && listsController(settings, state))) return false;
+      return {
         harm: t`${name} finds no controller leader, so it gets no role.`,
-        remedy: state.canElect
+        remedy: hasLeader
           ? t`Set controllerAddr to '{controllers}' before this step.`
           : t`Start a majority of the controllers before this step.`,
-      },
+      };
+    },
   ),
   {
     id: 'old-records',
@@ -184,8 +189,8 @@ export const startRules: readonly OrderRule[] = [
     'no-nameserver',
     'A broker starts without the NameServers that it had.',
     ({ name, settings }, { state }, member) =>
-      settings.namesrvAddr === undefined &&
-      state.initialOf(member).settings.namesrvAddr !== undefined && {
+      !listsNameServer(settings) &&
+      listsNameServer(state.initialOf(member).settings) && {
         harm: t`${name} registers with no NameServer, so clients cannot find it.`,
         remedy: t`Keep namesrvAddr.`,
       },
@@ -194,13 +199,18 @@ export const startRules: readonly OrderRule[] = [
     'empty-master',
     'A broker becomes master with an empty store, although another replica has the log.',
     ({ name, group, store }, { state, number }, member) => {
+      if (store !== 'empty' || !takesOver(member, state)) return false;
       const { master } = state.group(group);
-      if (store !== 'empty' || !takesOver(member, state) || state.of(master).store === 'empty') return false;
-      return {
-        harm: t`${name} becomes master with an empty store, so the messages that ${master.name} has are lost.`,
-        remedy: t`Keep the store of ${name}, or make ${master.name} the master first. Empty only the store of a slave.`,
-        proof: { condition: 'aligned', members: [member], step: number },
-      };
+      // A slave with a fixed role never truncates its log, so it cannot follow an empty master.
+      const owners = state.modeOf(member) === 'fixed' ? [master, ...state.site.replicas(group)] : [master];
+      const owner = owners.find((replica) => state.of(replica).store !== 'empty');
+      return (
+        owner !== undefined && {
+          harm: t`${name} becomes master with an empty store, so the messages that ${owner.name} has are lost.`,
+          remedy: t`Keep the store of ${name}, or make ${owner.name} the master first. Empty only the store of a slave.`,
+          proof: { condition: 'aligned', members: [member], step: number },
+        }
+      );
     },
   ),
   rule(

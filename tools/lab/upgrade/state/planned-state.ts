@@ -122,7 +122,9 @@ export class PlannedState {
     for (const name of groups) {
       const compared =
         condition === 'aligned' ? this.site.replicas(name) : condition === 'caught up' ? this.running(name) : [];
-      for (const replica of compared) this.change(replica, { isAligned: true, isInSync: true });
+      // Under traffic, a slave that has caught up is behind again at once.
+      const isAligned = condition === 'aligned' || !this.isOpen(name);
+      for (const replica of compared) this.change(replica, { isAligned, isInSync: true });
       if (!this.isOpen(name)) this.changeGroup(name, { shown: [...this.group(name).shown, condition] });
     }
   }

@@ -123,6 +123,8 @@ function administer(args: readonly string[], member: SiteMember, step: StepConte
   );
   if (command.name in routeOpposites && isEverywhere)
     state.changeGroup(options.get('b')!, { isUnrouted: command.name === 'wipeWritePerm' });
+  if (command.name === 'cleanBrokerMetadata' && !options.has('b') && state.site.replicas(options.get('bn')!).length > 0)
+    state.changeGroup(options.get('bn')!, { isRecorded: false });
   for (const broker of updated) {
     const setting = { [options.get('k')!]: options.get('v')! };
     state.changeLive(broker, setting);
