@@ -3401,8 +3401,8 @@
   "转换存储。group.txt 中必须有每个副本的 convert --line 输出："
 "Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing is lost. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start.":
   "写入持续到 Master 停止，因此它有 Slave 没有的消息。Master 先启动，所以不会丢失消息。在 5.5.1 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在 Slave 启动前清空其存储。"
-"Find the brokerId of {address}, and use it after -b:":
-  "查出 {address} 的 brokerId，填在 -b 之后："
+"Make {0} the master. This fails unless the SyncStateSet has a broker at {1}:":
+  "让 {0} 成为 Master。如果 SyncStateSet 中没有地址为 {1} 的 Broker，这条命令会失败："
 "Not rehearsed:":
   "未演练："
 "Rename {epochFile}, its .bak file, and brokerIdentity in {store}.":

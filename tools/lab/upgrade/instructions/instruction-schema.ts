@@ -18,6 +18,7 @@ const operation = z.enum([
   'unfreeze',
   'copy accounts',
   'copy log',
+  'elect',
 ]);
 /** YAML reads a placeholder without quotes as a mapping. */
 export const commandWord = z

@@ -7,6 +7,7 @@ import {
   type InstructionPart,
   textPart,
 } from './instruction.ts';
+import { electionParts } from './election-command.ts';
 import { logCopyCommands } from './log-copy.ts';
 import { type KeyChange, shownChanges } from './key-changes.ts';
 import { fillPlaceholders } from './placeholders.ts';
@@ -147,6 +148,8 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
       return liveUpdate(t`Freeze the log of ${values.name}:`, 'brokerRole', 'SLAVE', context);
     case 'unfreeze':
       return liveUpdate(t`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
+    case 'elect':
+      return electionParts(context);
     case 'copy log':
       return logCopyCommands(values).flatMap(({ run, values: commandValues }) =>
         partsOf({ run }, { ...context, values: { ...values, ...commandValues } }),

@@ -26,6 +26,8 @@ const commandPart = z.strictObject({
   inherits: z.array(z.string()).optional(),
   /** The file that receives the command's standard output. */
   output: z.string().optional(),
+  /** One more argument, which is known only on the cluster: what `filter` prints for the output of `query`. */
+  lastArgument: z.strictObject({ query: argv, filter: argv }).optional(),
   /** Commands that must run immediately afterwards, regardless of the exit code. */
   followedBy: z.array(argv).optional(),
   readOnly: z.boolean().optional(),

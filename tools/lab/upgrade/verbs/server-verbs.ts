@@ -2,7 +2,7 @@ import type { Condition } from '../conditions/condition.ts';
 import { noStandby, noSuccessor, notRunning } from '../rules/process-rules.ts';
 import { startRules } from '../rules/start-rules.ts';
 import { type SiteMember, isRunning, processOf } from '../site.ts';
-import { type Template, type Verbs, applying, areOpen, areServed, areWhole, query } from './verb.ts';
+import { type Template, type Verbs, applying, areOpen, areServed, areWhole } from './verb.ts';
 import type { StepContext } from '../state/step-context.ts';
 import { t } from '../../../base/text/language.ts';
 import { electBroker, forgetGroup } from '../run/group-record.ts';
@@ -107,11 +107,7 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
       await electBroker(site, member);
       return `${member.name} was elected`;
     },
-    instruction: () => [
-      'Find the brokerId of {address}, and use it after -b:',
-      query('getSyncStateSet', '-a', '{controller}', '-b', '{group}'),
-      { run: ['mqadmin', 'electMaster', ...ofGroup, '-b', 'BROKER_ID'] },
-    ],
+    instruction: () => [{ use: 'elect' }],
     before: () => ['in the SyncStateSet'],
     rules: [notRunning],
     after: (step) => applying({ elected: true, acknowledged: areOpen(step) }),

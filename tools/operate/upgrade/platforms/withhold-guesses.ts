@@ -29,7 +29,13 @@ export function withholdingGuesses(inputs: readonly UnreadInput[]): WithholdGues
           return placeholderOf.get(text)!;
         }),
       );
-    const outline = { ...part, argv: filled(part.argv), followedBy: part.followedBy?.map(filled) };
+    const { argv, lastArgument, followedBy } = part;
+    const outline = {
+      ...part,
+      argv: filled(argv),
+      lastArgument: lastArgument && { query: filled(lastArgument.query), filter: filled(lastArgument.filter) },
+      followedBy: followedBy?.map(filled),
+    };
     if (!isGuessed) return part;
     const folder = folderText(part);
     const where = folder === null ? '' : t` in ${folder}`;

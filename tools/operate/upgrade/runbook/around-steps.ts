@@ -111,7 +111,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const named = (name: string, texts: Iterable<string>) => Array.from(texts, (text) => ({ name, text }));
   const once = (points: readonly OpenPoint[]) => new Map(points.map((point) => [point.text, point])).values();
   // Questions that an option or a file answers are not among these, because the steps depend on their answers.
-  const decisions = [
+  const decisions: OpenPoint[] = [
     ...announced.decisions,
     ...ofFailovers.decisions,
     ...named('spare-replicas', spareReplicaDecisions(files)),

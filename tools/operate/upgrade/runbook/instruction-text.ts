@@ -22,7 +22,7 @@ type Runnable = Extract<InstructionPart, { kind: 'command' | 'shell' }>;
 /** A command for a POSIX shell. Only a plan's own script can have several lines. */
 export function commandLine(part: Runnable): string {
   if (part.kind === 'shell') return printableLines(part.line);
-  const { argv, folder, env = {}, inherits = [], output, followedBy = [] } = part;
+  const { argv, folder, env = {}, inherits = [], output, lastArgument, followedBy = [] } = part;
   const variables = [
     ...Object.entries(env).map(([name, value]) => `${name}=${shellQuoted(value)}`),
     // With `${name?}`, the shell refuses to run the command if the variable is unset.
@@ -30,7 +30,11 @@ export function commandLine(part: Runnable): string {
   ];
   const simple = (args: readonly string[]) =>
     [...variables, ...args.map((argument) => shellQuotedPath(argument))].join(' ');
-  const first = output === undefined ? simple(argv) : `${simple(argv)} > ${shellQuotedPath(output)}`;
+  const lookup =
+    lastArgument === undefined
+      ? ''
+      : ` "$(${simple(lastArgument.query)} | ${lastArgument.filter.map((word) => shellQuoted(word)).join(' ')})"`;
+  const first = simple(argv) + lookup + (output === undefined ? '' : ` > ${shellQuotedPath(output)}`);
   const success = successLineOf(part);
   const checked = success === null ? first : `${first} | grep ${shellQuoted(success)}`;
   const list = [checked, ...followedBy.map(simple)].join('; ');
@@ -86,7 +90,9 @@ export function fileCommandCaption(part: FileChange | Extract<InstructionPart, {
 export function mqadminPrefixLength(part: Runnable): number {
   if (part.kind === 'shell') return 0;
   const at = mqadminIndex(part);
-  return at === -1 ? 0 : commandLine({ ...part, argv: part.argv.slice(0, at + 1) }).length - 'mqadmin'.length;
+  return at === -1
+    ? 0
+    : commandLine({ ...part, argv: part.argv.slice(0, at + 1), lastArgument: undefined }).length - 'mqadmin'.length;
 }
 
 export const isNewFile = ({ lines }: FileEdit) => lines.every(({ before }) => before === null);

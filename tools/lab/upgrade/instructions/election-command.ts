@@ -1,0 +1,20 @@
+import { t } from '../../../base/text/language.ts';
+import type { InstructionContext } from './instruction-context.ts';
+import { type InstructionPart, textPart } from './instruction.ts';
+
+/** Prints the id of the replica that `getSyncStateSet` lists as in sync at `address`. \047 stands for a quote. */
+const idOfAddress = String.raw`/^InSyncReplica/ && index($0, "\047" address "\047") { print $4 }`;
+
+/** The controllers assign the broker ids, so the command looks the id up when it runs. */
+export function electionParts({ operations, values, isUpgraded }: InstructionContext): InstructionPart[] {
+  const { name, address, controller = '', cluster = '', group = '' } = values;
+  const mqadmin = (...args: string[]) => operations.mqadmin(args, isUpgraded);
+  const lastArgument = {
+    query: mqadmin('getSyncStateSet', '-a', controller, '-b', group).argv,
+    filter: ['awk', '-F', '[=,]', '-v', `address=${address}`, idOfAddress],
+  };
+  return [
+    textPart(t`Make ${name} the master. This fails unless the SyncStateSet has a broker at ${address}:`),
+    { ...mqadmin('electMaster', '-a', controller, '-c', cluster, '-bn', group, '-b'), lastArgument },
+  ];
+}
