@@ -17,8 +17,10 @@ async function assertWorks(t: TestContext, plan: string, added?: string): Promis
   const more = ['--json', '--profile', 'compressed'];
   const { all, stdout, exitCode } = await rehearse(t, folder.path, { plan, stores: {} }, { more, wayBack: true }).run;
   assert.equal(exitCode, 0, all);
-  const { procedure, failover } = JSON.parse(stdout) as RehearsalJson & { readonly procedure: string };
+  type Json = RehearsalJson & { readonly procedure: string; readonly checks: readonly string[] };
+  const { procedure, checks, failover } = JSON.parse(stdout) as Json;
   assert.equal(procedure, 'works', all);
+  assert.ok(checks.includes('application-responses'), all);
   assert.deepEqual(
     failover?.elections?.map(({ stoppedMs }) => stoppedMs !== null),
     [true],

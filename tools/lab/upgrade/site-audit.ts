@@ -14,7 +14,7 @@ import type { UpgradeLoad } from './load/upgrade-load.ts';
 import { watchedSiteGroup } from './load/watched-site.ts';
 import { demonstratesHarm } from './plan-file.ts';
 import type { UpgradePlan } from './plan.ts';
-import { isRunning, roleModeOf, type Site } from './site.ts';
+import { isRunning, processOf, roleModeOf, type Site } from './site.ts';
 import { effectsOf } from './verbs/verbs.ts';
 
 interface AuditedGroup {
@@ -31,6 +31,7 @@ export class SiteAudit {
   readonly #load: UpgradeLoad;
   readonly #groups: readonly AuditedGroup[];
   readonly #known: KnownFindings;
+  readonly #readyMs: number;
   readonly #found = new Map<string, Violation>();
 
   /** @param observe is told each known issue that shows, and each check that was left out */
@@ -38,6 +39,7 @@ export class SiteAudit {
     this.#site = site;
     this.#plan = plan;
     this.#load = load;
+    this.#readyMs = deadlines.ready;
     this.#known = new KnownFindings({
       brokers: [site.from, site.to],
       onIssue: notingIssues(observe),
@@ -76,12 +78,20 @@ export class SiteAudit {
       for (const { audit } of this.#running) this.#note([...(await audit.lostChanges()), ...audit.discardedLogs()]);
       this.#note(this.#load.history.record(await this.#emptiedLogs()).violations);
     }
-    if (!demonstratesHarm(this.#plan)) for (const group of this.#running) await this.#checkGroup(group);
+    if (demonstratesHarm(this.#plan)) return;
+    await this.#recordReadiness();
+    for (const group of this.#running) await this.#checkGroup(group);
   }
 
   /** The violations that no known issue of the two releases explains. */
   unexplained(violations: readonly Violation[]): Violation[] {
     return this.#known.sift(violations);
+  }
+
+  /** A step does not record that the process it started serves, and the audit takes a process without that record for a fault. */
+  async #recordReadiness(): Promise<void> {
+    const running = this.#site.members.map(processOf).filter(({ state }) => state === 'running');
+    await Promise.all(running.map((process) => process.waitReady(this.#readyMs).catch(ignoreUnlessLabBug)));
   }
 
   /** A plan stops writes on purpose, and its runner requires that they resume, so progress is not judged here. */
