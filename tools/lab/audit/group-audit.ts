@@ -27,6 +27,7 @@ import { wrongRoutes } from './listed-routes.ts';
 import { checkLongPollWakeup } from './long-polling.ts';
 import { currentTerm } from './master-term.ts';
 import { auditNotes } from './notes.ts';
+import { provideReaderGroups } from './reader-groups.ts';
 import { lostReplies } from './replies.ts';
 import { routeGapViolations } from './route-gaps.ts';
 import { whyClientsAreNotServed } from './served-clients.ts';
@@ -104,6 +105,7 @@ export class GroupAudit {
     if (failureReason !== null) this.leavesOut(`an operator could not change topics and groups: ${failureReason}`);
     const master = await listedMasterOf(group);
     const hasTopic = await this.hasTopic(master.address);
+    await provideReaderGroups(group, master);
     const found = await allEnded([
       wrongRoutes(group),
       checkLongPollWakeup(group.observer.operator, group.name, master.address).then(this.#judged),
@@ -124,6 +126,7 @@ export class GroupAudit {
     const master = await listedMasterOf(group);
     this.#clientsObstacle = await whyClientsAreNotServed(group, master);
     if (this.#clientsObstacle !== null) return [];
+    await provideReaderGroups(group, master);
     const probes = await checkApplication(group, master, () => `SwitchlabApplication${++this.#applications}`);
     const others = await allEnded([checkSlowReader(group, master.address), lostReplies(group, master.address)]);
     if (term.id !== (await currentTerm(group)).id) {

@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { type Probe, probeOf } from '../judge/probes.ts';
+import { readerGroups } from './reader-groups.ts';
 
 /** No other check sends to this queue. */
 const queueId = 1;
@@ -23,7 +24,7 @@ export async function checkLongPollWakeup(operator: Operator, group: string, add
   if (queue === undefined) return probeOf('long-poll', false);
   const late: object[] = [];
   for (let queueOffset = queue.maxOffset; late.length < tries; queueOffset++) {
-    const place = { consumerGroup: 'CG_waiting', topic: changedTopic, queueId, queueOffset, maxMsgNums: 1 };
+    const place = { consumerGroup: readerGroups.longPoll, topic: changedTopic, queueId, queueOffset, maxMsgNums: 1 };
     const read = (suspendTimeoutMillis: number) => operator.pull(address, { ...place, suspendTimeoutMillis });
     const seen = { isAnswered: false };
     const waiting = read(waitMs).finally(() => (seen.isAnswered = true));

@@ -8,6 +8,7 @@ import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { currentSettings, replicasOf, type WatchedGroup } from '../assertions/group/watched-group.ts';
 import { changedTopic } from './changes/changed-entries.ts';
+import { readerGroups } from './reader-groups.ts';
 
 /** No other check sends to this queue. */
 const queueId = 4;
@@ -32,7 +33,7 @@ export async function checkSlowReader(group: WatchedGroup, address: string): Pro
     .send(address, 'PG_large', target, { body: Buffer.alloc(bodyBytes, 'much ') })
     .catch(() => null);
   if (sent?.outcome.kind !== 'SEND_OK') return [];
-  const place = { consumerGroup: 'CG_large', topic: changedTopic, queueId, queueOffset, maxMsgNums: 1 };
+  const place = { consumerGroup: readerGroups.slowReader, topic: changedTopic, queueId, queueOffset, maxMsgNums: 1 };
   const read = async () => (await operator.pull(address, { ...place, suspendTimeoutMillis: 0 })).messages[0];
   const message = await until('a large message can be read', read, (one) => one !== undefined, deadline);
   const seen = { answers: 0 };

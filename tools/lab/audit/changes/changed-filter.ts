@@ -5,8 +5,9 @@ import { keyOf, rankOf } from '../../judge/history/contents.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { currentSettings, replicasOf, type WatchedGroup } from '../../assertions/group/watched-group.ts';
 import { type Probe, probeOf } from '../../judge/probes.ts';
+import { readerGroups } from '../reader-groups.ts';
 
-const consumerGroup = 'CG_changed_filter';
+const consumerGroup = readerGroups.changedFilter;
 const timeoutMs = 5_000;
 
 /** Checks that a consumer that restarts with a new SQL filter gets no messages that the new filter excludes. */
