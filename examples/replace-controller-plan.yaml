@@ -3,11 +3,7 @@
 title: Replace the third controller
 steps:
   - for: [pay1-namesrv, pay2-namesrv]
-    steps:
-      - stop
-      - set: { controllerDLegerPeers: '{peers}' }
-      # Once both have the new list, the old third controller no longer hears from the leader.
-      - { start: it, after: [serves, online] }
+    steps: [stop, { set: { controllerDLegerPeers: '{peers}' } }, start]
   - for: pay3-namesrv
     steps: [stop, { unset: [enableControllerInNamesrv] }, start]
   - start: joining controllers

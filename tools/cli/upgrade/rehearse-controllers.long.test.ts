@@ -20,7 +20,7 @@ async function assertWorks(t: TestContext, plan: string, added?: string): Promis
   type Json = RehearsalJson & { readonly procedure: string; readonly checks: readonly string[] };
   const { procedure, checks, failover } = JSON.parse(stdout) as Json;
   assert.equal(procedure, 'works', all);
-  assert.ok(checks.includes('application-responses'), all);
+  assert.ok(checks.includes('application-progress'), all);
   assert.deepEqual(
     failover?.elections?.map(({ stoppedMs }) => stoppedMs !== null),
     [true],

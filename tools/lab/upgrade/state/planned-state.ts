@@ -174,6 +174,20 @@ export class PlannedState {
     );
   }
 
+  /** Whether a step has taken a running controller off the peer list of another. As leader, that one never contacts it. */
+  get hasUnlistedController(): boolean {
+    const running = this.runningControllers;
+    const peersIn = ({ settings }: Setup) => String(settings.controllerDLegerPeers ?? '');
+    const lists = (peers: string, { controllerAddress, labels }: SiteMember) =>
+      peers === '{peers}'
+        ? this.site.finalControllers.some((final) => final.controllerAddress === controllerAddress)
+        : peers.includes(`-${labels.controllerAddress ?? controllerAddress}`);
+    return running.some((member) => {
+      const peers = peersIn(this.#setupOf(member));
+      return peers !== peersIn(this.initialOf(member)) && running.some((other) => !lists(peers, other));
+    });
+  }
+
   /** Whether controllers would elect this running replica. */
   isElectable(member: SiteMember): boolean {
     return this.of(member).isInSync && !isOn(this.#setupOf(member).settings.asyncLearner);

@@ -148,7 +148,7 @@ function afterServerStart(step: StepContext): Condition[] {
   const isNamesrv = first!.role === 'namesrv';
   return applying({
     online: isNamesrv && areServed(step),
-    led: state.isController(first!) && state.canElect,
+    led: state.isController(first!) && state.canElect && !state.hasUnlistedController,
     acknowledged: isNamesrv && !isUndo && areWhole(step),
   });
 }

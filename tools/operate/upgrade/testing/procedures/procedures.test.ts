@@ -8,6 +8,7 @@ import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { planNames, readPlan, demonstratesHarm } from '../../../../lab/upgrade/plan-file.ts';
 import { warningsOf } from '../../../../lab/upgrade/rules/order-rule.ts';
 import { siteFor } from '../../follow/simulation/sites.fixture.ts';
+import type { StepsFile } from '../../runbook/steps-file.ts';
 import { casesFolder } from '../cases.fixture.ts';
 import { writeFiles } from '../containers.fixture.ts';
 import { dryRun } from '../dry-run.fixture.ts';
@@ -243,6 +244,16 @@ test('one controller can be replaced, and the brokers then list its successor', 
   const { warnings, notes, written } = await review('with a new controller', { plan });
   assert.deepEqual(warnings, []);
   assert.doesNotMatch(notes, /Do not begin yet|Before the upgrade/);
+  const { steps } = JSON.parse(String(written.get('steps.json'))) as StepsFile;
+  // The old third controller hears of no leader while another has the new list of peers.
+  assert.deepEqual(
+    steps.filter(({ after }) => after.includes('led')).map(({ servers }) => servers),
+    [['controller']],
+  );
+  assert.deepEqual(
+    steps.filter(({ back }) => back?.after.includes('led')).map(({ servers }) => servers),
+    [['pay1-namesrv']],
+  );
   assert.match(
     String(written.get('window.md')),
     /controllerAddr=192\.0\.2\.31:9878;192\.0\.2\.32:9878;192\.0\.2\.34:9878\n/,
