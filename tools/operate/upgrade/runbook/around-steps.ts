@@ -8,7 +8,14 @@ import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instr
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type TaskSection, platformIn, type PlatformTask, taskTitles } from '../platforms/platform.ts';
 import type { Upgrade } from '../plan/fit.ts';
-import { addedIssuesOf, addedIssueTexts, isRisk, riskTexts, finalIssuesOf } from './warnings/added-issues.ts';
+import {
+  addedIssuesOf,
+  addedIssueTexts,
+  isRisk,
+  riskTexts,
+  finalIssuesOf,
+  auditedIssuesOf,
+} from './warnings/added-issues.ts';
 import { applicationRequirements } from './applications.ts';
 import { backupInstructions, dataLossDangers, storeQuestions } from './warnings/kept-data.ts';
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
@@ -131,7 +138,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     isGrave: issue.harm === 'lost' && isGrave(issue),
   }));
   const remaining = finalIssuesOf(files);
-  const existing = remaining
+  const existing = [...new Set([...remaining, ...auditedIssuesOf(files)])]
     .filter(({ id }) => risks.every(({ name }) => name !== id) && decisions.every(({ name }) => name !== id))
     .map(({ id, title }) => ({ name: id, text: translated(title) }));
   const settlement = settle([...decisions, ...risks], files.acceptances ?? [], existing);

@@ -1,9 +1,10 @@
-import { t, translatedCount } from '../../../../base/text/language.ts';
+import { t, translated, translatedCount } from '../../../../base/text/language.ts';
 import { secondsText } from '../../../../base/text/units.ts';
 import { isLoss } from '../../../../lab/judge/checks.ts';
 import { noticedMs } from '../../../../lab/upgrade/load/write-gaps.ts';
 import type { PlanResult } from '../../../../lab/upgrade/run/plan-result.ts';
 import { choiceNotes } from '../../../../lab/traffic/workload/choose-parts.ts';
+import { knownIssues } from '../../../../model/known-issues/known-issue.ts';
 import type { PendingOutcome } from '../../stores/pending-outcome.ts';
 import { outagesOf } from '../../runbook/outages.ts';
 import { durationRangeText } from '../../runbook/manual-duration.ts';
@@ -51,7 +52,9 @@ export function procedureVerdictOf(result: RehearsalResult): ProcedureVerdict {
   const answer = [...endOf(run, script.length), ...(losses.length > 0 ? losses : unharmed), ...outageOf(run)].join(' ');
   const failures = [
     ...broken.map(({ check, text }) => t`Failed check ${check}: ${text}`),
-    ...(result.shownIssues ?? []).map((id) => t`A check failed through the known issue ${id}.`),
+    ...knownIssues()
+      .filter(({ id }) => result.shownIssues?.includes(id))
+      .map(({ id, title }) => `${t`A check failed through the known issue ${id}.`} ${translated(title)}`),
   ];
   const checked = afterRollback ?? messageCheck;
   const rollback = wayBack === null ? [] : [wayBackText(wayBack)];

@@ -1,6 +1,13 @@
 import { t, translated, translatedCount } from '../../../../base/text/language.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
-import { isGrave, type KnownIssue, workaroundText } from '../../../../model/known-issues/known-issue.ts';
+import { inheritedRelease } from '../../../../lab/targets/target.ts';
+import {
+  isGrave,
+  type KnownIssue,
+  knownIssues,
+  releaseMayHaveIssue,
+  workaroundText,
+} from '../../../../model/known-issues/known-issue.ts';
 import { hazardChangesOf } from '../../../doctor/releases/hazard-changes.ts';
 import { needsNoCoincidence } from '../../../doctor/releases/severity.ts';
 import { issueHitsOf } from '../../../doctor/releases/known-issues.ts';
@@ -56,4 +63,12 @@ function lossTexts(issues: readonly KnownIssue[], rocketmq: string | null): stri
 export function finalIssuesOf(files: UserFiles): KnownIssue[] {
   if (files.to.rocketmq === null) return [];
   return [...new Set(issueHitsOf(comparedDeploymentsOf(files).after).map(({ issue }) => issue))];
+}
+
+/** The known issues that can explain a failed check of the audit, which runs on the old release too, after the rollback. */
+export function auditedIssuesOf({ from, to }: UserFiles): KnownIssue[] {
+  const releases = [from, to].flatMap((target) => inheritedRelease(target) ?? []);
+  return knownIssues().filter(
+    (issue) => issue.audit?.findings !== undefined && releases.some((release) => releaseMayHaveIssue(release, issue)),
+  );
 }

@@ -338,6 +338,13 @@ test('the loss of a lone master is accepted once, by the name of its issue', asy
   assert.deepEqual(offered(await review('into controller mode', { accept })), ['flush', 'risks-of-5.5.1']);
 });
 
+test('an issue that only the old release has can be accepted, because the audit after the rollback can show it', async () => {
+  await using folder = await temporaryFolder();
+  writeFiles(folder.path, { 'accept.yaml': '- { finding: upgrade/time-lookup-skips-messages, reason: as today }' });
+  const { notes } = await review('into controller mode', { accept: path.join(folder.path, 'accept.yaml') });
+  assert.match(notes, /^Accepted, upgrade\/time-lookup-skips-messages /m);
+});
+
 test('a path means the file of its own host, and a slave can dial the service of its master', async () => {
   const units = await dryRun([path.join(casesFolder, 'one-path-on-every-host')], {
     from: '4.9.7',
