@@ -3805,3 +3805,15 @@
   "如果另一个组的 Master 占用了某个 Slave 的 Master 的地址，该 Slave 会按这个陌生 Master 的日志截断自己的日志，之后还可能当选。"
 "If brokers can get each other's IP addresses, as pods can, give the brokers of each group ports that no other group uses. A stranger then does not listen where the slave dials.":
   "如果 Broker 之间可能互换 IP 地址（例如 Pod），请让每个组的 Broker 使用其他组都不用的端口。这样，Slave 连接的地址上就不会有陌生的 Broker 在监听。"
+"No replica of {0} runs after this step, so its consumers get nothing, while producers still send to it.":
+  "本步骤之后 {0} 没有任何副本在运行，消费者读不到消息，而生产者仍在向它发送。"
+"{0} stops, although no step has shown that {1} is back. Both can be down at once.":
+  "还没有步骤证明 {1} 已经恢复，{0} 就停止了。两者可能同时不可用。"
+"Wait for {0} before this step: remove \"after\" from its start, which then waits by itself.":
+  "请在本步骤之前等待 {0}：去掉其启动步骤的 \"after\"，该步骤就会自行等待。"
+"{0} was killed, not stopped. A killed broker can lose messages and consumer offsets, and the runbook has no command for that step.":
+  "{0} 是被杀掉的，而不是正常停止的。被杀掉的 Broker 可能丢失消息和消费位点，而且操作手册中没有该步骤的命令。"
+"Forbid writes, let the slaves catch up, and use \"stop\". To try a crash in the rehearsal, end it with \"mend\".":
+  "请先禁止写入，等 Slave 追上，再使用 \"stop\"。如果只想在演练中试验崩溃，请用 \"mend\" 结束它。"
+"{0} loses its log, and no step has shown that {1} has all of it. An empty master does not get its messages back from a slave.":
+  "{0} 会失去它的日志，而没有步骤证明 {1} 拥有完整的日志。空的 Master 不会从 Slave 取回消息。"

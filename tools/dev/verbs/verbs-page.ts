@@ -4,6 +4,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import type { PlanVerb } from '../../lab/upgrade/action.ts';
 import { conditionMeanings } from '../../lab/upgrade/conditions/condition.ts';
 import { endRules } from '../../lab/upgrade/rules/end-rules.ts';
+import { uncheckedStart } from '../../lab/upgrade/rules/process-rules.ts';
 import { endlessWait } from '../../lab/upgrade/rules/wait-rule.ts';
 import { stageSelectors, stepSelectors } from '../../lab/upgrade/format/selectors.ts';
 import { verbFamilies, verbs } from '../../lab/upgrade/verbs/verbs.ts';
@@ -33,7 +34,7 @@ export function verbsPage(): string {
       rule: own[0]!.rule,
       at: own.map(({ name }) => code(name)).join(', '),
     })),
-    ...[endlessWait([]), ...invariants].map((rule) => ({ rule, at: 'every step' })),
+    ...[endlessWait([]), uncheckedStart, ...invariants].map((rule) => ({ rule, at: 'every step' })),
     ...endRules.map((rule) => ({ rule, at: 'the end' })),
   ];
   return `${[

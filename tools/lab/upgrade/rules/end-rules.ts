@@ -1,6 +1,6 @@
 import { t } from '../../../base/text/language.ts';
 import { type PlannedState, permitsWrites } from '../state/planned-state.ts';
-import { type SiteMember, raftIdOf } from '../site.ts';
+import { type SiteMember, raftIdOf, roleModeOf } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
 import { undrained } from './store-rules.ts';
 import type { Effects } from '../effects.ts';
@@ -52,6 +52,23 @@ export const endRules: readonly EndRule[] = [
         harm: t`After the last step, ${group} has only slaves, and accepts no writes.`,
         remedy: t`Start one of its brokers with brokerId=0 and the role of a master.`,
         proof: { condition: 'online', members: [member], step: number },
+      };
+    },
+  },
+  {
+    id: 'whole-group-down',
+    about:
+      'All replicas of a group that keeps its fixed roles are down at once, although its writes were not forbidden.',
+    consequences: [],
+    isCause: ({ process }) => process === 'stops',
+    check(member, { state }) {
+      const { group } = member;
+      if (group === null || state.group(group).lastToStop !== member) return null;
+      const keepsRoles = state.modeOf(member) === 'fixed' && roleModeOf(state.initialOf(member).settings) === 'fixed';
+      if (!keepsRoles || state.running(group).length < 2) return null;
+      return {
+        harm: t`No replica of ${group} runs after this step, so its consumers get nothing, while producers still send to it.`,
+        remedy: t`Restart one replica at a time, in a block "for: each slave". If the group is meant to be down, forbid writes before this step.`,
       };
     },
   },

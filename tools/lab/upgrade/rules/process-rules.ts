@@ -50,6 +50,36 @@ export const noStandby: OrderRule = {
   },
 };
 
+/** Unlike the other rules, this one sees the state after the step's preconditions have held. */
+export const uncheckedStart: OrderRule = {
+  id: 'unchecked-start',
+  about: 'A server stops, although nothing has shown that the one before it is back.',
+  check(member, { state, members, effects }) {
+    const { group, role } = member;
+    const isNeeded = (group === null ? state.site.groups(false) : [group]).some((name) => state.isOpen(name));
+    if (effects.process !== 'stops' || !isNeeded) return null;
+    const peers = group === null ? state.site.members.filter((other) => other.role === role) : state.running(group);
+    const unchecked = peers.find((peer) => !members.includes(peer) && state.runs(peer) && !state.of(peer).isChecked);
+    if (unchecked === undefined) return null;
+    return {
+      harm: t`${member.name} stops, although no step has shown that ${unchecked.name} is back. Both can be down at once.`,
+      remedy: t`Wait for ${unchecked.name} before this step: remove "after" from its start, which then waits by itself.`,
+    };
+  },
+};
+
+export const startAfterKill: OrderRule = {
+  id: 'start-after-kill',
+  about: 'A server starts that a fault has killed, and no step has stopped.',
+  check(member, { state }) {
+    if (!state.of(member).isKilled) return null;
+    return {
+      harm: t`${member.name} was killed, not stopped. A killed broker can lose messages and consumer offsets, and the runbook has no command for that step.`,
+      remedy: t`Forbid writes, let the slaves catch up, and use "stop". To try a crash in the rehearsal, end it with "mend".`,
+    };
+  },
+};
+
 /** What it takes for one of the remaining replicas to be elected. Null if one will be, or if no order of the steps could help. */
 function successionRemedy(group: string, remaining: readonly SiteMember[], state: PlannedState): string | null {
   const { isRecorded, master } = state.group(group);

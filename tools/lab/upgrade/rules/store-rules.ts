@@ -49,8 +49,20 @@ export const unreadMessages: OrderRule = {
   about: "A group's last complete log is deleted or retired before consumers have all its messages.",
   check(_, step) {
     const group = discardedGroup(step);
-    const mistake = group === undefined ? null : undrained(group, step.state);
-    return mistake && { ...mistake, remedy: t`Keep the commit log, or drain the group. ${mistake.remedy}` };
+    const { state, members } = step;
+    const mistake = group === undefined ? null : undrained(group, state);
+    if (group === undefined || mistake === null) return null;
+    const { master } = state.group(group);
+    const slave = state.site
+      .replicas(group)
+      .find((replica) => !members.includes(replica) && state.of(replica).store !== 'empty');
+    if (slave === undefined)
+      return { ...mistake, remedy: t`Keep the commit log, or drain the group. ${mistake.remedy}` };
+    return {
+      ...mistake,
+      harm: t`${master.name} loses its log, and no step has shown that ${slave.name} has all of it. An empty master does not get its messages back from a slave.`,
+      remedy: t`Keep the store of ${master.name}, or make ${slave.name} the master first. Empty only the store of a slave.`,
+    };
   },
 };
 

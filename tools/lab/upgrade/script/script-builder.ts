@@ -25,6 +25,7 @@ import { rollbackPreconditions } from './rollback-conditions.ts';
 import { endRules } from '../rules/end-rules.ts';
 import { type Breach, withoutConsequences, firstBreach } from '../rules/order-rule.ts';
 import type { PlanWarning } from '../rules/warning.ts';
+import { uncheckedStart } from '../rules/process-rules.ts';
 import { endlessWait } from '../rules/wait-rule.ts';
 import type { Masters, ScriptStep } from './script-step.ts';
 import type { StageRun } from './selection.ts';
@@ -162,6 +163,7 @@ export class ScriptBuilder {
     this.#breaches.push(...firstBreach([...(verb.rules ?? []), endlessWait(required)], context));
     const held = invariants.filter((invariant) => invariant.holds(state));
     for (const condition of required) state.learn(condition, members, touched);
+    this.#breaches.push(...firstBreach([uncheckedStart], context));
     const noReturn = written.noReturn ?? (written.rollback === undefined ? verb.noReturn?.(context) : undefined);
     const undo = noReturn === undefined ? this.#undoOf(written, action, context) : null;
     const back = checkpoint(undo?.after);

@@ -24,6 +24,10 @@ export interface MemberState extends Setup {
   readonly hasRecords: boolean;
   /** A step has shown that the log has everything that the master's has. */
   readonly isAligned: boolean;
+  /** A step has checked the process since its last start. */
+  readonly isChecked: boolean;
+  /** A fault of the rehearsal has ended the process, which no command of the runbook does. */
+  readonly isKilled: boolean;
   /** The replica has caught up since its last start. */
   readonly isInSync: boolean;
   /** If the log may end before the first epoch of its group, the last step before which it could fall behind. */

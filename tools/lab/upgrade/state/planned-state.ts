@@ -16,6 +16,10 @@ export interface GroupState {
   readonly isRecorded: boolean;
   /** The NameServers list no writable queue, whatever the brokers permit. */
   readonly isUnrouted: boolean;
+  /** The master is down, and producers still sent to it when it stopped. */
+  readonly isInterrupted: boolean;
+  /** The replica whose stop left such a group without any. */
+  readonly lastToStop: SiteMember | null;
   /** What steps have waited for since the group last accepted writes. */
   readonly shown: readonly Condition[];
   /** The last steps before which the master could append, consumers could fall behind, and the master ran. */
@@ -53,6 +57,8 @@ export class PlannedState {
             (other) => !other.joins && other.controllerAddress === member.controllerAddress,
           ),
         isAligned: false,
+        isChecked: true,
+        isKilled: false,
         isInSync: !joins,
         behindSince: null,
         hasConfBackup: false,
@@ -67,6 +73,8 @@ export class PlannedState {
         master,
         isRecorded,
         isUnrouted: false,
+        isInterrupted: false,
+        lastToStop: null,
         shown: [],
         lastAppend: 0,
         lastBacklog: 0,
@@ -118,6 +126,9 @@ export class PlannedState {
 
   /** Records that a condition has been seen to hold. */
   learn(condition: Condition, members: readonly SiteMember[], groups: readonly string[]): void {
+    const checked = condition === 'led' ? this.runningControllers : groups.flatMap((name) => this.running(name));
+    for (const member of [...members, ...checked])
+      if (!this.of(member).isChecked) this.change(member, { isChecked: true });
     if (condition === 'in the SyncStateSet') for (const member of members) this.change(member, { isInSync: true });
     for (const name of groups) {
       const compared =

@@ -38,11 +38,15 @@ export function takesOver(member: SiteMember, state: PlannedState): boolean {
   return !state.group(group).isRecorded || (electsUnclean && !state.hasMaster(group));
 }
 
-function stop(member: SiteMember, { state, members }: StepContext): void {
+function stop(member: SiteMember, { state, members, effects }: StepContext): void {
   const mode = state.modeOf(member);
-  state.change(member, { process: null });
+  const wasOpen = member.group !== null && state.isOpen(member.group);
+  state.change(member, { process: null, isKilled: effects.kills === true });
   if (member.group === null) return;
   const { master, isRecorded } = state.group(member.group);
+  if (master === member) state.changeGroup(member.group, { isInterrupted: wasOpen });
+  if (state.group(member.group).isInterrupted && state.running(member.group).length === 0)
+    state.changeGroup(member.group, { lastToStop: member });
   const canLead = (replica: SiteMember) =>
     mode === 'fixed'
       ? state.runsAsFixedMaster(replica)
@@ -50,10 +54,10 @@ function stop(member: SiteMember, { state, members }: StepContext): void {
   const successor = state.running(member.group).find((replica) => !members.includes(replica) && canLead(replica));
   const failsOver = mode !== 'elected' || (isRecorded && state.canElect);
   if (master === member && failsOver && successor !== undefined)
-    state.changeGroup(member.group, { master: successor, isUnrouted: false });
+    state.changeGroup(member.group, { master: successor, isUnrouted: false, isInterrupted: false });
 }
 
-function start(member: SiteMember, { state }: StepContext): void {
+function start(member: SiteMember, { state, effects }: StepContext): void {
   if (state.runs(member)) return;
   const { group } = member;
   const { settings, target } = state.of(member);
@@ -67,9 +71,11 @@ function start(member: SiteMember, { state }: StepContext): void {
   }
   const isMaster = group !== null && state.group(group).master === member;
   // A master that registers again brings its own permissions.
-  if (isMaster) state.changeGroup(group, { isUnrouted: false });
+  if (isMaster) state.changeGroup(group, { isUnrouted: false, isInterrupted: false });
   state.change(member, {
     process: { settings, target },
+    isChecked: effects.fault === 'ends',
+    isKilled: false,
     isInSync: isMaster,
     behindSince: null,
     hasTopics: true,

@@ -1,5 +1,5 @@
 import type { Condition } from '../conditions/condition.ts';
-import { noStandby, noSuccessor, notRunning } from '../rules/process-rules.ts';
+import { noStandby, noSuccessor, notRunning, startAfterKill } from '../rules/process-rules.ts';
 import { startRules } from '../rules/start-rules.ts';
 import { type SiteMember, isRunning, processOf } from '../site.ts';
 import { type Template, type Verbs, applying, areOpen, areServed, areWhole } from './verb.ts';
@@ -66,7 +66,7 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
         'master elected': isRecorded && state.hasMaster(first!.group) && (!isRolling || first!.joins),
       });
     },
-    rules: [...serverStartRules, ...startRules],
+    rules: [startAfterKill, ...serverStartRules, ...startRules],
     after: (step) => ['serves', ...(step.members[0]!.group === null ? afterServerStart(step) : afterBrokerStart(step))],
     undo: () => ({ verb: 'stop', of: null }),
   },

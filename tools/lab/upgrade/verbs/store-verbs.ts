@@ -73,7 +73,8 @@ export const storeVerbs: Verbs<StoreVerb> = {
     undo: () => ({ verb: 'set backup aside', of: null }),
   },
   clear: {
-    about: 'Empties the store of a stopped server. Undone by restoring the backup of `keep`.',
+    about:
+      'Empties the store of a stopped server; `clear: {}` keeps nothing. Undone by restoring the backup of `keep`.',
     example: '{ clear: { except: [config/topics.json, config/subscriptionGroup.json] }, on: replicas }',
     title: () => t`Empty the store of`,
     effects: { store: 'empties' },

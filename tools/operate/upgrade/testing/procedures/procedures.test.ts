@@ -127,6 +127,32 @@ const procedures: readonly (readonly [
     ],
     ['2 slave-first'],
   ],
+  ['a master and its slave stop together', 'two groups', ['stop: replicas', 'start: replicas'], ['1 whole-group-down']],
+  [
+    'a slave stops while its master is down',
+    'two groups',
+    ['stop: master', 'stop: slaves', 'start: master', 'start: slaves'],
+    ['2 whole-group-down'],
+  ],
+  [
+    'a closed group with fixed roles stops as a whole',
+    'two groups',
+    ['forbid writes: master', 'stop: replicas', 'start: replicas', 'allow writes: master'],
+    [],
+  ],
+  [
+    'the NameServers restart without a wait',
+    'two groups',
+    ['for: each NameServer, steps: [stop, upgrade, { start: it, after: [] }]'],
+    ['1 unchecked-start'],
+  ],
+  [
+    'a master is killed to save time',
+    'two groups',
+    ['hit: killed, on: master', 'start: master'],
+    ['2 start-after-kill'],
+  ],
+  ['a crash is tried and mended', 'two groups', ['hit: killed, on: master', 'mend: master'], []],
   [
     'a slave is renamed',
     'two groups',
@@ -238,6 +264,19 @@ for (const [what, cluster, steps, expected] of procedures)
       expected,
     );
   });
+
+test('a master that is emptied under traffic is told of the log on its slave', async () => {
+  const { warnings, remedies } = await reviewSteps('two groups', [
+    'for: broker-a-s, steps: [stop, upgrade, start]',
+    'stop: master of broker-a',
+    'clear: {}, on: master of broker-a',
+    'start: master of broker-a',
+  ]);
+  assert.deepEqual(warnings, ['3 unread-messages']);
+  assert.deepEqual(remedies, [
+    'Keep the store of broker-a, or make broker-a-s the master first. Empty only the store of a slave.',
+  ]);
+});
 
 test('one controller can be replaced, and the brokers then list its successor', async () => {
   const plan = path.join(projectRoot, 'examples/replace-controller-plan.yaml');
