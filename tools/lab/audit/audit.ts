@@ -221,8 +221,9 @@ export class Audit {
     });
   }
 
-  readonly #recordCopies = (server: PlannedServer, fault: FaultName) =>
-    this.#trial.with(SurvivingCopies).record(server, fault);
+  readonly #recordCopies = async (server: PlannedServer, fault: FaultName) => {
+    if (this.#trial.hasTraffic) await this.#trial.with(SurvivingCopies).record(server, fault);
+  };
 
   readonly #avoids: AvoidsTrigger = (trigger) => {
     const isAvoided = this.#known.avoids(trigger);
