@@ -9,17 +9,19 @@ const clockSkewMs = 60_000;
 /**
  * Adds to a new master's table the topics and queues that appear only in its log, so that every acknowledged message
  * has a route. Apache RocketMQ leaves such messages unreachable until the topic is recreated. A topic deleted on the
- * previous master also returns if its messages are still here.
+ * previous master returns only if this process did not copy the deletion, or has got messages of the topic since.
  * An ordinary topic gets at least the default number of queues, since its last queues may still be empty.
  */
 export function restoreTopicsFromLog(broker: Broker): void {
   const { store, topics, log, config } = broker;
   const queueNums = new Map<string, number>();
   const batchTopics = new Set<string>();
+  const counts = messageCounts(broker);
   for (const queue of store.queues()) {
     const { topic, queueId, isBatch } = queue;
     if (isBatch) batchTopics.add(topic);
     const known = topics.get(topic);
+    if (known === undefined && topics.copiedDeletions.get(topic) === counts.get(topic)) continue;
     if (known !== undefined && (queueId < known.readQueueNums || !isNewerThanTable(broker, queue))) continue;
     queueNums.set(topic, Math.max(queueNums.get(topic) ?? 0, queueId + 1));
   }
@@ -38,6 +40,22 @@ export function restoreTopicsFromLog(broker: Broker): void {
   }
   topics.put(...made);
   log.warn({ topics: [...queueNums.keys()] }, 'topics or queues that only the log knew of');
+}
+
+/** Call this when a slave has copied the deletion of topics. It keeps their queues, because their messages may still be arriving. */
+export function noteDeletedTopics(broker: Broker, deleted: readonly string[]): void {
+  if (deleted.length === 0) return;
+  const counts = messageCounts(broker);
+  for (const topic of deleted) {
+    const count = counts.get(topic);
+    if (count !== undefined) broker.topics.copiedDeletions.set(topic, count);
+  }
+}
+
+function messageCounts({ store }: Broker): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const { topic, nextOffset } of store.queues()) counts.set(topic, (counts.get(topic) ?? 0) + nextOffset);
+  return counts;
 }
 
 /** Whether a queue has messages newer than the table. If not, an operator removed the queue on purpose. */
