@@ -12,7 +12,7 @@ import { runInProcess } from './testing/in-process.fixture.ts';
 
 const switchlab = (...args: string[]) => startCommand(['tools/cli/switchlab.ts', ...args]);
 
-test('the npm scripts that run switchlab.ts match its commands one to one', () => {
+test('the npm scripts that run switchlab.ts are its commands and npm start', () => {
   const { scripts } = JSON.parse(readFileSync(path.join(projectRoot, 'package.json'), 'utf8')) as {
     scripts: Record<string, string>;
   };
@@ -20,6 +20,7 @@ test('the npm scripts that run switchlab.ts match its commands one to one', () =
   assert.equal(scripts.switchlab, entry);
   const behind = Object.entries(scripts).filter(([name, line]) => name !== 'switchlab' && line.startsWith(entry));
   const expected = commands.map(({ name }) => [name, `${entry} ${name}`]);
+  expected.push(['start', `${entry} conformance --tags @start`]);
   assert.deepEqual(Object.fromEntries(behind), Object.fromEntries(expected));
   for (const { script } of commands) assert.ok(existsSync(path.resolve(import.meta.dirname, script)), script);
 });

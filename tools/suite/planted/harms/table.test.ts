@@ -43,7 +43,8 @@ for (const [i, [column, runner]] of Object.entries(runners).entries()) {
     // A quick run judges every third cell, which still has every harm and every runner.
     test(`${column}: ${row}`, (i + j) % 3 === 0 ? {} : onlyInFullRun, () => {
       const { verdict, exitCode, failed } = runner.conclude(run, path.join(scratch.path, `${column} ${row}`));
-      assert.deepEqual([verdict, exitCode], ['fail', 1]);
+      // That trial has a cluster of its own, so its harms weaken the resulting cluster, and do not fail the procedure.
+      assert.deepEqual([verdict, exitCode], [column === 'trial disconnection' ? 'weakened' : 'fail', 1]);
       assert.ok(
         checks.some((check) => failed.includes(check)),
         `The failed checks are ${failed.join(', ')}.`,
