@@ -47,9 +47,10 @@ does not hold.
 - The first independent set, in its first run: ${firstScore(ofSet(1))}
 - The second independent set, in its first run: ${firstScore(ofSet(2))}
 
-**The last score is the best estimate for an unknown violation,** because we extended the scenarios after each set. No scenario waits much
-longer than 45 s, so none detects a violation that begins only later. A language model
-wrote each independent set. It had seen only the guide, the list of its statements, and the server's source.
+**The last score is the best estimate for an unknown violation,** because we extended the scenarios after each set. A language model wrote each
+independent set. It had seen only the guide, the list of its statements, and the server's source.
+
+No scenario waits much longer than 45 s, so none detects a violation that begins only later.
 
 \`\`\`sh
 npm run conformance -- --planted asyncLearner    # the violations of a setting, of a statement, or one by its name
