@@ -10,7 +10,7 @@ import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
 import { testBrokerSettings } from '../test-broker.fixture.ts';
 import { topicConfig } from './topic-config.ts';
-import { noteDeletedTopics, restoreTopicsFromLog } from './restore-topics.ts';
+import { restoreTopicsFromLog } from './restore-topics.ts';
 
 const host = { ip: Buffer.from([127, 0, 0, 1]), port: 1 };
 const minuteMs = 60_000;
@@ -68,11 +68,12 @@ test('a new master does not restore queues that an operator removed', async (t) 
 
 test('a new master does not restore a topic whose deletion it has copied, unless the topic has got messages since', async (t) => {
   const broker = await brokerWithMessages(t);
-  noteDeletedTopics(broker, ['Orders']);
+  broker.store.setConfirmOffset(broker.store.maxPhyOffset);
+  broker.topics.copiedDeletions.set('Orders', Date.now());
   restoreTopicsFromLog(broker);
   assert.equal(broker.topics.get('Orders'), undefined);
 
-  broker.topics.copiedDeletions.set('Orders', 1);
+  broker.topics.copiedDeletions.set('Orders', Date.now() - minuteMs);
   restoreTopicsFromLog(broker);
   assert.notEqual(broker.topics.get('Orders'), undefined);
 });

@@ -16,12 +16,11 @@ export function restoreTopicsFromLog(broker: Broker): void {
   const { store, topics, log, config } = broker;
   const queueNums = new Map<string, number>();
   const batchTopics = new Set<string>();
-  const counts = messageCounts(broker);
   for (const queue of store.queues()) {
     const { topic, queueId, isBatch } = queue;
     if (isBatch) batchTopics.add(topic);
     const known = topics.get(topic);
-    if (known === undefined && topics.copiedDeletions.get(topic) === counts.get(topic)) continue;
+    if (known === undefined && isDeleted(broker, queue)) continue;
     if (known !== undefined && (queueId < known.readQueueNums || !isNewerThanTable(broker, queue))) continue;
     queueNums.set(topic, Math.max(queueNums.get(topic) ?? 0, queueId + 1));
   }
@@ -42,20 +41,11 @@ export function restoreTopicsFromLog(broker: Broker): void {
   log.warn({ topics: [...queueNums.keys()] }, 'topics or queues that only the log knew of');
 }
 
-/** Call this when a slave has copied the deletion of topics. It keeps their queues, because their messages may still be arriving. */
-export function noteDeletedTopics(broker: Broker, deleted: readonly string[]): void {
-  if (deleted.length === 0) return;
-  const counts = messageCounts(broker);
-  for (const topic of deleted) {
-    const count = counts.get(topic);
-    if (count !== undefined) broker.topics.copiedDeletions.set(topic, count);
-  }
-}
-
-function messageCounts({ store }: Broker): Map<string, number> {
-  const counts = new Map<string, number>();
-  for (const { topic, nextOffset } of store.queues()) counts.set(topic, (counts.get(topic) ?? 0) + nextOffset);
-  return counts;
+/** Whether the topic was deleted after the queue's last readable message. The previous master's clock gave both times. */
+function isDeleted({ store, topics }: Broker, { topic, queueId, maxOffset }: KnownQueue): boolean {
+  const deletedMs = topics.copiedDeletions.get(topic);
+  if (deletedMs === undefined) return false;
+  return maxOffset === 0 || store.storeTimestampAt(topic, queueId, maxOffset - 1) <= deletedMs;
 }
 
 /** Whether a queue has messages newer than the table. If not, an operator removed the queue on purpose. */
