@@ -5,7 +5,8 @@ import type { Trial } from '../../trial/trial.ts';
 import { serverOf } from '../../trial/who.ts';
 import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
-const topic = 'SwitchlabDeleted';
+/** The audit deletes a topic too, whose name must differ. */
+const topic = 'SwitchlabRetired';
 
 /** A topic that an operator deletes, as `mqadmin deleteTopic` does. It is not the traffic's, whose messages must all be found. */
 export class DeletedTopic {
