@@ -1,4 +1,12 @@
-import { After, Before, BeforeStep, Status, setDefaultTimeout, setDefinitionFunctionWrapper } from '@cucumber/cucumber';
+import {
+  After,
+  Before,
+  BeforeStep,
+  Status,
+  setDefaultTimeout,
+  setDefinitionFunctionWrapper,
+  World,
+} from '@cucumber/cucumber';
 import { type Pickle, PickleStepType } from '@cucumber/messages';
 import type { SwitchlabWorld } from './world.ts';
 import { failureDetails, ProcessExit } from '../../tools/base/errors.ts';
@@ -41,6 +49,8 @@ BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
 setDefinitionFunctionWrapper(
   (step: StepFunction, declaration: Declaration = {}): StepFunction =>
     async function (...parameters) {
+      // Cucumber wraps BeforeAll and AfterAll too, which have no world.
+      if (!(this instanceof World)) return await step.apply(this, parameters);
       if (this.optionalSteps.leavesOutStep()) return undefined;
       try {
         const result = await runAsDeclared(this, step, declaration, parameters);

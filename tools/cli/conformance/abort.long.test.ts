@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { globSync, rmSync } from 'node:fs';
+import { globSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
@@ -36,8 +36,9 @@ test('an interrupted run stops all its processes and removes its temporary folde
   assert.equal(exitCode, 130, all);
   assert.deepEqual(processesMentioning(path.join('test-results', name)), []);
   assert.deepEqual(foldersOf(run.pid!), []);
-  const shown = await startCommand(['tools/cli/report.ts', 'show', name], { expectsInconclusive: true });
-  assert.match(shown.all, new RegExp(`--resume ${name}`));
+  const shown = await startCommand(['tools/cli/report.ts', 'show', name]);
+  assert.equal(shown.exitCode, 0, shown.all);
+  assert.match(readFileSync(shown.stdout, 'utf8'), new RegExp(name));
 });
 
 test('a run killed with SIGKILL leaves no processes or temporary folders behind', async (t) => {

@@ -113,6 +113,8 @@ test('general steps mean what they say outside controller mode, and a slave that
 
 test('forwarding to another group is not supported by the own server, even without the tag', async () => {
   const { resultOf } = await run({
+    // A run without any supported scenario would be inconclusive.
+    supported: [pair],
     forwards: [
       'Given a group whose slave can act as master, and a second group',
       'And producers and consumers work',
