@@ -221,8 +221,8 @@ export class Audit {
     });
   }
 
-  readonly #recordCopies = async (server: PlannedServer, fault: FaultName) => {
-    if (this.#trial.hasTraffic) await this.#trial.with(SurvivingCopies).record(server, fault);
+  readonly #recordCopies = (server: PlannedServer, fault: FaultName) => {
+    if (this.#trial.hasTraffic) this.#trial.with(SurvivingCopies).record(server, fault);
   };
 
   readonly #avoids: AvoidsTrigger = (trigger) => {
