@@ -64,3 +64,15 @@ Feature: Replication of topic and consumer-group configuration
       Then another replica becomes master and accepts writes
       When the old master comes back as a slave
       Then every replica lacks the deleted topic
+
+    @id:deleted-topic-after-restart
+    Scenario: a deleted topic does not return with a slave that has restarted
+      Given a group under one controller, with traffic
+      When a topic with messages is deleted
+      Then every replica lacks the deleted topic
+      When a slave restarts
+      And the group is online
+      And the master is killed
+      Then another replica becomes master and accepts writes
+      When the old master comes back as a slave
+      Then every replica lacks the deleted topic

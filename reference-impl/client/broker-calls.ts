@@ -8,6 +8,7 @@ import { deleteTopicInBroker } from '../remoting/commands/admin/delete-topic-in-
 import { getMaxOffset } from '../remoting/commands/offsets/get-max-offset.ts';
 import { getMinOffset } from '../remoting/commands/offsets/get-min-offset.ts';
 import { getTopicStatsInfo } from '../remoting/commands/admin/get-topic-stats-info.ts';
+import { queryConsumeQueue } from '../remoting/commands/admin/query-consume-queue.ts';
 import { queryMessage } from '../remoting/commands/admin/query-message.ts';
 import { updateAndCreateTopic } from '../remoting/commands/admin/update-and-create-topic.ts';
 import { viewMessageById } from '../remoting/commands/admin/view-message-by-id.ts';
@@ -39,6 +40,14 @@ export interface TopicOffset {
   readonly minOffset: number;
   readonly maxOffset: number;
   readonly lastUpdateTimestamp: number;
+}
+
+export interface QueuePage {
+  readonly topic: string;
+  readonly queueId: number;
+  /** The queue offset of the first entry. */
+  readonly index: number;
+  readonly count: number;
 }
 
 export interface MessageQuery {
@@ -101,6 +110,8 @@ export interface BrokerCalls {
   minOffset(address: string, topic: string, queueId: number): Promise<number>;
   maxOffset(address: string, topic: string, queueId: number): Promise<number>;
   topicStats(address: string, topic: string): Promise<readonly TopicOffset[]>;
+  /** The commit log offsets in up to `count` entries of a queue. Even a slave that serves no consumers answers. */
+  queueEntries(address: string, page: QueuePage): Promise<number[]>;
   /** Null from a 4.9 broker, which does not report it. */
   topicPutTps(address: string, topic: string): Promise<number | null>;
   brokerEpoch(address: string): Promise<BrokerEpochs>;
@@ -168,6 +179,12 @@ export function createBrokerCalls(remoting: RemotingClient): BrokerCalls {
       return objectKeyEntries(offsetTable).map(([queue, { minOffset, maxOffset, lastUpdateTimestamp }]) => {
         return { queue: queue as MessageQueue, minOffset, maxOffset, lastUpdateTimestamp };
       });
+    },
+    async queueEntries(address, page) {
+      const { body } = await call(remoting, address, queryConsumeQueue, page);
+      // A broker sends no body for an index outside the queue.
+      const { queueData = [] } = (body === null ? {} : jsonBody(body)) as { queueData?: { physicOffset: number }[] };
+      return queueData.map(({ physicOffset }) => physicOffset);
     },
     topicPutTps: async (address, topic) => (await topicStats(address, topic)).topicPutTps ?? null,
     async brokerEpoch(address) {

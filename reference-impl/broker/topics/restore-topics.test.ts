@@ -69,11 +69,11 @@ test('a new master does not restore queues that an operator removed', async (t) 
 test('a new master does not restore a topic whose deletion it has copied, unless the topic has got messages since', async (t) => {
   const broker = await brokerWithMessages(t);
   broker.store.setConfirmOffset(broker.store.maxPhyOffset);
-  broker.topics.copiedDeletions.set('Orders', Date.now());
+  broker.topics.copiedDeletions.add(['Orders'], Date.now(), new Set());
   restoreTopicsFromLog(broker);
   assert.equal(broker.topics.get('Orders'), undefined);
 
-  broker.topics.copiedDeletions.set('Orders', Date.now() - minuteMs);
+  broker.topics.copiedDeletions.add(['Orders'], Date.now() - minuteMs, new Set());
   restoreTopicsFromLog(broker);
   assert.notEqual(broker.topics.get('Orders'), undefined);
 });

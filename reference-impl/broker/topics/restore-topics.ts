@@ -9,7 +9,7 @@ const clockSkewMs = 60_000;
 /**
  * Adds to a new master's table the topics and queues that appear only in its log, so that every acknowledged message
  * has a route. Apache RocketMQ leaves such messages unreachable until the topic is recreated. A topic deleted on the
- * previous master returns only if this process did not copy the deletion, or has got messages of the topic since.
+ * previous master returns only if this broker did not copy the deletion, or has got messages of the topic since.
  * An ordinary topic gets at least the default number of queues, since its last queues may still be empty.
  */
 export function restoreTopicsFromLog(broker: Broker): void {
@@ -43,7 +43,7 @@ export function restoreTopicsFromLog(broker: Broker): void {
 
 /** Whether the topic was deleted after the queue's last readable message. The previous master's clock gave both times. */
 function isDeleted({ store, topics }: Broker, { topic, queueId, maxOffset }: KnownQueue): boolean {
-  const deletedMs = topics.copiedDeletions.get(topic);
+  const deletedMs = topics.copiedDeletions.timeOf(topic);
   if (deletedMs === undefined) return false;
   return maxOffset === 0 || store.storeTimestampAt(topic, queueId, maxOffset - 1) <= deletedMs;
 }

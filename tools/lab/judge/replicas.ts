@@ -7,7 +7,7 @@ import {
   type LogComparison,
   logDifference,
   queueDifferences,
-  queueEndDifferences,
+  queueEntryDifferences,
 } from './invariants/replica-differences.ts';
 import { checksIf } from './checks.ts';
 import { epochDifferences, type EpochLists } from './invariants/epochs.ts';
@@ -19,7 +19,7 @@ export interface SlaveReading {
   readonly laterEnd: number;
   /** Its queues, and then the master's again. They are not read if the logs differ, since their differences would be a consequence. */
   readonly queues?: readonly [own: readonly ServedQueue[], master: readonly ServedQueue[]];
-  /** It serves no consumers, so only the ends of its queues are known. */
+  /** It serves no consumers, so only the entries of its queues are known. */
   readonly isUnreadable?: boolean;
   /** Its epoch list and the master's, in controller mode. */
   readonly epochs?: EpochLists;
@@ -37,7 +37,7 @@ export interface ReplicasReading extends BaseReading {
 
 export function judgeReplicas({ after, expiredBelow, master, slaves }: Omit<ReplicasReading, 'atMs'>): Judgement {
   const violations = slaves.flatMap(({ name, log, laterEnd, queues = [[], []], isUnreadable, epochs }) => {
-    const ofQueues = isUnreadable ? queueEndDifferences : queueDifferences;
+    const ofQueues = isUnreadable ? queueEntryDifferences : queueDifferences;
     const ofLog = logDifference(log, laterEnd, expiredBelow);
     const ofEpochs = epochs === undefined ? [] : epochDifferences(epochs, expiredBelow);
     return (ofLog === null ? [...ofQueues(master.queues, ...queues, expiredBelow), ...ofEpochs] : [ofLog]).map(

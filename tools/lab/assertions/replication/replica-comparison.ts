@@ -13,7 +13,7 @@ import {
   type ServedQueue,
   compareLogBytes,
 } from '../../judge/invariants/replica-differences.ts';
-import { readQueues, readQueueEnds } from '../../traffic/workload/served-queues.ts';
+import { readQueues, readQueueEntries } from '../../traffic/workload/served-queues.ts';
 import { WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
 import { judgeReplicas, type SlaveReading, type ReplicasReading } from '../../judge/replicas.ts';
@@ -217,7 +217,7 @@ class ReplicaComparison {
         throw thrown;
       return null;
     });
-    const own = served ?? (await readQueueEnds(this.#group.observer.operator, this.#addressOf(slave), this.#topics));
+    const own = served ?? (await readQueueEntries(this.#group.observer.operator, this.#addressOf(slave), this.#topics));
     return { queues: [own, await this.#queuesOf(master)], ...(served === null && { isUnreadable: true }) };
   }
 

@@ -46,9 +46,11 @@ class Application {
 
     const first = await this.#join('first', []);
     await this.#sendEachWay();
-    const [failed, hopeless] = await this.#consume(first, allQueues);
-    await first.sendBack(failed!, 16);
-    await first.sendBack(hopeless!, 0);
+    const [failed, postponed, hopeless] = await this.#consume(first, allQueues);
+    await first.sendBack(failed!, { delayLevel: 1 });
+    // The broker chooses a delay that is too long to wait for, but the message must not become a dead letter.
+    await first.sendBack(postponed!);
+    await first.sendBack(hopeless!, { maxReconsumeTimes: 0 });
     await this.#waitForMessage(first);
     await first.leave();
     await awaitEqual('members', 'the consumer group after its only member has left', () => first.members(), []);
@@ -191,12 +193,13 @@ class Application {
     await this.#topics.awaitRoute(consumer.retryTopic, 1);
     const delayMs = parseDelayLevels(String(this.#servers.masterSettings.messageDelayLevel ?? '1s'))[0]!;
     if (delayMs > retryDelayMaxMs) return;
-    const retries = () => this.#topics.endOf(consumer.retryTopic, 0);
-    await awaitEqual('retry', 'the number of retried messages', retries, 1, delayMs);
+    const isRetried = async () => (await this.#topics.endOf(consumer.retryTopic, 0)) > 0;
+    await awaitEqual('retry', 'whether a failed message is in the retry topic', isRetried, true, delayMs);
     const { messages } = await consumer.pull(consumer.retryTopic, 0, 0);
-    expectEqual('retry', 'the number of retried messages that a consumer got', messages.length, 1);
-    const place = { queueId: 0, queueOffset: 0, physicalOffset: undefined };
-    expectFields(fieldsOf(messages[0]!), { ...fieldsOf(failed), ...place, reconsumeTimes: 1 });
+    const copies = messages.filter((message) => fieldsOf(message).keys === fieldsOf(failed).keys);
+    expectEqual('retry', 'the number of times that a consumer got a failed message again', copies.length, 1);
+    const place = { queueId: 0, queueOffset: copies[0]!.queueOffset, physicalOffset: undefined };
+    expectFields(fieldsOf(copies[0]!), { ...fieldsOf(failed), ...place, reconsumeTimes: 1 });
   }
 
   #isOn(keyOnByDefault: string): boolean {

@@ -93,11 +93,12 @@ export class ApplicationConsumer implements AsyncDisposable {
     await this.#client.invokeOneway(masterAddress, request, callTimeoutMs);
   }
 
-  /** Reports a failed message. The broker delivers it again after the shortest delay, or makes it a dead letter. */
-  async sendBack({ physicalOffset, topic }: StoredMessage, maxReconsumeTimes: number): Promise<void> {
+  /** Reports a failed message. The broker delivers it again, or makes it a dead letter. The defaults are those of Apache's consumer. */
+  async sendBack(message: StoredMessage, { delayLevel = 0, maxReconsumeTimes = 16 } = {}): Promise<void> {
+    const { physicalOffset, topic } = message;
     const { masterAddress, consumerGroup } = this.#servers;
     const failed = { group: consumerGroup, offset: physicalOffset, originTopic: topic, unitMode: false };
-    await call(this.#client, masterAddress, consumerSendMsgBack, { ...failed, delayLevel: 1, maxReconsumeTimes });
+    await call(this.#client, masterAddress, consumerSendMsgBack, { ...failed, delayLevel, maxReconsumeTimes });
   }
 
   /** Returns the queues that this consumer now holds for orderly consumption, in order. */

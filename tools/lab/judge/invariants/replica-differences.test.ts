@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TimedDelivery } from './timers.ts';
-import { logDifference, queueDifferences, compareLogBytes } from './replica-differences.ts';
+import { logDifference, queueDifferences, queueEntryDifferences, compareLogBytes } from './replica-differences.ts';
 import { epochDifferences } from './epochs.ts';
 
 /** Files of four bytes. An empty text is a file that does not exist. */
@@ -104,4 +104,17 @@ test('epoch lists differ if they assign a byte of the log to different epochs', 
   assert.equal(differs([0, null, 90]), 'it has epoch 3 at offset 90, where its master has 1');
   assert.equal(epochDifferences({ own: master, master: master.slice(2), logStart: 0, logEnd: 200 }, 0).length, 1);
   assert.equal(differs([]), 'it has epoch none at offset 0, where its master has 1');
+});
+
+test('a slave that serves no messages needs an entry for each message of the master', () => {
+  const idOf = (physicalOffsets: number[], expiredBelow = 0) => {
+    const copy = { ...queue(...physicalOffsets)[0]!, messages: [], physicalOffsets };
+    return queueEntryDifferences(queue(10, 20), [copy], queue(10, 20, 30), expiredBelow)[0]?.id;
+  };
+  assert.equal(idOf([10, 20]), undefined);
+  assert.equal(idOf([10, 20, 30]), undefined);
+  assert.equal(idOf([0, 20], 15), undefined);
+  assert.equal(idOf([10]), 'behind');
+  assert.equal(idOf([10, 10]), 'differs');
+  assert.equal(idOf([10, 20, 30, 40]), 'extra');
 });

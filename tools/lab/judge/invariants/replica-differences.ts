@@ -11,6 +11,8 @@ export interface ServedQueue {
   readonly minOffset: number;
   readonly maxOffset: number;
   readonly messages: readonly QueueEntry[];
+  /** Instead of the messages of a slave that serves none: the commit log offsets in its entries. Older histories lack them. */
+  readonly physicalOffsets?: readonly number[];
 }
 
 export interface ReplicaDifference {
@@ -128,21 +130,36 @@ export function queueDifferences(
   }));
 }
 
-/** Like `queueDifferences`, for a replica that tells only where its queues end. Returns the first difference. */
-export function queueEndDifferences(
+/** Like `queueDifferences`, for a replica that serves no messages. Returns the first difference. */
+export function queueEntryDifferences(
   before: readonly ServedQueue[],
   replica: readonly ServedQueue[],
   after: readonly ServedQueue[],
+  expiredBelow: number,
 ): ReplicaDifference[] {
-  const found = before.flatMap(({ name, maxOffset }): ReplicaDifference | [] => {
-    const [end, masterEnd = maxOffset] = [replica, after].map((all) => all.find((one) => one.name === name)?.maxOffset);
+  const found = before.flatMap((wanted): ReplicaDifference | [] => {
+    const { name, maxOffset } = wanted;
     const topics = name.split('/')[0];
-    if (end === undefined) return { check: 'replica-topics', id: 'behind', text: `has no queue ${name}`, topics };
-    if (end >= maxOffset && end <= masterEnd) return [];
-    const text = `its queue ${name} ends at ${end}, and the master's at ${masterEnd}`;
-    return { check: 'replica-queues', id: end < maxOffset ? 'behind' : 'extra', text, topics };
+    const copy = replica.find((queue) => queue.name === name);
+    if (copy === undefined) return { check: 'replica-topics', id: 'behind', text: `has no queue ${name}`, topics };
+    const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
+    const ends = `its queue ${name} ends at ${copy.maxOffset}, and the master's at ${masterEnd}`;
+    if (copy.maxOffset < maxOffset) return { check: 'replica-queues', id: 'behind', text: ends, topics };
+    if (copy.maxOffset > masterEnd) return { check: 'replica-queues', id: 'extra', text: ends, topics };
+    const offset = firstWithoutEntry(wanted, copy, expiredBelow);
+    if (offset === undefined) return [];
+    const text = `has no entry for the message at offset ${offset} of ${name}`;
+    return { check: 'replica-queues', id: 'differs', text, topics };
   });
   return found.slice(0, 1);
+}
+
+/** Positions are not compared, because one entry of a batch queue stands for several messages. */
+function firstWithoutEntry(wanted: ServedQueue, copy: ServedQueue, expiredBelow: number): number | undefined {
+  if (copy.physicalOffsets === undefined) return undefined;
+  const entries = new Set(copy.physicalOffsets);
+  const kept = wanted.messages.filter(({ physicalOffset }) => physicalOffset >= expiredBelow);
+  return kept.find(({ physicalOffset }) => !entries.has(physicalOffset))?.queueOffset;
 }
 
 function servedEnd({ messages, minOffset }: ServedQueue): number {

@@ -9,7 +9,7 @@ const shortTimerMs = { least: 500, more: 3_000 };
 /** Long timers outlast a fault or two. They fall due together at this interval, so that the log can be idle in between. */
 export const longTimerMs = 20_000;
 
-interface DrawnSend {
+export interface DrawnSend {
   /** The number of messages. */
   readonly count: number;
   readonly hold?: Hold;

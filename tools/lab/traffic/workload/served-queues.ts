@@ -7,6 +7,8 @@ import { timedDeliveryOf } from '../deliveries.ts';
 import type { ServedQueue, QueueEntry } from '../../judge/invariants/replica-differences.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 
+const entriesPerRequest = 1_000;
+
 export interface ServingBroker {
   readonly brokerName: string;
   readonly address: string;
@@ -52,20 +54,32 @@ export async function readQueues(
   return (await Promise.all(topics.map(ofTopic))).flat();
 }
 
-/** Like `readQueues`, without the messages. */
-export async function readQueueEnds(
+/** Like `readQueues`, for a slave that serves no consumers. It tells only where the entries of its queues point. */
+export async function readQueueEntries(
   operator: Operator,
   address: string,
   topics: readonly string[],
 ): Promise<ServedQueue[]> {
-  const ofTopic = async (topic: string) =>
-    (await spansOf(operator, address, topic)).map(({ queue, minOffset, maxOffset }) => ({
-      name: `${topic}/${queue.queueId}`,
-      minOffset,
-      maxOffset,
-      messages: [],
-    }));
-  return (await Promise.all(topics.map(ofTopic))).flat();
+  const queues: ServedQueue[] = [];
+  for (const topic of topics)
+    for (const { queue, minOffset, maxOffset } of await spansOf(operator, address, topic)) {
+      const range = { topic, queueId: queue.queueId, fromOffset: minOffset, toOffset: maxOffset };
+      const physicalOffsets = await entriesOf(operator, address, range);
+      queues.push({ name: `${topic}/${queue.queueId}`, minOffset, maxOffset, messages: [], physicalOffsets });
+    }
+  return queues;
+}
+
+async function entriesOf(operator: Operator, address: string, range: QueueRange): Promise<number[]> {
+  const { topic, queueId, fromOffset, toOffset } = range;
+  const entries: number[] = [];
+  while (fromOffset + entries.length < toOffset) {
+    const index = fromOffset + entries.length;
+    const page = await operator.queueEntries(address, { topic, queueId, index, count: entriesPerRequest });
+    if (page.length === 0) break;
+    entries.push(...page);
+  }
+  return entries;
 }
 
 async function spansOf(operator: Operator, address: string, topic: string): ReturnType<Operator['topicStats']> {

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
 import { type BaseClientOptions, createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
+import type { Destination } from '../../../../reference-impl/client/producer.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Delivery, SendAttempt } from '../../judge/history/ledger.ts';
@@ -12,7 +13,7 @@ import { atFixedRate } from '../loops.ts';
 import { consumerNameFor, type MessageKind, messageKinds, promptTopics } from './kinds.ts';
 import { startPopConsumer } from './pop-consumer.ts';
 import { Sender } from '../sender.ts';
-import { burstOf, drawSend, inRandomOrder, kindsOfTick } from './draw.ts';
+import { burstOf, type DrawnSend, drawSend, inRandomOrder, kindsOfTick } from './draw.ts';
 import type { Activity } from '../activity.ts';
 import { createTopics, type WorkloadTopics } from './topics.ts';
 
@@ -44,6 +45,8 @@ export class Workload implements AsyncDisposable {
   #count = 0;
   #isOrderedInFlight = false;
   #isIdle = false;
+  /** Random decisions could leave a short run without any rollback. */
+  #owesRollback = false;
 
   constructor(options: WorkloadOptions) {
     this.kinds = options.parts.filter((part) => part !== 'typed-topics');
@@ -117,7 +120,9 @@ export class Workload implements AsyncDisposable {
     kinds: readonly MessageKind[] = ['ordinary'],
     deadlineMs = this.options.deadline.deadlineMs,
   ): Promise<void> {
-    const [from, sinceMs] = [this.sends.length, Date.now()];
+    const from = this.sends.length;
+    const sinceMs = Date.now();
+    this.#owesRollback ||= kinds.includes('transactional');
     const lacking = () => {
       const done = this.sends.slice(from).filter(({ outcome, sentMs }) => outcome === 'SEND_OK' && sentMs >= sinceMs);
       const left = kinds.filter((kind) => !done.some((send) => send.kind === kind));
@@ -199,15 +204,22 @@ export class Workload implements AsyncDisposable {
 
   /** Sends one message or batch, and adds it to the ledger. */
   protected async send(kind: MessageKind): Promise<void> {
-    const [{ isBrief }, random, isBatch] = [this.options, this.random, kind === 'batch'];
     const queues = await this.#sender.queuesOf(messageKinds[kind].topic);
-    const { count, hold, decision, awaitsCheck } = drawSend(kind, random, Date.now(), isBrief);
+    if (kind === 'transactional' && this.#owesRollback) {
+      this.#owesRollback = false;
+      await this.#sendDrawn(kind, queues, { count: 1, decision: 'ROLLBACK_MESSAGE' });
+    }
+    await this.#sendDrawn(kind, queues, drawSend(kind, this.random, Date.now(), this.options.isBrief));
+  }
+
+  async #sendDrawn(kind: MessageKind, queues: readonly Destination[], drawn: DrawnSend): Promise<void> {
+    const { count, hold, decision, awaitsCheck } = drawn;
     const keys = this.nextKeys(kind, count);
     const { dueMs, properties } = hold ?? {};
     const { rows, end } = await this.#sender.send({
-      to: queues[random.int(queues.length)]!,
+      to: queues[this.random.int(queues.length)]!,
       keys,
-      isBatch,
+      isBatch: kind === 'batch',
       properties,
       decision,
     });

@@ -124,6 +124,7 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
     ...cluster,
     settings: { ...cluster.settings, ...(layout.roles === 'elected' && space.settings) },
     workload: { without, isAlone: true },
+    hasWholeAudit: true,
     ...(random.int(2) === 0 && { socketBufferBytes: smallBufferBytes }),
     actions,
   };

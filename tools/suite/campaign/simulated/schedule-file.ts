@@ -86,6 +86,7 @@ const file = z.strictObject({
   group: z.enum(Object.keys(layouts)),
   hasLearner: z.literal(true).optional(),
   outlastsDamage: z.literal(true).optional(),
+  hasWholeAudit: z.literal(true).optional(),
   socketBufferBytes: z
     .int()
     .min(1_024)

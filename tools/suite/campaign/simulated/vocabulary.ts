@@ -8,6 +8,8 @@ export interface SimulatedSchedule extends Schedule {
   readonly profile: string;
   /** The run continues after replicas have diverged, to see whether messages are then lost. */
   readonly outlastsDamage?: true;
+  /** The final audit also checks an operator's changes and runs its application. That changes the history, so older schedules lack it. */
+  readonly hasWholeAudit?: true;
   /** What a connection between two brokers holds before its writer must wait. Default: 4 MiB. */
   readonly socketBufferBytes?: number;
   /** How long the group may take to recover, or to deliver a message that is due. Default: 3 minutes. */

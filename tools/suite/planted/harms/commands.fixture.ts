@@ -14,7 +14,7 @@ import { readDurations } from '../../report/scenarios/shards.ts';
 
 const fixture = (name: string) => path.join(import.meta.dirname, 'fixture', name);
 const samples = ['namesrv', 'broker-0', 'broker-1'].map((name) => `configs/samples/${name}.conf`);
-const orders = `${shellQuoted(process.execPath)} tools/api/fixture/orders.ts`;
+const program = [process.execPath, fixture('every-kind.ts')].map(shellQuoted).join(' ');
 const killed = ['--row', 'master killed', '--no-confirm'];
 
 export const lastingCase = 'lasting faults: master killed, lasting';
@@ -40,7 +40,7 @@ export const commandLines = {
     'stock-clients',
     ...killed,
   ],
-  program: ['conformance', '--program', orders, ...killed],
+  program: ['conformance', '--program', program, ...killed],
 };
 
 export const simulatedReplay = ['campaign', '--simulated', '--replay', fixture('schedule.json')];

@@ -29,20 +29,13 @@ const earlierWaits: Partial<Record<HarmName, RegExp>> = {
   'writes stop': /messages (of the workload )?are acknowledged|acknowledges new messages|the program exits/,
 };
 
-/**
- * @param args the command of the runner
- * @param misses why the runner does not notice these harms. Their tests run, and are reported as unfinished.
- */
-export function testLiveCells(
-  runner: RunnerName,
-  args: readonly string[],
-  misses: Partial<Record<HarmName, string>> = {},
-): void {
+/** @param args the command of the runner */
+export function testLiveCells(runner: RunnerName, args: readonly string[]): void {
   const servers = harmfulServers().filter(({ name }) => !(name in inapplicable[runner]));
   // The cells mostly wait for deadlines.
   void suite(runner, { concurrency: 5 }, () => {
     for (const server of servers)
-      void test(`${runner} fails if ${server.name}`, { todo: misses[server.name as HarmName] ?? false }, async () => {
+      void test(`${runner} fails if ${server.name}`, async () => {
         await using output = await temporaryFolder();
         const env = { [programsVariable]: await changedPrograms(server) };
         const { exitCode, all } = await runCommand(args, output.path, env);

@@ -122,7 +122,8 @@ export class SearchedGroup implements AsyncDisposable {
     return brokenPromises(this.#missingCopies, group);
   }
 
-  async startWorkload({ workload, pending, actions, socketBufferBytes: bytes }: SimulatedSchedule): Promise<void> {
+  async startWorkload(schedule: SimulatedSchedule): Promise<void> {
+    const { workload, pending, actions, hasWholeAudit, socketBufferBytes: bytes } = schedule;
     const { trial, host } = this;
     await awaitGroupOnline(trial);
     // An empty slave with a fixed role copies only from the last file, so it must connect before the first is full.
@@ -134,6 +135,7 @@ export class SearchedGroup implements AsyncDisposable {
     this.#watchLogs();
     const java = { simulation: host.simulation, brokerName: trial.group, hasRetries: pending === retries };
     await trial.with(WorkloadCheck).start(workload?.without ?? [], (options) => new JavaWorkload(options, java));
+    if (hasWholeAudit) await trial.with(Audit).begin();
     // A cluster in production has long had its identity and configuration on disk.
     if (actions.some((action) => action.kind === 'fault' && action.fault === 'power-loss'))
       this.tellAll(() => ({ do: 'track-disk' }));
