@@ -29,7 +29,7 @@ async function sendUntilKilled(
   for (let i = 0; i < sends; i++) {
     const body = `message ${i} ${'x'.repeat(i % 500)}`;
     const request = {
-      code: 310,
+      code: RequestCode.SEND_MESSAGE_V2,
       extFields: sendFields('T', 'WAIT\u0001true\u0002', { queueId: i % 4 }),
       body: Buffer.from(body),
     };
@@ -99,7 +99,11 @@ async function queued(client: RemotingClient, address: string): Promise<number> 
 async function sendUntilRefused(client: RemotingClient, address: string): Promise<RemotingCommand[]> {
   const answers: RemotingCommand[] = [];
   do {
-    const request = { code: 310, extFields: sendFields('T', '', {}), body: Buffer.alloc(60_000) };
+    const request = {
+      code: RequestCode.SEND_MESSAGE_V2,
+      extFields: sendFields('T', '', {}),
+      body: Buffer.alloc(60_000),
+    };
     answers.push(await client.invoke(address, request, 5000));
   } while (answers.at(-1)!.code === ResponseCode.SUCCESS && answers.length < sends);
   return answers;
@@ -112,7 +116,7 @@ for (const flushDiskType of testVariants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)
     try {
       await using broker = new BrokerProcess('new', await writeBrokerConfigFile(folder, { flushDiskType }));
       const { remoting } = await broker.ready();
-      const send = { code: 310, extFields: sendFields('T', '', {}), body: Buffer.from('body') };
+      const send = { code: RequestCode.SEND_MESSAGE_V2, extFields: sendFields('T', '', {}), body: Buffer.from('body') };
       assert.equal((await client.invoke(remoting!, send, 5000)).code, ResponseCode.SUCCESS);
       rmSync(join(folder, 'store'), { recursive: true });
       const refusal = (await sendUntilRefused(client, remoting!)).at(-1)!;

@@ -10,6 +10,7 @@ import { freePort } from '../base/free-port.fixture.ts';
 import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from '../remoting/client.ts';
+import { RequestCode } from '../remoting/codes.ts';
 
 const program = join(import.meta.dirname, 'mqcontroller.ts');
 
@@ -53,13 +54,25 @@ test('a killed controller recovers its committed state, and takes its settings f
     client.invoke(address, { code, extFields, body: Buffer.from(body) }, 3000);
   const set = { clusterName: 'c', brokerName: 'broker-a' };
   const first = await start(running, file, folder);
-  assert.equal((await ask(1013, { ...set, appliedBrokerId: '1', registerCheckCode: '127.0.0.1:20001;1' })).code, 0);
-  assert.equal((await ask(1002, { ...set, brokerId: '1', designateElect: 'false' })).code, 0);
-  const before = String((await ask(1006, {}, '["broker-a"]')).body);
+  assert.equal(
+    (
+      await ask(RequestCode.CONTROLLER_APPLY_BROKER_ID, {
+        ...set,
+        appliedBrokerId: '1',
+        registerCheckCode: '127.0.0.1:20001;1',
+      })
+    ).code,
+    0,
+  );
+  assert.equal(
+    (await ask(RequestCode.CONTROLLER_ELECT_MASTER, { ...set, brokerId: '1', designateElect: 'false' })).code,
+    0,
+  );
+  const before = String((await ask(RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]')).body);
   assert.match(before, /"masterBrokerId":1/);
-  const settings = async () => String((await ask(1010, {})).body);
+  const settings = async () => String((await ask(RequestCode.GET_CONTROLLER_CONFIG, {})).body);
   const written = readFileSync(file, 'utf8');
-  assert.equal((await ask(1009, {}, 'enableElectUncleanMaster=true\n')).code, 0);
+  assert.equal((await ask(RequestCode.UPDATE_CONTROLLER_CONFIG, {}, 'enableElectUncleanMaster=true\n')).code, 0);
   assert.match(await settings(), /^enableElectUncleanMaster=true$[^]*^jRaftSnapshotIntervalSecs=60$/m);
   const updated = readFileSync(join(folder, 'controller/controller.properties'), 'utf8');
   assert.match(updated, /^enableElectUncleanMaster=true$/m);
@@ -69,7 +82,7 @@ test('a killed controller recovers its committed state, and takes its settings f
   client.disconnect(address);
 
   const second = await start(running, file, folder);
-  assert.equal(String((await ask(1006, {}, '["broker-a"]')).body), before);
+  assert.equal(String((await ask(RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]')).body), before);
   assert.match(await settings(), /^enableElectUncleanMaster=false$/m);
   second.kill('SIGTERM');
   const [code] = (await once(second, 'exit')) as [number];

@@ -4,6 +4,7 @@ import { parseFastjson } from '../base/fastjson.ts';
 import { decodeSingleFrame, type GoldenEntry, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { startTestBroker } from './test-broker.fixture.ts';
+import { RequestCode } from '../remoting/codes.ts';
 
 // Replays golden/client/exchanges-*.json, recorded between Apache clients and brokers, in order on one connection. The
 // recordings omit some requests, so only the code, remark, field names and JSON shape are compared.
@@ -17,8 +18,12 @@ function isBuilt({ name, description }: GoldenEntry): boolean {
 
 /** Whether the response depends on state that the recording omits, such as heartbeats, new messages or offsets. */
 function dependsOnMore({ code, extFields }: RemotingCommand, recorded: RemotingCommand): boolean {
-  const pulls = code === 11 || code === 361;
-  return (pulls && (recorded.code !== 0 || extFields?.sysFlag !== '4')) || code === 12 || code === 36;
+  const pulls = code === RequestCode.PULL_MESSAGE || code === RequestCode.LITE_PULL_MESSAGE;
+  return (
+    (pulls && (recorded.code !== 0 || extFields?.sysFlag !== '4')) ||
+    code === RequestCode.QUERY_MESSAGE ||
+    code === RequestCode.CONSUMER_SEND_MSG_BACK
+  );
 }
 
 for (const [version, release] of [
@@ -34,7 +39,7 @@ for (const [version, release] of [
     let compared = 0;
     for (const entry of readGolden(`client/exchanges-${version}.json`).filter(isBuilt)) {
       const request = decodeSingleFrame(Buffer.from(entry.hex, 'hex'));
-      if ((request.flag & 1) !== 0 || request.code === 40) continue;
+      if ((request.flag & 1) !== 0 || request.code === RequestCode.NOTIFY_CONSUMER_IDS_CHANGED) continue;
       if ((request.flag & 2) !== 0) {
         await lab.client.invokeOneway(lab.address, request, 1000);
         continue;

@@ -4,6 +4,7 @@ import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { readResponseCases, replayResponseCase } from './recorded-responses.fixture.ts';
 import { type TestBroker, startTestBroker } from './test-broker.fixture.ts';
+import { RequestCode } from '../remoting/codes.ts';
 
 // Replays golden/remoting/odd-requests-5.3.3.json: requests with missing, empty or invalid fields. Compares the
 // response code, the field names, and the remark unless it is a Java exception.
@@ -47,10 +48,10 @@ function waitFor(lab: TestBroker, code: number) {
 test('a waiting NOTIFICATION request is woken even if a POP takes the new message', async () => {
   await using lab = await startTestBroker('new');
   const topic = { topic: 'T', readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
-  await lab.ask(17, topic);
+  await lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topic);
   const waiting = [waitFor(lab, 200050), waitFor(lab, 200054)];
   // Once this response arrives, both earlier requests are suspended.
-  await lab.ask(200055, { consumerGroup: 'G', topic: 'T', queueId: '-1' });
+  await lab.ask(RequestCode.POLLING_INFO, { consumerGroup: 'G', topic: 'T', queueId: '-1' });
   await lab.send('T');
   const [taken, news] = await Promise.all(waiting);
   assert.deepEqual([taken!.code, news!.extFields!.hasMsg], [0, 'true']);
@@ -59,13 +60,13 @@ test('a waiting NOTIFICATION request is woken even if a POP takes the new messag
 test('NOTIFICATION and PEEK read the same retry topics as POP', async () => {
   await using lab = await startTestBroker('new', { enableRetryTopicV2: true });
   const topic = { topic: 'T', readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
-  await lab.ask(17, topic);
+  await lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topic);
   await lab.send('%RETRY%G_T');
   const place = { consumerGroup: 'G', topic: 'T', queueId: '-1', maxMsgNums: '8', pollTime: '0', bornTime: '0' };
-  const hasNews = async () => (await lab.ask(200054, place)).extFields!.hasMsg;
-  const peeked = async () => (await lab.ask(200052, place)).code;
+  const hasNews = async () => (await lab.ask(RequestCode.NOTIFICATION, place)).extFields!.hasMsg;
+  const peeked = async () => (await lab.ask(RequestCode.PEEK_MESSAGE, place)).code;
   assert.deepEqual([await hasNews(), await peeked()], ['true', 0]);
-  await lab.ask(25, null, 'retrieveMessageFromPopRetryTopicV1=false');
+  await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'retrieveMessageFromPopRetryTopicV1=false');
   assert.deepEqual([await hasNews(), await peeked()], ['false', 19]);
 });
 
@@ -74,10 +75,15 @@ test('the invisible time cannot exceed the longest timer delay', async () => {
   await lab.send('T');
   const place = { consumerGroup: 'G', topic: 'T', queueId: '0' };
   const times = { invisibleTime: '60000', pollTime: '0', bornTime: '0', initMode: '0' };
-  const { extFields: popped } = await lab.ask(200050, { ...place, ...times, maxMsgNums: '1' });
+  const { extFields: popped } = await lab.ask(RequestCode.POP_MESSAGE, { ...place, ...times, maxMsgNums: '1' });
   const extraInfo = `0 ${popped!.popTime} 60000 ${popped!.reviveQid} 0 broker-a 0 0`;
   const change = async (invisibleTime: number) => {
-    const answer = await lab.ask(200053, { ...place, offset: '0', extraInfo, invisibleTime: String(invisibleTime) });
+    const answer = await lab.ask(RequestCode.CHANGE_MESSAGE_INVISIBLETIME, {
+      ...place,
+      offset: '0',
+      extraInfo,
+      invisibleTime: String(invisibleTime),
+    });
     return [answer.code, answer.remark];
   };
   assert.deepEqual(await change(4 * 86_400_000), [1, 'not set any response code']);

@@ -173,7 +173,7 @@ for (const release of ['old', 'new'] as const) {
     const [host, port] = lab.address.split(':');
     const fast = `${host}:${Number(port) - 2}`;
     const ask = (code: number, extFields: ExtFields) => lab.client.invoke(fast, { code, extFields }, 5000);
-    assert.equal((await ask(11, pullOf('T1', 0))).code, 3);
-    assert.equal((await ask(30, queue('T1'))).code, 0);
+    assert.equal((await ask(RequestCode.PULL_MESSAGE, pullOf('T1', 0))).code, 3);
+    assert.equal((await ask(RequestCode.GET_MAX_OFFSET, queue('T1'))).code, 0);
   });
 }

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { SwitchlabError } from '../base/errors.ts';
 import { startTestNamesrv } from '../namesrv/test-namesrv.fixture.ts';
 import { startTestBroker } from './test-broker.fixture.ts';
+import { RequestCode } from '../remoting/codes.ts';
 
 function hasCode(code: string) {
   return (error: unknown) => error instanceof SwitchlabError && error.code === code;
@@ -43,13 +44,24 @@ for (const release of ['old', 'new'] as const) {
   test(`${release}: topics, groups, offsets and messages survive a restart`, async () => {
     const first = await startTestBroker(release);
     await first.send('T');
-    await first.ask(200, null, '{"groupName":"G","retryMaxTimes":3}');
-    await first.ask(15, { consumerGroup: 'G', topic: 'T', queueId: '0', commitOffset: '1' });
+    await first.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"G","retryMaxTimes":3}');
+    await first.ask(RequestCode.UPDATE_CONSUMER_OFFSET, {
+      consumerGroup: 'G',
+      topic: 'T',
+      queueId: '0',
+      commitOffset: '1',
+    });
     await first.stop();
     await using second = await startTestBroker(release, {}, first.storePathRootDir);
     assert.equal((await second.pull('T', 0, 0)).code, 0);
-    assert.equal((await second.ask(14, { consumerGroup: 'G', topic: 'T', queueId: '0' })).extFields!.offset, '1');
-    const groups = JSON.parse((await second.ask(201)).body!.toString()).subscriptionGroupTable;
+    assert.equal(
+      (await second.ask(RequestCode.QUERY_CONSUMER_OFFSET, { consumerGroup: 'G', topic: 'T', queueId: '0' })).extFields!
+        .offset,
+      '1',
+    );
+    const groups = JSON.parse(
+      (await second.ask(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG)).body!.toString(),
+    ).subscriptionGroupTable;
     assert.equal(groups.G.retryMaxTimes, 3);
   });
 }

@@ -9,6 +9,7 @@ import { createConsumer } from './consumer.ts';
 import { createOperator } from './operator.ts';
 import { createProducer } from './producer.ts';
 import { createTransactionProducer } from './transaction-producer.ts';
+import { ResponseCode } from '../remoting/codes.ts';
 
 const account = { accessKey: 'operator', secretKey: 'of his own' };
 /** Only Linux has loopback addresses other than 127.0.0.1 by default. */
@@ -19,7 +20,7 @@ test('every kind of client signs its requests and connects from the configured l
   const guard: RequestGuard = ({ extFields, body }, { remoteAddress }) => {
     const isSigned = extFields?.Signature === signature(extFields ?? {}, body, account.secretKey);
     seen.push(`${extFields?.AccessKey} ${isSigned} ${remoteAddress.split(':')[0]}`);
-    return { code: 17, remark: 'nobody is here' };
+    return { code: ResponseCode.TOPIC_NOT_EXIST, remark: 'nobody is here' };
   };
   const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0, guard });
   await server.start();

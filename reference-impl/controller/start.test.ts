@@ -13,6 +13,7 @@ import { type ControllerConfig, controllerConfig } from '../config/controller.ts
 import { createRemotingClient } from '../remoting/client.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
 import { startController } from './start.ts';
+import { RequestCode } from '../remoting/codes.ts';
 
 // Scales all Raft intervals to a tenth of DLedger's defaults.
 process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';
@@ -80,7 +81,10 @@ class Group {
     for (const deadline = Date.now() + 10_000; ; await pause(20)) {
       for (const [i, one] of this.running.entries()) {
         if (one === null) continue;
-        const answer = await this.ask(i, 1012, { clusterName: 'c', brokerName: 'none' });
+        const answer = await this.ask(i, RequestCode.CONTROLLER_GET_NEXT_BROKER_ID, {
+          clusterName: 'c',
+          brokerName: 'none',
+        });
         if (answer.code === 0) return i;
       }
       assert.ok(Date.now() < deadline, 'no leader within 10 s');
@@ -94,30 +98,38 @@ async function registerBroker(group: Group, leader: number, id: number): Promise
   const address = `127.0.0.1:${20000 + id}`;
   const heartbeat = { ...set, brokerId: `${id}`, brokerAddr: address, heartbeatTimeoutMills: '600000' };
   const applied = { ...set, appliedBrokerId: `${id}`, registerCheckCode: `${address};1` };
-  assert.equal((await group.ask(leader, 1013, applied)).code, 0);
-  for (const [i, one] of group.running.entries()) if (one !== null) await group.ask(i, 904, heartbeat);
+  assert.equal((await group.ask(leader, RequestCode.CONTROLLER_APPLY_BROKER_ID, applied)).code, 0);
+  for (const [i, one] of group.running.entries())
+    if (one !== null) await group.ask(i, RequestCode.BROKER_HEARTBEAT, heartbeat);
 }
 
 test('a single controller serves requests and keeps its state across a restart', async (t) => {
   const group = await Group.of(t, 1);
   await registerBroker(group, 0, 1);
   await registerBroker(group, 0, 2);
-  const elected = await group.ask(0, 1002, { ...set, brokerId: '1', designateElect: 'false' });
+  const elected = await group.ask(0, RequestCode.CONTROLLER_ELECT_MASTER, {
+    ...set,
+    brokerId: '1',
+    designateElect: 'false',
+  });
   assert.equal(elected.code, 0);
-  const before = await group.ask(0, 1006, {}, '["broker-a"]');
+  const before = await group.ask(0, RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]');
   assert.match(String(before.body), /"masterBrokerId":1,"masterEpoch":1/);
   await group.stop(0);
   await group.start(0);
-  const after = await group.ask(0, 1006, {}, '["broker-a"]');
+  const after = await group.ask(0, RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]');
   assert.equal(String(after.body), String(before.body).replaceAll('"alive":true', '"alive":false'));
 });
 
 test('a jump of the system clock does not expire brokers', async (t) => {
   const group = await Group.of(t, 1);
   await registerBroker(group, 0, 1);
-  await group.ask(0, 1002, { ...set, brokerId: '1', designateElect: 'false' });
+  await group.ask(0, RequestCode.CONTROLLER_ELECT_MASTER, { ...set, brokerId: '1', designateElect: 'false' });
   t.mock.method(systemClock, 'nowMs', () => Date.now() + 3_600_000);
-  assert.match(String((await group.ask(0, 1006, {}, '["broker-a"]')).body), /"alive":true/);
+  assert.match(
+    String((await group.ask(0, RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]')).body),
+    /"alive":true/,
+  );
 });
 
 test('three controllers replicate their state and survive the loss of the leader', async (t) => {
@@ -125,16 +137,22 @@ test('three controllers replicate their state and survive the loss of the leader
   const first = await group.leader();
   await registerBroker(group, first, 1);
   await registerBroker(group, first, 2);
-  await group.ask(first, 1002, { ...set, brokerId: '1', designateElect: 'false' });
-  const metadata = await group.ask((first + 1) % 3, 1005, {});
+  await group.ask(first, RequestCode.CONTROLLER_ELECT_MASTER, { ...set, brokerId: '1', designateElect: 'false' });
+  const metadata = await group.ask((first + 1) % 3, RequestCode.CONTROLLER_GET_METADATA_INFO, {});
   assert.equal(metadata.extFields!.controllerLeaderId, `n${first}`);
   assert.equal(metadata.extFields!.isLeader, 'false');
-  assert.equal((await group.ask((first + 1) % 3, 1006, {}, '["broker-a"]')).code, 2007);
+  assert.equal(
+    (await group.ask((first + 1) % 3, RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]')).code,
+    2007,
+  );
 
   await group.stop(first);
   const second = await group.leader();
   assert.notEqual(second, first);
-  assert.match(String((await group.ask(second, 1006, {}, '["broker-a"]')).body), /"masterBrokerId":1,"masterEpoch":1/);
+  assert.match(
+    String((await group.ask(second, RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]')).body),
+    /"masterBrokerId":1,"masterEpoch":1/,
+  );
   await registerBroker(group, second, 3);
 
   // The restarted member catches up and forms a majority with the third.
@@ -143,7 +161,10 @@ test('three controllers replicate their state and survive the loss of the leader
   await group.stop(second);
   const next = await group.leader();
   assert.ok([first, third].includes(next));
-  assert.match(String((await group.ask(next, 1006, {}, '["broker-a"]')).body), /"brokerId":3/);
+  assert.match(
+    String((await group.ask(next, RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, {}, '["broker-a"]')).body),
+    /"brokerId":3/,
+  );
 });
 
 test("when the master's connection closes, another broker of the SyncStateSet becomes master", async (t) => {
@@ -152,19 +173,23 @@ test("when the master's connection closes, another broker of the SyncStateSet be
   t.after(() => master.close());
   const request = (code: number, extFields: Record<string, string>, body = '') =>
     master.invoke(group.addresses[0]!, { code, extFields, body: Buffer.from(body) }, 3000);
-  await request(1013, { ...set, appliedBrokerId: '1', registerCheckCode: '127.0.0.1:20001;1' });
-  await request(904, { ...set, brokerId: '1', brokerAddr: '127.0.0.1:20001' });
+  await request(RequestCode.CONTROLLER_APPLY_BROKER_ID, {
+    ...set,
+    appliedBrokerId: '1',
+    registerCheckCode: '127.0.0.1:20001;1',
+  });
+  await request(RequestCode.BROKER_HEARTBEAT, { ...set, brokerId: '1', brokerAddr: '127.0.0.1:20001' });
   await registerBroker(group, 0, 2);
-  await request(1002, { ...set, brokerId: '1', designateElect: 'false' });
+  await request(RequestCode.CONTROLLER_ELECT_MASTER, { ...set, brokerId: '1', designateElect: 'false' });
   const altered = await request(
-    1001,
+    RequestCode.CONTROLLER_ALTER_SYNC_STATE_SET,
     { ...set, masterBrokerId: '1', masterEpoch: '1' },
     '{"syncStateSet":[1,2],"syncStateSetEpoch":1}',
   );
   assert.equal(altered.code, 0);
   await master.close();
   for (const deadline = Date.now() + 2000; ; await pause(5)) {
-    const { extFields } = await group.ask(0, 1004, { brokerName: 'broker-a' });
+    const { extFields } = await group.ask(0, RequestCode.CONTROLLER_GET_REPLICA_INFO, { brokerName: 'broker-a' });
     if (extFields!.masterBrokerId === '2') break;
     assert.ok(Date.now() < deadline, `master is still ${extFields!.masterBrokerId}`);
   }

@@ -8,6 +8,7 @@ import { parseFastjson } from '../base/fastjson.ts';
 import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './test-namesrv.fixture.ts';
+import { RequestCode } from '../remoting/codes.ts';
 
 // Replays golden/remoting/captured-*.json: requests from Apache's clients and brokers to 4.9.7 and 5.3.3 NameServers,
 // with their responses.
@@ -45,7 +46,7 @@ const codes = new Set([100, 102, 103, 105, 106, 205, 206, 216, 318, 319, 327]);
 /** Parses a body for comparison, sorting the lists whose order comes from a Java hash map. */
 function bodyValue(code: number, body: Buffer | null): unknown {
   if (body === null) return null;
-  if (code === 319) return null;
+  if (code === RequestCode.GET_NAMESRV_CONFIG) return null;
   const value = parseFastjson(body.toString()) as Record<string, object[]>;
   for (const list of ['brokerDatas', 'queueDatas', 'topicList']) {
     value[list]?.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
@@ -71,7 +72,8 @@ for (const [release, version] of [
       assert.equal(answer.remark, captured.remark);
       assert.deepEqual(answer.extFields ?? {}, captured.extFields ?? {});
       assert.deepEqual(bodyValue(request.code, answer.body), bodyValue(request.code, captured.body));
-      if (request.code === 319) sameConfiguration(release, String(answer.body), String(captured.body));
+      if (request.code === RequestCode.GET_NAMESRV_CONFIG)
+        sameConfiguration(release, String(answer.body), String(captured.body));
     });
   }
 }

@@ -20,18 +20,23 @@ for (const release of ['old', 'new'] as const) {
     const entry = { namespace: 'NS', key: 'k', value: 'v "1"' };
     {
       await using lab = await startTestNamesrv(release, { kvConfigPath });
-      assert.equal((await lab.ask({ code: 100, extFields: entry })).code, 0);
-      const unnamed = await lab.ask({ code: 100 });
+      assert.equal((await lab.ask({ code: RequestCode.PUT_KV_CONFIG, extFields: entry })).code, 0);
+      const unnamed = await lab.ask({ code: RequestCode.PUT_KV_CONFIG });
       assert.deepEqual([unnamed.code, unnamed.remark], [1, 'namespace or key is null']);
     }
     assert.equal(readFileSync(kvConfigPath, 'utf8'), '{"configTable":{"NS":{"k":"v \\"1\\""}}}');
     await using lab = await startTestNamesrv(release, { kvConfigPath });
-    assert.deepEqual((await lab.ask({ code: 101, extFields: entry })).extFields, { value: 'v "1"' });
-    assert.equal((await lab.ask({ code: 102, extFields: entry })).code, 0);
-    const gone = await lab.ask({ code: 101, extFields: entry });
+    assert.deepEqual((await lab.ask({ code: RequestCode.GET_KV_CONFIG, extFields: entry })).extFields, {
+      value: 'v "1"',
+    });
+    assert.equal((await lab.ask({ code: RequestCode.DELETE_KV_CONFIG, extFields: entry })).code, 0);
+    const gone = await lab.ask({ code: RequestCode.GET_KV_CONFIG, extFields: entry });
     assert.deepEqual([gone.code, gone.remark], [22, 'No config item, Namespace: NS Key: k']);
-    assert.equal(String((await lab.ask({ code: 219, extFields: entry })).body), '{"table":{}}');
-    const unknown = await lab.ask({ code: 219, extFields: { namespace: 'other' } });
+    assert.equal(
+      String((await lab.ask({ code: RequestCode.GET_KVLIST_BY_NAMESPACE, extFields: entry })).body),
+      '{"table":{}}',
+    );
+    const unknown = await lab.ask({ code: RequestCode.GET_KVLIST_BY_NAMESPACE, extFields: { namespace: 'other' } });
     assert.deepEqual([unknown.code, unknown.remark], [22, 'No config item, Namespace: other']);
   });
 

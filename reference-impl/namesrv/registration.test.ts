@@ -153,7 +153,12 @@ async function registersOneTopic(lab: TestNamesrv, release: Release): Promise<vo
 
 test('old: a request with an unknown code gets no response', async () => {
   await using lab = await startTestNamesrv('old');
-  for (const code of [9999, RequestCode.GET_BROKER_MEMBER_GROUP, RequestCode.BROKER_HEARTBEAT, 217]) {
+  for (const code of [
+    9999,
+    RequestCode.GET_BROKER_MEMBER_GROUP,
+    RequestCode.BROKER_HEARTBEAT,
+    RequestCode.REGISTER_TOPIC_IN_NAMESRV,
+  ]) {
     await assert.rejects(lab.client.invoke(lab.address, { code }, 100), { code: 'REMOTING_TIMEOUT' });
   }
 });
@@ -170,7 +175,11 @@ test('new: REGISTER_TOPIC_IN_NAMESRV adds a route, unless it names an unknown br
   const queues = (brokerName: string) =>
     `{"brokerName":"${brokerName}","perm":6,"readQueueNums":3,"topicSysFlag":0,"writeQueueNums":2}`;
   const register = (topic: string, queueDatas: string[]) =>
-    lab.ask({ code: 217, extFields: { topic }, body: Buffer.from(`{"queueDatas":[${queueDatas.join(',')}]}`) });
+    lab.ask({
+      code: RequestCode.REGISTER_TOPIC_IN_NAMESRV,
+      extFields: { topic },
+      body: Buffer.from(`{"queueDatas":[${queueDatas.join(',')}]}`),
+    });
   assert.equal((await register('FT9', [queues('fb')])).code, 0);
   const route = await lab.route('FT9');
   assert.deepEqual([route?.queueDatas[0]?.readQueueNums, route?.queueDatas[0]?.writeQueueNums], [3, 2]);
@@ -182,7 +191,10 @@ test("new: GET_BROKER_MEMBER_GROUP returns a group's members, and none for an un
   await using lab = await startTestNamesrv('new');
   await lab.register({ brokerId: 0 });
   const ask = async (brokerName: string) => {
-    const answer = await lab.ask({ code: 901, extFields: { clusterName: 'c', brokerName } });
+    const answer = await lab.ask({
+      code: RequestCode.GET_BROKER_MEMBER_GROUP,
+      extFields: { clusterName: 'c', brokerName },
+    });
     return [answer.code, [...decodeBrokerMemberGroup(answer.body).brokerAddrs]];
   };
   assert.deepEqual(await ask('fb'), [0, [[0, first]]]);
@@ -209,7 +221,10 @@ test('new: a heartbeat that arrived while the NameServer was paused is processed
     setTimeout(resolve);
   });
   clock.advance(150_000);
-  assert.equal((await lab.ask({ code: 904, extFields: { ...setFields, brokerAddr: first } })).code, 0);
+  assert.equal(
+    (await lab.ask({ code: RequestCode.BROKER_HEARTBEAT, extFields: { ...setFields, brokerAddr: first } })).code,
+    0,
+  );
   assert.notEqual(await lab.route('FT'), null);
 });
 
@@ -218,10 +233,16 @@ test('new: BROKER_HEARTBEAT keeps a broker alive, and succeeds for an unknown br
   await lab.register({ brokerId: 0, heartbeatTimeoutMillis: 300 });
   const deadlineMs = Date.now() + 600;
   while (Date.now() < deadlineMs) {
-    assert.equal((await lab.ask({ code: 904, extFields: { ...setFields, brokerAddr: first } })).code, 0);
+    assert.equal(
+      (await lab.ask({ code: RequestCode.BROKER_HEARTBEAT, extFields: { ...setFields, brokerAddr: first } })).code,
+      0,
+    );
   }
   assert.notEqual(await lab.route('FT'), null);
-  assert.equal((await lab.ask({ code: 904, extFields: { ...setFields, brokerAddr: second } })).code, 0);
+  assert.equal(
+    (await lab.ask({ code: RequestCode.BROKER_HEARTBEAT, extFields: { ...setFields, brokerAddr: second } })).code,
+    0,
+  );
 });
 
 test('new: a group that loses its master turns read-only, and supportActingMaster lists the slave as master', async () => {
@@ -252,6 +273,6 @@ test('new: a master from an earlier epoch cannot replace the current one in the 
 
 test('new: with needWaitForService, route queries are rejected shortly after startup', async () => {
   await using lab = await startTestNamesrv('new', { needWaitForService: true });
-  const answer = await lab.ask({ code: 105, extFields: { topic: 'FT' } });
+  const answer = await lab.ask({ code: RequestCode.GET_ROUTEINFO_BY_TOPIC, extFields: { topic: 'FT' } });
   assert.deepEqual([answer.code, answer.remark], [1, 'name server not ready']);
 });

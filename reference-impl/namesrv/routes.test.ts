@@ -35,23 +35,23 @@ for (const release of ['old', 'new'] as const) {
     await using lab = await startTestNamesrv(release);
     await lab.register({});
     await lab.register({ brokerName: 'gb', clusterName: 'd', brokerAddr: '10.0.1.1:10911' });
-    await lab.ask({ code: 216, extFields: { topic: 'FT', clusterName: 'd' } });
+    await lab.ask({ code: RequestCode.DELETE_TOPIC_IN_NAMESRV, extFields: { topic: 'FT', clusterName: 'd' } });
     assert.deepEqual(
       (await lab.route('FT'))?.queueDatas.map(({ brokerName }) => brokerName),
       ['fb'],
     );
-    await lab.ask({ code: 216, extFields: { topic: 'FT' } });
+    await lab.ask({ code: RequestCode.DELETE_TOPIC_IN_NAMESRV, extFields: { topic: 'FT' } });
     assert.equal(await lab.route('FT'), null);
   });
 
   test(`${release}: ADD_WRITE_PERM_OF_BROKER sets every topic of a broker to read and write`, async () => {
     await using lab = await startTestNamesrv(release);
     await lab.register({}, { topics: [testTopicConfig('seven', { perm: 7 }), testTopicConfig('four', { perm: 4 })] });
-    const answer = await lab.ask({ code: 327, extFields: { brokerName: 'fb' } });
+    const answer = await lab.ask({ code: RequestCode.ADD_WRITE_PERM_OF_BROKER, extFields: { brokerName: 'fb' } });
     assert.deepEqual(answer.extFields, { addTopicCount: '2' });
     assert.equal((await lab.route('seven'))?.queueDatas[0]?.perm, 6);
     assert.equal((await lab.route('four'))?.queueDatas[0]?.perm, 6);
-    const unknown = await lab.ask({ code: 327, extFields: { brokerName: 'nobody' } });
+    const unknown = await lab.ask({ code: RequestCode.ADD_WRITE_PERM_OF_BROKER, extFields: { brokerName: 'nobody' } });
     assert.deepEqual([unknown.code, unknown.extFields], [0, { addTopicCount: '0' }]);
   });
 
@@ -67,7 +67,13 @@ for (const release of ['old', 'new'] as const) {
 
 test('new: topic list requests are rejected when they are disabled', async () => {
   await using lab = await startTestNamesrv('new', { enableAllTopicList: false, enableTopicList: false });
-  for (const code of [206, 224, 311, 312, 313]) {
+  for (const code of [
+    RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
+    RequestCode.GET_TOPICS_BY_CLUSTER,
+    RequestCode.GET_UNIT_TOPIC_LIST,
+    RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST,
+    RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST,
+  ]) {
     const answer = await lab.ask({ code, extFields: { cluster: 'c' } });
     assert.deepEqual([answer.code, answer.remark], [1, 'disable']);
   }
@@ -78,7 +84,10 @@ test('new: the zone filter keeps groups in the zone or without a master, and use
   await lab.register({ brokerName: 'near', brokerAddr: 'near:1', __ZONE_NAME: 'Z1' });
   await lab.register({ brokerName: 'far', brokerAddr: 'far:1', __ZONE_NAME: 'z2' });
   await lab.register({ brokerName: 'headless', brokerId: 1, brokerAddr: 'slave:1', __ZONE_NAME: 'z2' });
-  const answer = await lab.ask({ code: 105, extFields: { topic: 'FT', __ZONE_MODE: 'true', __ZONE_NAME: 'z1' } });
+  const answer = await lab.ask({
+    code: RequestCode.GET_ROUTEINFO_BY_TOPIC,
+    extFields: { topic: 'FT', __ZONE_MODE: 'true', __ZONE_NAME: 'z1' },
+  });
   const route = decodeTopicRoute(answer.body);
   assert.deepEqual(route.brokerDatas.map(({ brokerName }) => brokerName).toSorted(), ['headless', 'near']);
   assert.deepEqual(route.queueDatas.map(({ brokerName }) => brokerName).toSorted(), ['headless', 'near']);

@@ -6,6 +6,7 @@ import { encodeFrame, FrameWriter } from './frame-writer.ts';
 import { decodeSingleFrame, isFrame, jsonFrame, readGolden, type GoldenEntry } from './golden.ts';
 import { languageName } from './language.ts';
 import { SerializeType, type ExtFields, type RemotingCommand } from './types.ts';
+import { RequestCode } from './codes.ts';
 
 const versions = ['4.9.7', '5.3.3'] as const;
 
@@ -187,7 +188,15 @@ test('a binary header preserves its fields and their order for any mix of one-le
   fc.assert(
     fc.property(names, (chosen) => {
       const extFields = Object.fromEntries(chosen.map((name, i) => [name, `${name}${i}`]));
-      const command = { code: 310, language: 0, version: 479, opaque: 7, flag: 0, remark: null, body: null } as const;
+      const command = {
+        code: RequestCode.SEND_MESSAGE_V2,
+        language: 0,
+        version: 479,
+        opaque: 7,
+        flag: 0,
+        remark: null,
+        body: null,
+      } as const;
       const frame = encodeFrame({ ...command, serializeType: SerializeType.ROCKETMQ, extFields });
       const expected = chosen.length === 0 ? null : extFields;
       assert.equal(JSON.stringify(decodeSingleFrame(frame).extFields), JSON.stringify(expected));

@@ -14,6 +14,7 @@ import { decodeFrame } from './frame.ts';
 import { FrameSplitter } from './frame-splitter.ts';
 import { createRemotingServer } from './server.ts';
 import { SerializeType, type Connection, type RemotingCommand, type RemotingServerOptions } from './types.ts';
+import { RequestCode } from './codes.ts';
 
 setFlagsFromString('--expose-gc');
 const gc = runInNewContext('gc') as () => void;
@@ -75,10 +76,10 @@ test('a handler error becomes SYSTEM_ERROR with its message, with empty extField
   server.handle(1, () => {
     throw new Error('broken now');
   });
-  server.handle(310, () => Promise.reject(new Error('broken later')));
+  server.handle(RequestCode.SEND_MESSAGE_V2, () => Promise.reject(new Error('broken later')));
   await server.start();
   const socket = await dial(t, server.port);
-  socket.write(Buffer.concat([request(1), request(2, { code: 310 }), request(3, { flag: 2 })]));
+  socket.write(Buffer.concat([request(1), request(2, { code: RequestCode.SEND_MESSAGE_V2 }), request(3, { flag: 2 })]));
   const [now, later] = await answers(socket, 2);
   assert.deepEqual([now!.code, now!.remark, now!.extFields], [1, 'broken now', null]);
   assert.deepEqual([later!.code, later!.remark, later!.extFields], [1, 'broken later', {}]);
@@ -226,16 +227,22 @@ test('stop flushes pending responses, closes every connection and frees the port
 test('a server can send requests over a connection that its client opened', async (t) => {
   const server = createServer(t);
   server.handle(1, async (_request, connection) => {
-    const answer = await connection.request({ code: 40, extFields: { consumerGroup: 'G' } }, 1000);
-    connection.oneway({ code: 41 });
+    const answer = await connection.request(
+      { code: RequestCode.NOTIFY_CONSUMER_IDS_CHANGED, extFields: { consumerGroup: 'G' } },
+      1000,
+    );
+    connection.oneway({ code: RequestCode.LOCK_BATCH_MQ });
     return { code: 0, remark: answer.remark };
   });
   await server.start();
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   t.after(() => client.close());
   const oneway = Promise.withResolvers<number>();
-  client.handle(40, (request) => ({ code: 0, remark: `${request.extFields?.consumerGroup} seen` }));
-  client.handle(41, (request) => {
+  client.handle(RequestCode.NOTIFY_CONSUMER_IDS_CHANGED, (request) => ({
+    code: 0,
+    remark: `${request.extFields?.consumerGroup} seen`,
+  }));
+  client.handle(RequestCode.LOCK_BATCH_MQ, (request) => {
     oneway.resolve(request.flag);
     return { code: 0 };
   });

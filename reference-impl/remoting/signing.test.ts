@@ -7,6 +7,7 @@ import { decodeSingleFrame, readGolden } from './golden.ts';
 import { createRemotingServer } from './server.ts';
 import { signature, signedFields } from './signing.ts';
 import type { Account, ExtFields, RequestGuard } from './types.ts';
+import { RequestCode } from './codes.ts';
 
 test("signatures match those of Apache's ACL hook in both releases", () => {
   for (const version of ['4.9.7', '5.3.3']) {
@@ -61,11 +62,11 @@ test('a release 4.9 client leaves _UNIQUE_KEY_QUERY out of the signature', async
   for (const release of ['old', 'new'] as const) {
     const basis = { release, log: silentLog } as const;
     const server = createRemotingServer({ ...basis, bindAddress: '127.0.0.1', port: 0 });
-    server.handle(12, ({ extFields }) => ({ code: asked.push(extFields!) }));
+    server.handle(RequestCode.QUERY_MESSAGE, ({ extFields }) => ({ code: asked.push(extFields!) }));
     await server.start();
     t.after(() => server.stop());
     const client = createRemotingClient({ ...basis, addressBook: directDial, account });
-    const request = { code: 12, extFields: { key: 'k', _UNIQUE_KEY_QUERY: 'false' } };
+    const request = { code: RequestCode.QUERY_MESSAGE, extFields: { key: 'k', _UNIQUE_KEY_QUERY: 'false' } };
     await client.invoke(`127.0.0.1:${server.port}`, request, 10_000);
     await client.close();
   }

@@ -12,6 +12,7 @@ import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../..
 import { combineGuards } from '../access-control.ts';
 import { temporaryHome } from './home.fixture.ts';
 import { openAccounts } from './open.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 const plain = 'conf/plain_acl.yml';
 const team = 'conf/acl/team/a.yml';
@@ -97,7 +98,7 @@ test('a missing plain_acl.yml is created empty, and all requests are refused', (
   using broker = control({ 'conf/broker.conf': '' });
   assert.equal(broker.text(plain), '');
   assert.equal(statSync(path.join(broker.path, plain)).mode & 0o777, 0o600);
-  assert.equal(remark(broker.ask(26, {}, { as: worker })), 'No acl config for worker1');
+  assert.equal(remark(broker.ask(RequestCode.GET_BROKER_CONFIG, {}, { as: worker })), 'No acl config for worker1');
 });
 
 test('-Drocketmq.acl.plain.file names another file for new accounts', (t) => {
@@ -108,7 +109,7 @@ test('-Drocketmq.acl.plain.file names another file for new accounts', (t) => {
   });
   process.env.JAVA_OPT_EXT = '-Xmx1g -Drocketmq.acl.plain.file=conf/rules.yml';
   using broker = control({ 'conf/rules.yml': `accounts:\n${adminText}` });
-  assert.equal(broker.ask(17, {}, { as: admin }), null);
+  assert.equal(broker.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, {}, { as: admin }), null);
 });
 
 test('changed ACL files take effect within 5 s, and an invalid file only once it is corrected', () => {
@@ -118,7 +119,7 @@ test('changed ACL files take effect within 5 s, and an invalid file only once it
     error: (fields: object, text: string) => lines.push(JSON.stringify(fields) + text),
   } as Log;
   using broker = control({ [plain]: `accounts:\n${adminText}`, [team]: `accounts:\n${workerText()}` }, 'new', log);
-  const ask = () => remark(broker.ask(10, { topic: 'orders' }, { as: worker })) ?? 'served';
+  const ask = () => remark(broker.ask(RequestCode.SEND_MESSAGE, { topic: 'orders' }, { as: worker })) ?? 'served';
   assert.equal(ask(), 'No default permission for topic:orders');
   const change = (text: string) => {
     broker.write(team, text);
@@ -137,7 +138,7 @@ test('changed ACL files take effect within 5 s, and an invalid file only once it
 
 test('addresses removed from the allow list lose their access', () => {
   using broker = control({ [plain]: `accounts:\n${adminText}` });
-  const ask = (more: Asking = {}) => remark(broker.ask(17, {}, more)) ?? 'served';
+  const ask = (more: Asking = {}) => remark(broker.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, {}, more)) ?? 'served';
   const unsigned = 'No accessKey is configured';
   assert.equal(ask(), unsigned);
   broker.write(plain, 'globalWhiteRemoteAddresses: [10.0.0.1, "::1"]\n');
@@ -160,14 +161,14 @@ test("an admin's account update takes effect at once, is saved, and changes only
     );
     chmodSync(path.join(broker.path, team), 0o640);
     const asks = (code: number, fields: ExtFields) => broker.ask(code, fields, { as: admin });
-    const send = (as = worker) => remark(broker.ask(10, { topic: 'orders' }, { as })) ?? 'served';
+    const send = (as = worker) => remark(broker.ask(RequestCode.SEND_MESSAGE, { topic: 'orders' }, { as })) ?? 'served';
     const sent = { ...worker, topicPerms: 'orders=PUB,bills=SUB' };
     assert.equal(
-      remark(broker.ask(50, sent, { as: worker })),
+      remark(broker.ask(RequestCode.UPDATE_AND_CREATE_ACL_CONFIG, sent, { as: worker })),
       'Need admin permission for request code=50, but accessKey=worker1 is not',
     );
     assert.equal(send(), 'No default permission for topic:orders');
-    assert.equal(asks(50, sent)?.code, 0);
+    assert.equal(asks(RequestCode.UPDATE_AND_CREATE_ACL_CONFIG, sent)?.code, 0);
     assert.equal(send(), 'served');
     assert.match(
       broker.text(team),
@@ -175,22 +176,31 @@ test("an admin's account update takes effect at once, is saved, and changes only
     );
     assert.equal(statSync(path.join(broker.path, team)).mode & 0o777, 0o640);
     const other = { accessKey: '0123456', secretKey: '0123456701' };
-    assert.equal(asks(50, { ...other, defaultTopicPerm: 'PUB' })?.code, 0);
+    assert.equal(asks(RequestCode.UPDATE_AND_CREATE_ACL_CONFIG, { ...other, defaultTopicPerm: 'PUB' })?.code, 0);
     assert.equal(send(other), 'served');
     broker.clock.advance(5000);
     assert.equal(send(other), 'served');
     assert.match(broker.text(plain), /# who runs it[^]*'0123456701'/);
-    assert.equal(asks(51, { accessKey: other.accessKey })?.code, 0);
+    assert.equal(asks(RequestCode.DELETE_ACL_CONFIG, { accessKey: other.accessKey })?.code, 0);
     assert.equal(send(other), 'No acl config for 0123456');
-    assert.equal(asks(51, { accessKey: other.accessKey })?.code, 210);
-    assert.equal(asks(53, { globalWhiteAddrs: '10.0.0.*,10.1.0.1' })?.code, 0);
-    assert.equal(broker.ask(17), null);
+    assert.equal(asks(RequestCode.DELETE_ACL_CONFIG, { accessKey: other.accessKey })?.code, 210);
+    assert.equal(
+      asks(RequestCode.UPDATE_GLOBAL_WHITE_ADDRS_CONFIG, { globalWhiteAddrs: '10.0.0.*,10.1.0.1' })?.code,
+      0,
+    );
+    assert.equal(broker.ask(RequestCode.UPDATE_AND_CREATE_TOPIC), null);
     assert.deepEqual(
-      [asks(53, { globalWhiteAddrs: 'x' })?.code, asks(50, { ...worker, whiteRemoteAddress: 'x' })?.code],
+      [
+        asks(RequestCode.UPDATE_GLOBAL_WHITE_ADDRS_CONFIG, { globalWhiteAddrs: 'x' })?.code,
+        asks(RequestCode.UPDATE_AND_CREATE_ACL_CONFIG, { ...worker, whiteRemoteAddress: 'x' })?.code,
+      ],
       [211, 209],
     );
     for (const file of ['/etc/hosts', 'conf/tools.yml', `${broker.path}/conf/acl/../tools.yml`])
-      assert.equal(asks(53, { globalWhiteAddrs: '*', aclFileFullPath: file })?.code, 211);
+      assert.equal(
+        asks(RequestCode.UPDATE_GLOBAL_WHITE_ADDRS_CONFIG, { globalWhiteAddrs: '*', aclFileFullPath: file })?.code,
+        211,
+      );
   }
 });
 
@@ -204,9 +214,19 @@ test('topic permissions apply equally to every request code', () => {
     ['mine', true],
     ['other', false],
   ] as const) {
-    for (const code of [310, 320, 325]) assert.equal(served(code, { b: topic }), expected, `${code} ${topic}`);
-    for (const code of [10, 324, 370]) assert.equal(served(code, { topic }), expected, `${code} ${topic}`);
-    for (const code of [11, 15, 200050, 200051, 200052, 200053, 200054])
+    for (const code of [RequestCode.SEND_MESSAGE_V2, RequestCode.SEND_BATCH_MESSAGE, RequestCode.SEND_REPLY_MESSAGE_V2])
+      assert.equal(served(code, { b: topic }), expected, `${code} ${topic}`);
+    for (const code of [RequestCode.SEND_MESSAGE, RequestCode.SEND_REPLY_MESSAGE, RequestCode.RECALL_MESSAGE])
+      assert.equal(served(code, { topic }), expected, `${code} ${topic}`);
+    for (const code of [
+      RequestCode.PULL_MESSAGE,
+      RequestCode.UPDATE_CONSUMER_OFFSET,
+      RequestCode.POP_MESSAGE,
+      RequestCode.ACK_MESSAGE,
+      RequestCode.PEEK_MESSAGE,
+      RequestCode.CHANGE_MESSAGE_INVISIBLETIME,
+      RequestCode.NOTIFICATION,
+    ])
       assert.equal(served(code, { topic, consumerGroup: 'g' }), expected, `${code} ${topic}`);
     const consumerDataSet = [{ groupName: 'g', subscriptionDataSet: [{ topic }] }];
     assert.equal(served(34, {}, JSON.stringify({ consumerDataSet })), expected);

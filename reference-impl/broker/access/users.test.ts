@@ -40,11 +40,11 @@ async function addUser(
   resource?: string,
   ...actions: string[]
 ): Promise<void> {
-  assert.equal((await ask(3001, { username }, { password: `secret of ${username}` })).code, 0);
+  assert.equal((await ask(RequestCode.AUTH_CREATE_USER, { username }, { password: `secret of ${username}` })).code, 0);
   if (resource === undefined) return;
   const entries = resource.split(',').map((one) => ({ resource: one, actions, decision: 'Allow' }));
   const policies = [{ entries }];
-  assert.equal((await ask(3006, { subject: `User:${username}` }, { policies })).code, 0);
+  assert.equal((await ask(RequestCode.AUTH_CREATE_ACL, { subject: `User:${username}` }, { policies })).code, 0);
 }
 
 test('users and ACLs are stored and enforced as in Apache RocketMQ 5.3.3', async (t) => {
@@ -133,12 +133,13 @@ test('a user with All on the cluster cannot create, change or become a Super use
   const ask = asUser(t, lab, 'keeper');
   const superUser = { password: 'p', userType: 'Super' };
   assert.equal(
-    (await ask(3001, { username: 'other' }, superUser)).remark,
+    (await ask(RequestCode.AUTH_CREATE_USER, { username: 'other' }, superUser)).remark,
     'The super user can only be create by super user',
   );
-  assert.equal((await ask(3002, { username: 'keeper' }, superUser)).code, 1);
-  for (const code of [3002, 3003]) assert.equal((await ask(code, { username: 'super1' }, { password: 'p' })).code, 16);
-  assert.equal((await ask(3001, { username: 'other' }, { password: 'p' })).code, 0);
+  assert.equal((await ask(RequestCode.AUTH_UPDATE_USER, { username: 'keeper' }, superUser)).code, 1);
+  for (const code of [RequestCode.AUTH_UPDATE_USER, RequestCode.AUTH_DELETE_USER])
+    assert.equal((await ask(code, { username: 'super1' }, { password: 'p' })).code, 16);
+  assert.equal((await ask(RequestCode.AUTH_CREATE_USER, { username: 'other' }, { password: 'p' })).code, 0);
 });
 
 test("permission for one topic does not give access by offset to another topic's messages", async (t) => {

@@ -41,7 +41,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal(retry.code, 0, 'the retry topic exists');
     await a.client.close();
     await until(
-      async () => (await lab.ask(38, { consumerGroup: 'G' })).code === 1,
+      async () => (await lab.ask(RequestCode.GET_CONSUMER_LIST_BY_GROUP, { consumerGroup: 'G' })).code === 1,
       () => 'the group is still there',
     );
   });
@@ -105,7 +105,10 @@ for (const release of ['old', 'new'] as const) {
     await lab.send('T');
     const member = testConsumer(lab, release);
     assert.equal((await member.beat(heartbeatBody('a', ['T'], 1))).code, 0);
-    assert.equal((await lab.ask(38, { consumerGroup: 'G' })).code, release === 'old' ? 0 : 1);
+    assert.equal(
+      (await lab.ask(RequestCode.GET_CONSUMER_LIST_BY_GROUP, { consumerGroup: 'G' })).code,
+      release === 'old' ? 0 : 1,
+    );
     assert.equal((await lab.pull('T', 0, 0)).code, 26);
     await member.client.close();
   });
@@ -166,7 +169,7 @@ test('old: an offset reset from a C++ tool is pushed to clients as a list of que
   await using lab = await startTestBroker('old');
   await lab.send('T');
   const queues = { consumerGroup: 'G', topic: 'T', commitOffset: '1' };
-  for (const queueId of ['0', '1', '2', '3']) await lab.ask(15, { ...queues, queueId });
+  for (const queueId of ['0', '1', '2', '3']) await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...queues, queueId });
   const member = testConsumer(lab, 'old');
   const pushed = new Promise<string>((resolve) => {
     member.client.handle(RequestCode.RESET_CONSUMER_CLIENT_OFFSET, ({ body }) => {

@@ -4,18 +4,19 @@ import { systemClock } from '../../base/clock.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { readGolden } from '../../remoting/golden.ts';
 import { type MessageQueue, QueueLocks, readLockRequest } from './queue-locks.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 for (const { name, version, hex } of readGolden('client/lock.json')) {
   test(`the lock body ${name} of ${version} round-trips`, () => {
     const text = Buffer.from(hex, 'hex').toString();
     if (name.includes('request')) {
-      const { clientId, consumerGroup, mqSet } = readLockRequest(Buffer.from(text), 41);
+      const { clientId, consumerGroup, mqSet } = readLockRequest(Buffer.from(text), RequestCode.LOCK_BATCH_MQ);
       const more = version === '4.9.7' ? {} : { onlyThisBroker: false };
       assert.equal(writeFastjson({ clientId, consumerGroup, mqSet, ...more }), text);
     } else {
       const { mqSet } = readLockRequest(
         Buffer.from(`{"consumerGroup":"G",${text.slice(1).replace('lockOKMQSet', 'mqSet')}`),
-        41,
+        RequestCode.LOCK_BATCH_MQ,
       );
       assert.equal(writeFastjson({ lockOKMQSet: mqSet }), text);
     }

@@ -7,6 +7,7 @@ import { parseFastjson } from '../../base/fastjson.ts';
 import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 import { bloom } from './bloom.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 const filterOn = { enablePropertyFilter: true };
 
@@ -47,7 +48,7 @@ function bodies(records: Buffer | null): string[] {
 function heartbeat(lab: TestBroker, subString: string, subVersion = 1, topics = ['T']) {
   const subscriptionDataSet = topics.map((topic) => ({ topic, subString, subVersion, expressionType: 'SQL92' }));
   const consumerDataSet = [{ groupName: 'CG', consumeType: 'CONSUME_PASSIVELY', subscriptionDataSet }];
-  return lab.ask(34, null, JSON.stringify({ clientID: 'c', consumerDataSet, producerDataSet: [] }));
+  return lab.ask(RequestCode.HEART_BEAT, null, JSON.stringify({ clientID: 'c', consumerDataSet, producerDataSet: [] }));
 }
 
 const registered = { sysFlag: '0', expressionType: 'SQL92', subVersion: '1' };
@@ -61,7 +62,11 @@ describe('SQL92', { concurrency: true }, () => {
       const remark = 'The broker does not support consumer to filter message by SQL92';
       const subscriptionData = { topic: 'T', subString: 'a = 1', expressionType: 'SQL92' };
       const answers = [
-        await lab.ask(46, null, JSON.stringify({ clientId: 'c', group: 'CG', subscriptionData })),
+        await lab.ask(
+          RequestCode.CHECK_CLIENT_CONFIG,
+          null,
+          JSON.stringify({ clientId: 'c', group: 'CG', subscriptionData }),
+        ),
         await lab.pull('T', 0, 0, registered),
         await lab.pull('T', 0, 0, { expressionType: 'SQL92', subscription: 'a = 1' }),
       ];

@@ -5,6 +5,7 @@ import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import type { ExtFields } from '../../remoting/types.ts';
 import { startTestBroker } from '../test-broker.fixture.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 const queue = '{"brokerName":"broker-a","queueId":0,"topic":"T"}';
 
@@ -16,13 +17,19 @@ test("consumer status collects each consumer's offsets, and omits one that refus
   ] as const;
   const consumers = told.map(([clientID, answer]) => {
     const consumer = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
-    consumer.handle(221, ({ extFields }) => (extFields?.topic === 'T' ? answer : { code: 1 }));
+    consumer.handle(RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT, ({ extFields }) =>
+      extFields?.topic === 'T' ? answer : { code: 1 },
+    );
     const beat = { clientID, consumerDataSet: [{ groupName: 'CG', subscriptionDataSet: [] }] };
-    return { consumer, beat: { code: 34, body: Buffer.from(JSON.stringify(beat)) } };
+    return { consumer, beat: { code: RequestCode.HEART_BEAT, body: Buffer.from(JSON.stringify(beat)) } };
   });
   for (const { consumer, beat } of consumers) await consumer.invoke(lab.address, beat, 5000);
   const status = async (extFields: ExtFields) => {
-    const { code, remark, body } = await lab.ask(223, { topic: 'T', group: 'CG', ...extFields });
+    const { code, remark, body } = await lab.ask(RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS, {
+      topic: 'T',
+      group: 'CG',
+      ...extFields,
+    });
     return code === 0 ? body!.toString() : remark;
   };
   const known = `{"consumerTable":{"c1":{${queue}:7}},"messageQueueTable":{}}`;

@@ -5,14 +5,20 @@ import { parseFastjson, objectKeyEntries } from '../../base/fastjson.ts';
 import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 /** Creates the groups, topic and offsets that the recordings use. */
 async function prepare(lab: TestBroker): Promise<void> {
   for (let i = 0; i < 8; i++) await lab.send('TopicA', 'TAGS\u0001TagA\u0002KEYS\u0001k\u0002', { queueId: i % 4 });
   for (const group of ['CG_PULL', 'CG_A', 'CG_LITE', 'CG_CLONE']) {
-    await lab.ask(200, null, `{"groupName":"${group}"}`);
+    await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, `{"groupName":"${group}"}`);
     for (let queueId = 0; queueId < 4; queueId++) {
-      await lab.ask(15, { consumerGroup: group, topic: 'TopicA', queueId: String(queueId), commitOffset: '1' });
+      await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, {
+        consumerGroup: group,
+        topic: 'TopicA',
+        queueId: String(queueId),
+        commitOffset: '1',
+      });
     }
   }
 }
@@ -46,16 +52,17 @@ for (const [version, release] of [
       if (!compared.has(request.code) || responseHex === undefined) continue;
       const recorded = decodeSingleFrame(Buffer.from(responseHex, 'hex'));
       // Release 4.9 pushes a reset to the clients, but none is connected here.
-      if (request.code === 222 && release === 'old') continue;
+      if (request.code === RequestCode.INVOKE_BROKER_TO_RESET_OFFSET && release === 'old') continue;
       const answer = await lab.client.invoke(lab.address, request, 5000);
-      const known = request.code !== 315 || answer.code === recorded.code;
+      const known = request.code !== RequestCode.VIEW_BROKER_STATS_DATA || answer.code === recorded.code;
       if (!known) continue;
       count++;
       assert.equal(answer.code, recorded.code, `${name}, ${description}: ${answer.remark}`);
       assert.equal(answer.remark, recorded.remark, name);
       if (recorded.body === null) continue;
       const [ours, theirs] = [bodyOf(answer), bodyOf(recorded)];
-      if (request.code === 317) assert.deepEqual(Object.keys(ours).toSorted(), Object.keys(theirs).toSorted());
+      if (request.code === RequestCode.GET_BROKER_CONSUME_STATS)
+        assert.deepEqual(Object.keys(ours).toSorted(), Object.keys(theirs).toSorted());
       else assert.deepEqual(shape(ours), shape(theirs), name);
     }
     assert.ok(count >= 8, `only ${count} were compared`);
@@ -69,7 +76,7 @@ for (const [version, release] of [
     const recorded = output.split('\n').flatMap((line) => /^(\S+)\s*:/.exec(line)?.[1]?.replace(/:$/, '') ?? []);
     await using lab = await startTestBroker(release);
     await lab.send('T');
-    const table = bodyOf(await lab.ask(28)).table as Record<string, string>;
+    const table = bodyOf(await lab.ask(RequestCode.GET_BROKER_RUNTIME_INFO)).table as Record<string, string>;
     const shared = (key: string) => !/^scheduleMessageOffset_|^commitLogDiskRatio_/.test(key);
     assert.deepEqual(Object.keys(table).filter(shared).toSorted(), recorded.filter(shared).toSorted());
     assert.equal(table.putMessageTimesTotal, '1');
@@ -80,11 +87,14 @@ for (const [version, release] of [
 
   test(`${release}: settings can be updated at runtime, except those in configBlackList`, async () => {
     await using lab = await startTestBroker(release);
-    assert.equal((await lab.ask(25, null, 'maxMessageSize=10\nnoSuchKey=1\n')).code, 0);
-    const { extFields, body } = await lab.ask(26);
+    assert.equal((await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'maxMessageSize=10\nnoSuchKey=1\n')).code, 0);
+    const { extFields, body } = await lab.ask(RequestCode.GET_BROKER_CONFIG);
     assert.match(body!.toString(), /^maxMessageSize=10$/m);
     assert.equal((JSON.parse(extFields!.version!) as { counter: number }).counter, 1);
-    assert.equal((await lab.ask(25, null, 'rocketmqHome=/x')).code, release === 'old' ? 1 : 16);
+    assert.equal(
+      (await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'rocketmqHome=/x')).code,
+      release === 'old' ? 1 : 16,
+    );
   });
 }
 
@@ -93,17 +103,19 @@ test('new: an offset reset redirects only the next pull, and commits before that
   await prepare(lab);
   const queue = { consumerGroup: 'CG_A', topic: 'TopicA', queueId: '0' };
   const reset = { topic: 'TopicA', group: 'CG_A', timestamp: '-1', isForce: 'true', queueId: '-1', offset: '-1' };
-  const { offsetTable } = bodyOf(await lab.ask(222, reset)) as { offsetTable: Record<string, number> };
+  const { offsetTable } = bodyOf(await lab.ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, reset)) as {
+    offsetTable: Record<string, number>;
+  };
   assert.deepEqual(new Set(objectKeyEntries(offsetTable).map(([, offset]) => offset)), new Set([2]));
-  const update = await lab.ask(15, { ...queue, commitOffset: '0' });
+  const update = await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...queue, commitOffset: '0' });
   assert.deepEqual([update.code, update.remark], [0, 'Offset has been previously reset']);
-  assert.equal((await lab.ask(14, queue)).extFields!.offset, '2');
+  assert.equal((await lab.ask(RequestCode.QUERY_CONSUMER_OFFSET, queue)).extFields!.offset, '2');
   const pull = () => lab.pull('TopicA', 0, 0, { consumerGroup: 'CG_A' });
   const first = await pull();
   assert.deepEqual([first.code, first.remark, first.extFields!.nextBeginOffset], [21, 'OFFSET_RESET', '2']);
   assert.equal((await pull()).code, 0);
-  await lab.ask(15, { ...queue, commitOffset: '1' });
-  assert.equal((await lab.ask(14, queue)).extFields!.offset, '1');
+  await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...queue, commitOffset: '1' });
+  assert.equal((await lab.ask(RequestCode.QUERY_CONSUMER_OFFSET, queue)).extFields!.offset, '1');
 });
 
 test('a message can be found by key and by commit log offset', async () => {
@@ -111,10 +123,10 @@ test('a message can be found by key and by commit log offset', async () => {
   await prepare(lab);
   const query = { topic: 'TopicA', key: 'k', maxNum: '3', beginTimestamp: '0', endTimestamp: '9999999999999' };
   await until(
-    async () => (await lab.ask(12, query)).code === 0,
+    async () => (await lab.ask(RequestCode.QUERY_MESSAGE, query)).code === 0,
     () => 'nothing is indexed',
   );
-  const { body, extFields } = await lab.ask(12, query);
+  const { body, extFields } = await lab.ask(RequestCode.QUERY_MESSAGE, query);
   const offsets = decodeRecords(body!).map(({ physicalOffset }) => physicalOffset);
   assert.deepEqual(
     offsets,
@@ -122,9 +134,9 @@ test('a message can be found by key and by commit log offset', async () => {
   );
   const at = offsets[0]!;
   assert.equal(extFields!.indexLastUpdatePhyoffset, String(offsets.at(-1)));
-  const record = (await lab.ask(33, { offset: String(at) })).body!;
+  const record = (await lab.ask(RequestCode.VIEW_MESSAGE_BY_ID, { offset: String(at) })).body!;
   assert.deepEqual(record, body!.subarray(0, record.length));
-  assert.equal((await lab.ask(12, { ...query, key: 'none' })).code, 22);
+  assert.equal((await lab.ask(RequestCode.QUERY_MESSAGE, { ...query, key: 'none' })).code, 22);
 });
 
 test('QUERY_CONSUME_QUEUE returns the requested number of entries, up to the end of the queue', async () => {
@@ -132,7 +144,7 @@ test('QUERY_CONSUME_QUEUE returns the requested number of entries, up to the end
   for (let i = 0; i < 40; i++) await lab.send('T');
   const shown = async (index: number, count: number) => {
     const fields = { topic: 'T', queueId: '0', index: String(index), count: String(count) };
-    return (bodyOf(await lab.ask(321, fields)).queueData as object[]).length;
+    return (bodyOf(await lab.ask(RequestCode.QUERY_CONSUME_QUEUE, fields)).queueData as object[]).length;
   };
   assert.deepEqual([await shown(0, 10), await shown(0, 35), await shown(10, 100)], [10, 35, 30]);
 });

@@ -54,7 +54,7 @@ for (const release of ['old', 'new'] as const) {
 
     // If U's queue restarted at offset 0, the group that has consumed it would skip its next messages.
     const consumed = { consumerGroup: 'G', topic: 'U', queueId: '0', commitOffset: '1' };
-    await lab.ask(200, null, '{"groupName":"G"}');
+    await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"G"}');
     assert.equal((await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, consumed)).code, 0);
     assert.equal((await lab.ask(RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE)).code, 0);
     assert.equal((await lab.send('U')).extFields?.queueOffset, '1');

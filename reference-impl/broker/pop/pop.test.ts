@@ -11,6 +11,7 @@ import { LocalMessageStore } from '../../store/message-store.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 import { PopReplay } from './replay.fixture.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 async function sendAll(replay: PopReplay, topic: string, letter: string, count: number, queues: number): Promise<void> {
   for (let i = 0; i < count; i++) {
@@ -22,7 +23,7 @@ async function sendAll(replay: PopReplay, topic: string, letter: string, count: 
 async function heartbeat(replay: PopReplay, clientID: string, groupName: string): Promise<void> {
   const group = { groupName, consumeType: 'CONSUME_PASSIVELY', messageModel: 'CLUSTERING', subscriptionDataSet: [] };
   const body = JSON.stringify({ clientID, consumerDataSet: [group], producerDataSet: [] });
-  assert.equal((await replay.lab.ask(34, {}, body)).code, 0);
+  assert.equal((await replay.lab.ask(RequestCode.HEART_BEAT, {}, body)).code, 0);
 }
 
 const popCodes = new Set([400, 401, 200050, 200051, 200052, 200053, 200054, 200055, 200056, 200151]);
@@ -82,7 +83,7 @@ test('an Apache push consumer in POP mode gets the same responses as from 5.3.3'
   await sendRecorded(replay, entries, 'PopT');
   await heartbeat(replay, '192.0.2.2@32559#1690678978330', 'G_PopT');
   const mode = { topic: 'PopT', consumerGroup: 'G_PopT', mode: 'POP', popShareQueueNum: 0 };
-  assert.equal((await replay.lab.ask(401, {}, JSON.stringify(mode))).code, 0);
+  assert.equal((await replay.lab.ask(RequestCode.SET_MESSAGE_REQUEST_MODE, {}, JSON.stringify(mode))).code, 0);
   for (const [i, entry] of entries.entries()) {
     // In the recording, the retried messages were popped before the last POP.
     if (i === 4) await replay.pop(1797785116310, 'G_PopT', 'PopT', 60_000);
@@ -132,7 +133,13 @@ test('the Proxy gets a message again that was not acknowledged', async () => {
 
 async function pop(lab: TestBroker, more: ExtFields = {}): Promise<string[]> {
   const fields = { consumerGroup: 'G', topic: 'T', queueId: '-1', maxMsgNums: '32', invisibleTime: '10000' };
-  const { body } = await lab.ask(200050, { ...fields, pollTime: '0', bornTime: '0', initMode: '0', ...more });
+  const { body } = await lab.ask(RequestCode.POP_MESSAGE, {
+    ...fields,
+    pollTime: '0',
+    bornTime: '0',
+    initMode: '0',
+    ...more,
+  });
   return body === null ? [] : decodeRecords(body).map((message) => message.body.toString());
 }
 
@@ -161,7 +168,8 @@ test('after a kill, popped messages stay invisible, and unacknowledged ones are 
   const popTime = clock.nowMs();
   const extraInfo = `0 ${popTime} 10000 0 0 broker-a 0 1`;
   assert.equal(
-    (await lab.ask(200051, { consumerGroup: 'G', topic: 'T', queueId: '0', offset: '1', extraInfo })).code,
+    (await lab.ask(RequestCode.ACK_MESSAGE, { consumerGroup: 'G', topic: 'T', queueId: '0', offset: '1', extraInfo }))
+      .code,
     0,
   );
   await lab.send('T', '', { body: 'm3' });
@@ -230,7 +238,10 @@ test('a message is redelivered even if its invisible time was changed in the mil
   assert.deepEqual(await pop(lab), ['m0']);
   const place = { consumerGroup: 'G', topic: 'T', queueId: '0', offset: '0' };
   const extraInfo = `0 ${clock.nowMs()} 10000 0 0 broker-a 0 0`;
-  assert.equal((await lab.ask(200053, { ...place, extraInfo, invisibleTime: '11000' })).code, 0);
+  assert.equal(
+    (await lab.ask(RequestCode.CHANGE_MESSAGE_INVISIBLETIME, { ...place, extraInfo, invisibleTime: '11000' })).code,
+    0,
+  );
   clock.advance(10_000);
   assert.deepEqual(await popAll(lab, clock), ['m0']);
 });
@@ -244,7 +255,7 @@ test('an offset reset releases in-flight messages', async () => {
   assert.deepEqual(await pop(lab, other), []);
   for (const group of ['G', 'Fifo']) {
     const reset = { topic: 'T', group, timestamp: '-1', isForce: 'true', queueId: '0', offset: '1' };
-    assert.equal((await lab.ask(222, reset)).code, 0);
+    assert.equal((await lab.ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, reset)).code, 0);
   }
   assert.deepEqual([await pop(lab), await pop(lab, other)], [['m1'], ['m1']]);
 });
@@ -261,9 +272,9 @@ test('a long-polling POP finds a match after thousands of filtered messages', on
 test('a long-polling POP is not woken by a message that its filter excludes', async () => {
   await using lab = await startTestBroker('new', { enablePropertyFilter: true });
   const queues = { readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
-  await lab.ask(17, { topic: 'T', ...queues });
+  await lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, { topic: 'T', ...queues });
   const place = { consumerGroup: 'G', topic: 'T', queueId: '0' };
-  const waiting = lab.ask(200050, {
+  const waiting = lab.ask(RequestCode.POP_MESSAGE, {
     ...place,
     maxMsgNums: '32',
     invisibleTime: '60000',
@@ -274,7 +285,7 @@ test('a long-polling POP is not woken by a message that its filter excludes', as
     exp: 'size > 5',
   });
   await until(
-    async () => (await lab.ask(200055, place)).extFields?.pollingNum === '1',
+    async () => (await lab.ask(RequestCode.POLLING_INFO, place)).extFields?.pollingNum === '1',
     () => 'nobody waits',
   );
   await lab.send('T', 'size\u00011\u0002');

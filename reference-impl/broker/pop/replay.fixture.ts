@@ -6,6 +6,7 @@ import { parseFastjson } from '../../base/fastjson.ts';
 import { decodeSingleFrame, type GoldenEntry } from '../../remoting/golden.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 // Replays recorded POP requests at their recorded times, so that their receipt handles stay valid.
 
@@ -40,7 +41,12 @@ export class PopReplay implements AsyncDisposable {
 
   async createTopic(topic: string, queues: number): Promise<void> {
     const fields = { readQueueNums: String(queues), writeQueueNums: String(queues), perm: '6', order: 'false' };
-    const answer = await this.lab.ask(17, { topic, defaultTopic: 'TBW102', topicFilterType: 'SINGLE_TAG', ...fields });
+    const answer = await this.lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, {
+      topic,
+      defaultTopic: 'TBW102',
+      topicFilterType: 'SINGLE_TAG',
+      ...fields,
+    });
     assert.equal(answer.code, 0, answer.remark ?? '');
   }
 
@@ -56,7 +62,7 @@ export class PopReplay implements AsyncDisposable {
       bornTime: '0',
       initMode: '0',
     };
-    const answer = await this.lab.ask(200050, { ...fields, invisibleTime: String(invisibleTime) });
+    const answer = await this.lab.ask(RequestCode.POP_MESSAGE, { ...fields, invisibleTime: String(invisibleTime) });
     assert.equal(answer.code, 0, `nothing for ${consumerGroup} in ${topic}`);
   }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
-import { RequestCode } from '../../remoting/codes.ts';
+import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 
 /** Starts a broker with ten messages in `T`, and returns helpers for pulls of the broadcasting group `G`. */
@@ -12,7 +12,11 @@ async function broadcastLab(enableBroadcastOffsetStore = true) {
   /** Returns the offset if the pull succeeds, or `to <offset>` if it is redirected. */
   const pull = async (offset: number, more = {}) => {
     const { code, extFields } = await lab.pull('T', 0, offset, { consumerGroup: 'G', maxMsgNums: '1', ...more });
-    return code === 21 ? `to ${extFields!.nextBeginOffset}` : code === 0 ? offset : `code ${code}`;
+    return code === ResponseCode.PULL_OFFSET_MOVED
+      ? `to ${extFields!.nextBeginOffset}`
+      : code === 0
+        ? offset
+        : `code ${code}`;
   };
   const byProxy = (clientId: string) => ({ requestSource: '1', proxyFrowardClientId: clientId });
   return { clock, lab, pull, byProxy };

@@ -3,6 +3,7 @@ import { describe, test } from 'node:test';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 const suspend = { sysFlag: '6', suspendTimeoutMillis: '15000' };
 
@@ -14,7 +15,7 @@ async function settles(answer: Promise<unknown>, ms: number): Promise<boolean> {
 async function heldPull(lab: TestBroker, topic: string, offset: number, more = {}): Promise<Promise<RemotingCommand>> {
   const answer = lab.pull(topic, 0, offset, { ...suspend, ...more });
   // Requests on one connection are handled in order, so the pull is suspended once this one returns.
-  await lab.ask(30, { topic, queueId: '0' });
+  await lab.ask(RequestCode.GET_MAX_OFFSET, { topic, queueId: '0' });
   return answer;
 }
 
@@ -38,7 +39,7 @@ describe('long polling', { concurrency: true }, () => {
       await lab.send('T');
       const answer = heldPull(lab, 'T', 1);
       assert.equal(await settles(answer, 50), false);
-      await lab.ask(200, null, '{"groupName":"CG","consumeEnable":false}');
+      await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"CG","consumeEnable":false}');
       await lab.send('T');
       assert.equal((await answer).code, 16);
     });
@@ -74,7 +75,7 @@ describe('long polling', { concurrency: true }, () => {
         await lab.send('T');
         clock.advance(scanMs - 1);
         const answer = lab.pull('T', 0, 1, { ...suspend, suspendTimeoutMillis: '1000' });
-        await lab.ask(30, { topic: 'T', queueId: '0' });
+        await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'T', queueId: '0' });
         clock.advance(1);
         assert.equal(await settles(answer, 50), false);
         clock.advance(scanMs);

@@ -46,7 +46,7 @@ for (const release of ['old', 'new'] as const) {
   test(`${release}: a reduced brokerPermission appears in the route`, async () => {
     await using namesrv = await startTestNamesrv(release);
     await using broker = await startTestBroker(release, { namesrvAddr: namesrv.address });
-    await broker.ask(25, null, 'brokerPermission=4');
+    await broker.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'brokerPermission=4');
     const perm = async () => (await namesrv.route('BenchmarkTest'))!.queueDatas[0]!.perm;
     await until(
       async () => (await perm()) === 4,
@@ -105,7 +105,8 @@ for (const release of ['old', 'new'] as const) {
     );
     await master.send('T', '', { body: 'replicated' });
     // Check the max offset, since pulls need the topic config: 4.9 copies it after 3 s, release 5 a minute later.
-    const held = async () => Number((await slave.ask(30, { topic: 'T', queueId: '0' })).extFields!.offset);
+    const held = async () =>
+      Number((await slave.ask(RequestCode.GET_MAX_OFFSET, { topic: 'T', queueId: '0' })).extFields!.offset);
     await until(
       async () => (await held()) === 1,
       () => 'the message is not on the slave',

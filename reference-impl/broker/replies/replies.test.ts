@@ -18,7 +18,7 @@ const replyTopic = 'LabCluster_REPLY_TOPIC';
 function requester(lab: TestBroker, answers: () => number | undefined) {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const pushed: RemotingCommand[] = [];
-  client.handle(326, (request): ResponseInit | undefined => {
+  client.handle(RequestCode.PUSH_REPLY_MESSAGE_TO_CLIENT, (request): ResponseInit | undefined => {
     pushed.push({ ...request, body: Buffer.from(request.body ?? '') });
     const code = answers();
     return code === undefined ? undefined : { code };
@@ -43,7 +43,10 @@ for (const release of ['old', 'new'] as const) {
     await asker.ask(named('heartbeat of the requester'));
     const replies = golden.filter(({ hex, name }) => {
       const { code } = decodeSingleFrame(Buffer.from(hex, 'hex'));
-      return (code === 324 || code === 325) && !/without answer|unregistered/.test(name);
+      return (
+        (code === RequestCode.SEND_REPLY_MESSAGE || code === RequestCode.SEND_REPLY_MESSAGE_V2) &&
+        !/without answer|unregistered/.test(name)
+      );
     });
     assert.equal(replies.length, 6);
     for (const entry of replies) {
@@ -70,7 +73,12 @@ for (const release of ['old', 'new'] as const) {
     );
     const counted = { statsName: 'TOPIC_PUT_NUMS', statsKey: replyTopic };
     assert.equal((await lab.ask(RequestCode.VIEW_BROKER_STATS_DATA, counted)).code, 0);
-    await asker.ask({ ...named('heartbeat of the requester'), code: 35, extFields: unregistered, body: null });
+    await asker.ask({
+      ...named('heartbeat of the requester'),
+      code: RequestCode.UNREGISTER_CLIENT,
+      extFields: unregistered,
+      body: null,
+    });
     const late = await lab.client.invoke(lab.address, named('reply'), 5000);
     assert.equal(late.remark, 'push reply message fail, channel of <192.0.2.2@asker> not found.');
   });

@@ -171,18 +171,21 @@ test('HA status and epoch cache responses match those of 5.3.3', async (t) => {
   const given = await dependencies(t, 'new', { brokerRole: 'ASYNC_MASTER' });
   const master = await roleOf(t, given);
   assert.equal(
-    Buffer.from(answer(given, master, 907).body!).toString(),
+    Buffer.from(answer(given, master, RequestCode.GET_BROKER_HA_STATUS).body!).toString(),
     '{"haClientRuntimeInfo":{"lastReadTimestamp":0,"lastWriteTimestamp":0,"masterFlushOffset":0,"maxOffset":0,' +
       '"transferredByteInSecond":0},"haConnectionInfo":[],"inSyncSlaveNums":0,"master":true,"masterCommitLogMaxOffset":0}',
   );
-  assert.deepEqual(answer(given, master, 1007), { code: 1, remark: 'this request only for controllerMode ' });
+  assert.deepEqual(answer(given, master, RequestCode.GET_BROKER_EPOCH_CACHE), {
+    code: 1,
+    remark: 'this request only for controllerMode ',
+  });
 
   const mode = await dependencies(t, 'new', { enableControllerMode: true, brokerName: 'broker-a' });
   const controlled = new ControlledRole(mode);
   await controlled.ha.changeToMaster(1, 1, { members: new Set([1]), epoch: 1 });
   t.after(() => controlled.stop());
   assert.equal(
-    Buffer.from(answer(mode, controlled, 1007).body!).toString(),
+    Buffer.from(answer(mode, controlled, RequestCode.GET_BROKER_EPOCH_CACHE).body!).toString(),
     '{"brokerId":-1,"brokerName":"broker-a","clusterName":"DefaultCluster",' +
       '"epochList":[{"endOffset":9223372036854775807,"epoch":1,"startOffset":0}],"maxOffset":0}',
   );
@@ -191,12 +194,12 @@ test('HA status and epoch cache responses match those of 5.3.3', async (t) => {
 test("EXCHANGE_BROKER_HA_INFO returns a master's HA address, and sets it on a slave", async (t) => {
   const given = await dependencies(t, 'new', { brokerRole: 'ASYNC_MASTER' });
   const master = await roleOf(t, given);
-  const { extFields } = answer(given, master, 906);
+  const { extFields } = answer(given, master, RequestCode.EXCHANGE_BROKER_HA_INFO);
   const masterHaAddress = master.haServerAddress;
   assert.deepEqual(extFields, { masterAddress: '127.0.0.1:1', masterFlushOffset: '0', masterHaAddress });
   const follower = await dependencies(t, 'new', { brokerRole: 'SLAVE', brokerId: 1 });
   const slave = await roleOf(t, follower);
-  assert.deepEqual(answer(follower, slave, 906).extFields, {});
-  answer(follower, slave, 906, extFields);
+  assert.deepEqual(answer(follower, slave, RequestCode.EXCHANGE_BROKER_HA_INFO).extFields, {});
+  answer(follower, slave, RequestCode.EXCHANGE_BROKER_HA_INFO, extFields);
   assert.equal(slave.masterAddress, '127.0.0.1:1');
 });

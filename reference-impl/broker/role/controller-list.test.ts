@@ -4,7 +4,7 @@ import { setImmediate as lookedUp } from 'node:timers/promises';
 import { systemClock } from '../../base/clock.ts';
 import { silentLog } from '../../base/log.ts';
 import { brokerConfig } from '../../config/broker.ts';
-import { ResponseCode } from '../../remoting/codes.ts';
+import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { ControllerList } from './controller-list.ts';
 
@@ -42,7 +42,7 @@ function bench() {
   return { world, told, asked, list };
 }
 
-const request = { code: 904 };
+const request = { code: RequestCode.BROKER_HEARTBEAT };
 const all = ['10.0.0.1:9878', '10.0.0.2:9878', '10.0.0.3:9878'];
 
 test('every address behind the DNS name is asked for the leader and gets heartbeats', async () => {

@@ -13,6 +13,7 @@ import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
 import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
+import { RequestCode } from '../../remoting/codes.ts';
 
 // Ten times as fast as DLedger's defaults, so a lost leader is detected after 600 ms.
 process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';
@@ -186,11 +187,17 @@ test('slaves have a new topic by the time its creation is acknowledged', async (
   /** Creates a topic, and returns the slaves that lack it. Null if this broker is no longer the master. */
   const lacking = async (masterId: string, topic: string): Promise<string[] | null> => {
     const master = brokers.members.get(masterId)!;
-    const { code } = await master.ask(17, { topic, defaultTopic: 'TBW102', ...queues });
+    const { code } = await master.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, {
+      topic,
+      defaultTopic: 'TBW102',
+      ...queues,
+    });
     if (code !== 0) return null;
     const slaveIds = brokers.ids.filter((id) => id !== masterId);
     const tables = await Promise.all(
-      slaveIds.map(async (id) => (await brokers.members.get(id)!.ask(21)).body!.toString()),
+      slaveIds.map(async (id) =>
+        (await brokers.members.get(id)!.ask(RequestCode.GET_ALL_TOPIC_CONFIG)).body!.toString(),
+      ),
     );
     return slaveIds.filter((_, i) => !tables[i]!.includes(`"${topic}"`));
   };
@@ -285,7 +292,7 @@ for (const name of ['5.3.3-clean', '5.5.0-killed']) {
       });
     }
     const [, master] = await brokers.master();
-    assert.equal((await master.ask(907)).code, 1, 'there is no HA service to tell of');
+    assert.equal((await master.ask(RequestCode.GET_BROKER_HA_STATUS)).code, 1, 'there is no HA service to tell of');
     const { entries } = JSON.parse(readFileSync(new URL(`${name}.expected.json`, golden), 'utf8')) as Expected;
     const own = entries.filter(([, , , , topic]) => /^(Topic[AB]|Early)$/.test(topic));
     assert.ok(own.length > 30);

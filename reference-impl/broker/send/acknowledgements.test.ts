@@ -187,7 +187,7 @@ test('the ring keeps its order while it grows, and stops at its capacity', () =>
 test('in DLedger mode, a send fails if no majority confirms it in time or the leader steps down', () => {
   const { store, role, answers, acknowledgements, wait } = bench('ASYNC_FLUSH');
   const refusal = (code: number) => ({ code, remark: '' });
-  role.majority = { timeoutMs: 2500, late: refusal(1), roleChanged: refusal(14) };
+  role.majority = { timeoutMs: 2500, late: refusal(1), roleChanged: refusal(ResponseCode.SERVICE_NOT_AVAILABLE) };
   for (const endOffset of [10, 20, 30]) wait(endOffset, 'replicated');
   store.writtenOffset = 30;
   role.replicatedOffset = 10;
@@ -200,6 +200,6 @@ test('in DLedger mode, a send fails if no majority confirms it in time or the le
   assert.deepEqual(answers.slice(1), [
     { endOffset: 20, code: 1 },
     { endOffset: 30, code: 1 },
-    { endOffset: 40, code: 14 },
+    { endOffset: 40, code: ResponseCode.SERVICE_NOT_AVAILABLE },
   ]);
 });

@@ -174,7 +174,7 @@ for (const release of ['old', 'new'] as const) {
       topicFilterType: 'SINGLE_TAG',
       order: 'true',
     };
-    await lab.ask(17, { topic: 'Ordered', defaultTopic: 'TBW102', ...ordered });
+    await lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, { topic: 'Ordered', defaultTopic: 'TBW102', ...ordered });
     assert.equal((await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'brokerPermission=4')).code, 0);
     assert.equal((await lab.send('Plain')).code, 0);
     // Release 4.9 learns which topics are ordered only from NameServers.
@@ -191,7 +191,7 @@ test('new: when too many sends are waiting, further ones are refused without bei
     [0, 2],
   );
   const accepted = codes.filter((code) => code === 0).length;
-  const { extFields } = await lab.ask(30, { topic: 'T', queueId: '0' });
+  const { extFields } = await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'T', queueId: '0' });
   assert.equal(Number(extFields!.offset), accepted + 1, 'what was refused was not stored');
 });
 
@@ -207,7 +207,10 @@ test('a topic with batch queues stores a batch as one record, alongside single m
   };
   await lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, { ...fields, attributes: '+queue.type=BatchCQ' });
   const ends = async () => {
-    const answers = [await lab.ask(31, { topic: 'T', queueId: '0' }), await lab.ask(30, { topic: 'T', queueId: '0' })];
+    const answers = [
+      await lab.ask(RequestCode.GET_MIN_OFFSET, { topic: 'T', queueId: '0' }),
+      await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'T', queueId: '0' }),
+    ];
     return answers.map(({ extFields }) => extFields!.offset);
   };
   assert.deepEqual(await ends(), ['-1', '0']);

@@ -5,6 +5,7 @@ import { FrameWriter } from '../../remoting/frame-writer.ts';
 import { type ResponseInit, SerializeType } from '../../remoting/types.ts';
 import { SendResponse, SendResponseTemplate } from './send-response.ts';
 import type { PendingSend } from './pending-sends.ts';
+import { ResponseCode } from '../../remoting/codes.ts';
 
 const host = hostHex({ ip: Uint8Array.of(127, 0, 0, 1), port: 10911 });
 const texts = new SendResponseTemplate(host, { TRACE_ON: 'true', MSG_REGION: 'Région "1"' });
@@ -55,5 +56,5 @@ test('a batch response lists every message id, and batches and timer messages sk
 test('a spread copy with other extFields does not inherit the fast path', () => {
   const answer: ResponseInit = new SendResponse(texts, stored, 10);
   const copy = { ...answer, extFields: { queueId: '9' } };
-  assert.deepEqual(copy, { code: 10, extFields: { queueId: '9' } });
+  assert.deepEqual(copy, { code: ResponseCode.FLUSH_DISK_TIMEOUT, extFields: { queueId: '9' } });
 });

@@ -21,7 +21,7 @@ test('changes made during a copy are batched into the next one', async (t) => {
     await new Promise((resolve) => setImmediate(resolve));
     return { code: ResponseCode.SUCCESS };
   });
-  const create = (_: unknown, i: number) => lab.ask(17, topicFields(`T${i}`));
+  const create = (_: unknown, i: number) => lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topicFields(`T${i}`));
   const answers = await Promise.all(Array.from({ length: 100 }, create));
   assert.ok(answers.every(({ code }) => code === ResponseCode.SUCCESS));
   assert.ok(copies > 0 && copies < 20, `${copies} copies`);
@@ -33,6 +33,7 @@ test('the master waits only once for a slave that does not respond', async (t) =
     asked++;
     return new Promise(() => {});
   });
-  for (const name of ['A', 'B', 'C']) assert.equal((await lab.ask(17, topicFields(name))).code, 0);
+  for (const name of ['A', 'B', 'C'])
+    assert.equal((await lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topicFields(name))).code, 0);
   assert.equal(asked, 1);
 });

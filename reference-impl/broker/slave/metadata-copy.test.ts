@@ -36,11 +36,14 @@ async function hasTopic(lab: TestBroker, topic: string): Promise<boolean> {
 async function fill(lab: TestBroker): Promise<void> {
   const queues = { readQueueNums: '2', writeQueueNums: '2', perm: '6', topicFilterType: 'SINGLE_TAG', order: 'false' };
   const topic = { topic: 'Typed', defaultTopic: 'TBW102', ...queues, attributes: '+message.type=NORMAL' };
-  assert.equal((await lab.ask(17, topic)).code, 0);
-  assert.equal((await lab.ask(200, null, '{"groupName":"G","retryMaxTimes":7}')).code, 0);
+  assert.equal((await lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topic)).code, 0);
+  assert.equal(
+    (await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"G","retryMaxTimes":7}')).code,
+    0,
+  );
   assert.equal((await lab.send('Typed')).code, 0);
   const offset = { consumerGroup: 'G', topic: 'Typed', queueId: '0', commitOffset: '1' };
-  assert.equal((await lab.ask(15, offset)).code, 0);
+  assert.equal((await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, offset)).code, 0);
 }
 
 async function controllerLab(t: TestContext): Promise<Partial<BrokerConfig>> {
@@ -85,11 +88,22 @@ async function fillSpecial(master: TestBroker): Promise<void> {
   };
   const hostedQueues = { 0: [{ bname: 'broker-a', queueId: 1, logicOffset: 50 }] };
   const mapping = JSON.stringify({ topic: 'Mapped', bname: 'broker-a', epoch: 1, totalQueues: 1, hostedQueues });
-  assert.equal((await master.ask(513, { ...fields, topic: 'Mapped' }, mapping)).code, 0);
-  await master.ask(17, { ...fields, topic: 'Packed', attributes: '+queue.type=BatchCQ' });
+  assert.equal(
+    (await master.ask(RequestCode.UPDATE_AND_CREATE_STATIC_TOPIC, { ...fields, topic: 'Mapped' }, mapping)).code,
+    0,
+  );
+  await master.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, {
+    ...fields,
+    topic: 'Packed',
+    attributes: '+queue.type=BatchCQ',
+  });
   const batch = encodeBatch(['a', 'b'].map((text) => ({ flag: 0, body: Buffer.from(text), properties: '' })));
   await master.send('Packed');
-  await master.ask(320, sendFields('Packed', 'UNIQ_KEY\u0001B\u0002', { more: { m: 'true' } }), batch);
+  await master.ask(
+    RequestCode.SEND_BATCH_MESSAGE,
+    sendFields('Packed', 'UNIQ_KEY\u0001B\u0002', { more: { m: 'true' } }),
+    batch,
+  );
 }
 
 const orderly = {
@@ -111,9 +125,9 @@ test("an elected slave has its master's topics, groups and offsets (CTL-REG-01, 
   await using slave = await startTestBroker('new', settings);
   await fillSpecial(master);
   await fill(master);
-  assert.equal((await master.ask(200050, orderly)).code, 0);
+  assert.equal((await master.ask(RequestCode.POP_MESSAGE, orderly)).code, 0);
   const mode = '{"topic":"Typed","consumerGroup":"G","mode":"POP","popShareQueueNum":0}';
-  assert.equal((await master.ask(401, {}, mode)).code, 0);
+  assert.equal((await master.ask(RequestCode.SET_MESSAGE_REQUEST_MODE, {}, mode)).code, 0);
   await until(
     async () => hasTopic(slave, 'Typed'),
     () => 'the topic is not on the slave',
@@ -136,7 +150,12 @@ test("an elected slave has its master's topics, groups and offsets (CTL-REG-01, 
     () => 'the topics are not in the file',
   );
   const written = statSync(file).mtimeMs;
-  await master.ask(15, { consumerGroup: 'G', topic: 'Typed', queueId: '1', commitOffset: '0' });
+  await master.ask(RequestCode.UPDATE_CONSUMER_OFFSET, {
+    consumerGroup: 'G',
+    topic: 'Typed',
+    queueId: '1',
+    commitOffset: '0',
+  });
   await until(
     async () => (await offsets())?.[1] === 0,
     () => 'the second offset is not on the slave',
@@ -144,7 +163,8 @@ test("an elected slave has its master's topics, groups and offsets (CTL-REG-01, 
   assert.equal(statSync(file).mtimeMs, written, 'a copy of the same version leaves the table alone');
 
   await until(
-    async () => (await slave.ask(30, { topic: 'Typed', queueId: '0' })).extFields!.offset === '1',
+    async () =>
+      (await slave.ask(RequestCode.GET_MAX_OFFSET, { topic: 'Typed', queueId: '0' })).extFields!.offset === '1',
     () => 'not replicated',
   );
   await master[Symbol.asyncDispose]();
@@ -159,7 +179,7 @@ test("an elected slave has its master's topics, groups and offsets (CTL-REG-01, 
   const groups = (await table(slave, 201)).subscriptionGroupTable!;
   assert.equal((groups.G as { retryMaxTimes: number }).retryMaxTimes, 7);
   assert.equal((await slave.pull('Typed', 0, 0)).code, 0);
-  const other = await slave.ask(200050, { ...orderly, attemptId: 'two' });
+  const other = await slave.ask(RequestCode.POP_MESSAGE, { ...orderly, attemptId: 'two' });
   assert.equal(other.code, 210, 'the queue is in the hands of the first attempt');
 });
 
@@ -195,7 +215,7 @@ async function pair(t: TestContext): Promise<{ master: TestBroker; slave: TestBr
   t.after(() => master[Symbol.asyncDispose]());
   const slave = await startTestBroker('new', settings);
   t.after(() => slave[Symbol.asyncDispose]());
-  assert.equal((await master.ask(17, topicFields('First'))).code, 0);
+  assert.equal((await master.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topicFields('First'))).code, 0);
   await until(
     async () => (await readTopicTable(slave)).First !== undefined,
     () => 'nothing is copied',
@@ -216,7 +236,7 @@ test('an admin change is on the slave by the time it is acknowledged, and surviv
     if (code === RequestCode.INVOKE_BROKER_TO_RESET_OFFSET) {
       for (let i = 0; i < 4; i++) assert.equal((await master.send('Kept')).code, 0);
       for (const consumerGroup of ['G', 'H'])
-        await master.ask(15, { ...keptQueueFields, consumerGroup, commitOffset: '4' });
+        await master.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...keptQueueFields, consumerGroup, commitOffset: '4' });
     }
     const answer = await master.ask(code, ext, body && JSON.stringify(body));
     assert.equal(answer.code, ResponseCode.SUCCESS, `${what}: ${answer.remark}`);

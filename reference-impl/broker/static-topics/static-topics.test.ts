@@ -109,7 +109,7 @@ test('a logical queue can move to another broker without its consumers missing a
   }
   assert.equal((await sendTo(b, 'lost')).code, ResponseCode.NOT_LEADER_FOR_QUEUE);
   await a.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...queue, consumerGroup: 'CG', commitOffset: '0' });
-  await a.ask(200, null, '{"groupName":"CG"}');
+  await a.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"CG"}');
   await a.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...queue, consumerGroup: 'CG', commitOffset: '2' });
 
   // As with remappingStaticTopic, the new physical queue accepts messages before it has a logical offset.
@@ -140,21 +140,23 @@ test('a logical queue can move to another broker without its consumers missing a
     [await offset(b, 29, { timestamp: '0' }), await offset(b, 29, { timestamp: '9999999999999' })],
     [0, 102],
   );
-  assert.ok(Number((await b.ask(32, queue)).extFields!.timestamp) > 0);
+  assert.ok(Number((await b.ask(RequestCode.GET_EARLIEST_MSG_STORETIME, queue)).extFields!.timestamp) > 0);
 
-  await b.ask(200, null, '{"groupName":"CG"}');
+  await b.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"CG"}');
   const group = { consumerGroup: 'CG' };
   assert.equal(await offset(b, 14, group), 2, 'the former broker knows it');
   await b.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...queue, ...group, commitOffset: '101' });
   assert.equal(await offset(b, 14, group), 101);
-  const { offsetTable } = parseFastjson((await b.ask(208, { topic: 'ST', ...group })).body!.toString()) as {
+  const { offsetTable } = parseFastjson(
+    (await b.ask(RequestCode.GET_CONSUME_STATS, { topic: 'ST', ...group })).body!.toString(),
+  ) as {
     offsetTable: Record<string, { consumerOffset: number }>;
   };
   assert.deepEqual(
     Object.values(offsetTable).map(({ consumerOffset }) => consumerOffset),
     [-1, -1, -1, 1],
   );
-  const stored = await b.ask(14, { topic: 'ST', queueId: '3', lo: 'false', ...group });
+  const stored = await b.ask(RequestCode.QUERY_CONSUMER_OFFSET, { topic: 'ST', queueId: '3', lo: 'false', ...group });
   assert.equal(stored.extFields!.offset, '1', 'kept as a physical offset');
 });
 

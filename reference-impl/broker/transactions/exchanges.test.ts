@@ -84,11 +84,17 @@ for (const [release, version] of testVariants(releases)) {
     const immune = await producer.send('T', 'immune', 'CHECK_IMMUNITY_TIME_IN_SECONDS\u00017\u0002');
     const first = await producer.send('T', 'first');
     clock.advance(8500);
-    assert.deepEqual(essence(await producer.end(immune, 'commit')), answerTo(37, 'CHECK_IMMUNITY'));
+    assert.deepEqual(
+      essence(await producer.end(immune, 'commit')),
+      answerTo(RequestCode.END_TRANSACTION, 'CHECK_IMMUNITY'),
+    );
     await producer.beat();
     clock.advance(60_000);
     await producer.asked('first');
-    assert.deepEqual(essence(await producer.end(first, 'commit')), answerTo(37, 'first half record'));
+    assert.deepEqual(
+      essence(await producer.end(first, 'commit')),
+      answerTo(RequestCode.END_TRANSACTION, 'first half record'),
+    );
 
     const lost = await producer.send('T', 'lost');
     await producer.beat();

@@ -11,6 +11,7 @@ import { reapOrphans } from './process-registry.ts';
 import { createProcess } from './processes.ts';
 import type { TimelineRecorder } from '../run/timeline.ts';
 import { until } from '../../base/waiting/until.ts';
+import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 
 let folder: Folder;
 before(async () => {
@@ -63,7 +64,7 @@ test('a silenced process has ended, but closes no connection until it starts aga
   await child.start();
   await child.waitReady(5000);
   await child.silence();
-  assert.deepEqual([child.state, await ask(200)], ['ended', 'silent']);
+  assert.deepEqual([child.state, await ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP)], ['ended', 'silent']);
   await child.start();
   await until(
     'it answers',

@@ -6,6 +6,7 @@ import { execaSync } from 'execa';
 import { reservePort } from '../machine/ports.ts';
 import { remotingProbeRequest } from '../machine/probe.ts';
 import { openRelayOnThread } from './relay-thread.ts';
+import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 
 const open = (listen: number, upstream: number) =>
   openRelayOnThread({ listen: `127.0.0.1:${listen}`, upstream: `127.0.0.1:${upstream}`, dialler: {}, server: {} });
@@ -13,7 +14,7 @@ const open = (listen: number, upstream: number) =>
 test('a relay forwards frames while the thread that opened it is blocked', async () => {
   const [listen, upstream] = [await reservePort(), await reservePort()];
   await using _ = await open(listen, upstream);
-  const frame = remotingProbeRequest(105).toString('hex');
+  const frame = remotingProbeRequest(RequestCode.GET_ROUTEINFO_BY_TOPIC).toString('hex');
   const bothEnds = `const net = require('node:net');
     const server = net.createServer((socket) => socket.pipe(socket)).listen(${upstream}, '127.0.0.1', () =>
       net.connect(${listen}, '127.0.0.1')

@@ -1,6 +1,6 @@
 import { silentLog } from '../../../base/log.ts';
 import { encodeSyncStateSet } from '../../../remoting/bodies/sync-state-set.ts';
-import { RequestCode } from '../../../remoting/codes.ts';
+import { RequestCode, ResponseCode } from '../../../remoting/codes.ts';
 import { encodeTopicRoute, type TopicRouteData } from '../../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { createRemotingServer } from '../../../remoting/server.ts';
 import type { ExtFields, ResponseInit } from '../../../remoting/types.ts';
@@ -34,7 +34,9 @@ export class MockControlPlane {
     this.#answer(UNREGISTER_BROKER, () => ({ code: 0 }));
     this.#answer(RequestCode.REGISTER_TOPIC_IN_NAMESRV, () => ({ code: 0 }));
     this.#answer(RequestCode.GET_ROUTEINFO_BY_TOPIC, ({ topic }) =>
-      topic === 'Static' ? { code: 0, body: routeTo(secondControlPlane.address) } : { code: 17 },
+      topic === 'Static'
+        ? { code: 0, body: routeTo(secondControlPlane.address) }
+        : { code: ResponseCode.TOPIC_NOT_EXIST },
     );
     this.#answer(RequestCode.GET_MIN_OFFSET, () => undefined);
     this.#answer(QUERY_DATA_VERSION, () => ({ code: 0, extFields: { changed: 'false' } }));
@@ -46,7 +48,9 @@ export class MockControlPlane {
     this.#answer(RequestCode.CONTROLLER_REGISTER_BROKER, () => ({ code: 0, extFields: {}, body: this.#set() }));
     this.#answer(RequestCode.CONTROLLER_ELECT_MASTER, () => this.#group());
     this.#answer(RequestCode.CONTROLLER_GET_REPLICA_INFO, () => this.#group());
-    this.#answer(RequestCode.CONTROLLER_ALTER_SYNC_STATE_SET, () => ({ code: 2001 }));
+    this.#answer(RequestCode.CONTROLLER_ALTER_SYNC_STATE_SET, () => ({
+      code: ResponseCode.CONTROLLER_FENCED_SYNC_STATE_SET_EPOCH,
+    }));
   }
 
   get address(): string {
