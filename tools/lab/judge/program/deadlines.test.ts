@@ -34,6 +34,17 @@ const held = (fields: Parameters<typeof send>[1]): Run => ({
 const unknown = (uncommitted: string) => ({ uncommitted, doubts: 'uncommitted' });
 const processing = (processed: string) => reported({ acknowledged: 'a b c', processed });
 const minute = [300, 60_300] as const;
+/** A POP consumer gets a and c at once, never b, and d at `lastMs`. */
+const passedOver = (lastMs: number, untilMs = 3_300): Run => {
+  const [a, , c, d] = queue('a b c d', { isAcknowledged: true, invisible: [{ fromMs: 300, untilMs }] });
+  return {
+    sends: sendsOf('a b c d'),
+    log: queue('a b c d'),
+    deliveries: [a!, c!, { ...d!, atMs: lastMs }],
+    progress: { position: 0, passed: [] },
+    readMs: 80_000,
+  };
+};
 
 const cases: readonly (readonly [string, Run, object])[] = [
   ['a hung listener fails', hung, { stuck: 'b c' }],
@@ -64,6 +75,9 @@ const cases: readonly (readonly [string, Run, object])[] = [
   ['a POP message with more time is unknown', popped(minute, [50_000, 600_000]), unknown('a')],
   ['a POP message that was rejected for ten minutes waits', popped(minute, [400, 600_000]), { retrying: 'a' }],
   ['a rejected POP message that never returns fails', popped(minute, [400, 10_400]), { notRedelivered: 'a' }],
+  ['a POP message that later ones have left behind fails', passedOver(79_000), { skipped: 'b' }],
+  ['such a message is unknown while it may be invisible', passedOver(79_000, 60_300), { doubts: 'backlog' }],
+  ['such a message is unknown if the consumer has not asked again', passedOver(20_000), { doubts: 'backlog' }],
   ['a timer that is due during the wait fails', held({ dueMs: 9000 }), { overdue: 'a' }],
   [
     'a transaction that is still checked waits',

@@ -50,6 +50,11 @@ export function lastProgressMs(deliveries: readonly TappedDelivery[], traffic: T
   return deliveries.reduce((latest, one) => Math.max(latest, committedMs(one, traffic) ?? one.atMs), -Infinity);
 }
 
+/** When the broker makes a message of this POP response visible again, unless the consumer asks for another time. */
+export function visibleAgainMs({ atMs, invisible }: TappedDelivery): number {
+  return invisible?.[0]?.untilMs ?? atMs + defaultInvisibleMs;
+}
+
 /** @param ofGroup all deliveries to the subscription's group, in order */
 export function deliveredStates(
   { group, topic, receivers, isClusteredPush }: Subscription,

@@ -1,15 +1,15 @@
 // Decides what each consumer group has received, and what it has done with it as far as traffic shows.
 import { offered } from './program-history.ts';
 import { type Place, queueName, type Subscription, type TappedDelivery } from './traffic.ts';
-import { type Delivered, deliveredStates, lastProgressMs } from './delivered.ts';
+import { type Delivered, deliveredStates, lastProgressMs, visibleAgainMs } from './delivered.ts';
 import type { Observed } from './evidence.ts';
 import type { Message } from './storage.ts';
-import { clientRecoveryMs } from '../deadlines.ts';
+import { clientRecoveryMs, isOverdue, redeliveryMs } from '../deadlines.ts';
 
 /**
  * - `beforeStart`: it is older than the point where the group began.
  * - `displaced`: a broker moved the group past its offset. A new master reuses the offsets of truncated messages.
- * - `skipped`: the group is past its offset, and no response to a pull explains that.
+ * - `skipped`: the group is past its offset, and no response explains that.
  * - `backlog`, `stalled`: the group has not reached it, and is still receiving messages, or is not.
  * - `unassigned`: the group pulls other queues of the topic, and has never pulled this one.
  * - `notStored`: the master does not have it in its topic.
@@ -86,6 +86,19 @@ function undeliveredStates(
       : queueOf(place)?.passed.some(([from, until]) => from <= place.queueOffset && place.queueOffset < until);
   const isBeforeFirst = (place: Place) =>
     place.queueOffset < (byQueue.get(place.queueId)?.[0]!.queueOffset ?? queueOf(place)?.position ?? 0);
+  // A POP response can get lost, and its messages then return after the invisible time, behind later ones.
+  const isLeftBehind = (place: Place, sentMs: number) => {
+    const later = byQueue
+      .get(place.queueId)
+      ?.find(
+        ({ queueOffset, reconsumeTimes, atMs }) =>
+          reconsumeTimes === 0 && queueOffset > place.queueOffset && atMs > sentMs,
+      );
+    if (later === undefined) return false;
+    const dueMs = Math.max(visibleAgainMs(later), period.endMs);
+    const hasAskedSince = deliveries.at(-1)!.atMs > dueMs + redeliveryMs;
+    return hasAskedSince && isOverdue(dueMs, period, clientRecoveryMs);
+  };
   return ({ copies, sentMs }) => {
     const place = copies.findLast((copy) => copy.topic === topic);
     if (place === undefined) return 'notStored';
@@ -93,7 +106,7 @@ function undeliveredStates(
     const queue = queueOf(place);
     const isBeyond = (queue?.position ?? 0) > place.queueOffset;
     if ((isPop || isBeyond) && isPassed(place)) return 'displaced';
-    if (isBeyond) return 'skipped';
+    if (isBeyond || (isPop && isLeftBehind(place, sentMs))) return 'skipped';
     if (queue === undefined && !isPop && deliveries.length > 0) return 'unassigned';
     return isActive ? 'backlog' : 'stalled';
   };

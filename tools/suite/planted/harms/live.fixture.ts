@@ -12,6 +12,8 @@ import { type HarmName, harms, inapplicable } from './table.fixture.ts';
 /** On a live server, another check or a step's wait can notice a harm before the check in the table does. */
 const earlierChecks: Partial<Record<HarmName, readonly string[]>> = {
   'a stored message is never delivered': ['filter'],
+  'messages are reordered': ['application'],
+  'a POP message never arrives': ['no-skip'],
   'queues diverge': ['slave-ends'],
   'a topic vanishes': ['operator-changes'],
   'an offset vanishes': ['application-progress'],
