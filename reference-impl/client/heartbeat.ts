@@ -17,6 +17,8 @@ export interface ConsumerBeat {
   readonly subVersion: number;
   /** An SQL92 filter. By default, all messages match. */
   readonly expression?: string;
+  /** Every member of the group gets every message. */
+  readonly isBroadcast?: boolean;
 }
 
 /** The heartbeat of a pull consumer that subscribes to one topic. */
@@ -27,16 +29,14 @@ export function consumerHeartbeat(beat: ConsumerBeat, release: Release): Request
   return heartbeatOfConsumer(beat, 'CONSUME_ACTIVELY', [subscription], release);
 }
 
-/** The heartbeat of a push consumer that subscribes to some tags of one topic, and to its group's retry topic. */
+/** The heartbeat of a push consumer that subscribes to some tags of one topic, and unless it broadcasts, to its group's retry topic. */
 export function pushConsumerHeartbeat(
   beat: Omit<ConsumerBeat, 'expression'> & { readonly tags: readonly string[] },
   release: Release,
 ): RequestInit {
-  const { consumerGroup, topic, subVersion, tags } = beat;
-  const subscriptions = [
-    subscriptionOf(topic, subVersion, tags),
-    subscriptionOf(`%RETRY%${consumerGroup}`, subVersion),
-  ];
+  const { consumerGroup, topic, subVersion, tags, isBroadcast } = beat;
+  const subscriptions = [subscriptionOf(topic, subVersion, tags)];
+  if (!isBroadcast) subscriptions.push(subscriptionOf(`%RETRY%${consumerGroup}`, subVersion));
   return heartbeatOfConsumer(beat, 'CONSUME_PASSIVELY', subscriptions, release);
 }
 
@@ -53,7 +53,7 @@ function subscriptionOf(topic: string, subVersion: number, tags: readonly string
 }
 
 function heartbeatOfConsumer(
-  { clientId, consumerGroup }: ConsumerBeat,
+  { clientId, consumerGroup, isBroadcast }: ConsumerBeat,
   consumeType: string,
   subscriptionDataSet: readonly object[],
   release: Release,
@@ -62,7 +62,7 @@ function heartbeatOfConsumer(
     consumeFromWhere: 'CONSUME_FROM_LAST_OFFSET',
     consumeType,
     groupName: consumerGroup,
-    messageModel: 'CLUSTERING',
+    messageModel: isBroadcast ? 'BROADCASTING' : 'CLUSTERING',
     subscriptionDataSet,
     unitMode: false,
   };

@@ -128,7 +128,12 @@ export class GroupAudit {
     if (this.#clientsObstacle !== null) return [];
     await provideReaderGroups(group, master);
     const probes = await checkApplication(group, master, () => `SwitchlabApplication${++this.#applications}`);
-    const others = await allEnded([checkSlowReader(group, master.address), lostReplies(group, master.address)]);
+    // These checks rely on ordinary sends and pulls, and would only time out where the application has failed.
+    const hasFailed = probes.some(({ unexpected }) => unexpected.length > 0);
+    if (hasFailed) this.leavesOut('slow readers and replies, because the requests of an application failed');
+    const others = hasFailed
+      ? []
+      : await allEnded([checkSlowReader(group, master.address), lostReplies(group, master.address)]);
     if (term.id !== (await currentTerm(group)).id) {
       this.#clientsObstacle = 'the master changed meanwhile';
       return [];

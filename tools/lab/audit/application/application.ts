@@ -14,6 +14,12 @@ const allQueues = [0, 1, 2, 3];
 /** The shares of two consumers, as Apache's default strategy assigns them. */
 const firstShare = [0, 1];
 const secondShare = [2, 3];
+/** Only a delayed message is sent to this queue, and no consumer reads it. */
+const delayedQueue = 4;
+const queueCount = 5;
+/** By default, this level is 10 s, which outlasts the application. */
+const delayLevel = 3;
+const largeBytes = 200_000;
 /** A retry that is due later than this is not waited for. */
 const retryDelayMaxMs = 5_000;
 
@@ -40,9 +46,10 @@ class Application {
 
   async run(): Promise<void> {
     const startedMs = Date.now();
-    await this.#topics.create(allQueues.length);
-    await this.#topics.awaitRoute(this.#servers.topic, allQueues.length);
+    await this.#topics.create(queueCount);
+    await this.#topics.awaitRoute(this.#servers.topic, queueCount);
     await this.#producer.start();
+    await this.#producer.sendDelayed(delayedQueue, delayLevel);
 
     const first = await this.#join('first', []);
     await this.#sendEachWay();
@@ -68,7 +75,10 @@ class Application {
     await awaitEqual('members', 'the consumer group after a crash', () => second.members(), [second.clientId]);
     await this.#consume(second, firstShare);
 
+    await this.#broadcast();
+    await this.#sendToNewTopic();
     await this.#receiveFailed(second, failed!);
+    await this.#expectStillDelayed(startedMs);
     const earlier = await this.#topics.offsetAt(0, startedMs - 86_400_000);
     expectEqual('start-by-time', 'the first offset since yesterday', earlier, 0);
     await second.leave();
@@ -90,6 +100,7 @@ class Application {
       await this.#producer.sendBatch(queueId, ['Shipped', 'Cancelled', 'Paid']);
     }
     await this.#producer.sendCompressed(1, 'Paid');
+    if (this.#acceptsLargeMessages) await this.#producer.sendLarge(3, 'Paid', largeBytes);
     await this.#producer.sendOneway(2, 'Shipped');
   }
 
@@ -191,15 +202,59 @@ class Application {
     const deadLetters = () => this.#topics.endOf(`%DLQ%${this.#servers.consumerGroup}`, 0);
     await awaitEqual('dead-letter', 'the number of dead letters', deadLetters, 1);
     await this.#topics.awaitRoute(consumer.retryTopic, 1);
-    const delayMs = parseDelayLevels(String(this.#servers.masterSettings.messageDelayLevel ?? '1s'))[0]!;
-    if (delayMs > retryDelayMaxMs) return;
-    const isRetried = async () => (await this.#topics.endOf(consumer.retryTopic, 0)) > 0;
-    await awaitEqual('retry', 'whether a failed message is in the retry topic', isRetried, true, delayMs);
-    const { messages } = await consumer.pull(consumer.retryTopic, 0, 0);
-    const copies = messages.filter((message) => fieldsOf(message).keys === fieldsOf(failed).keys);
-    expectEqual('retry', 'the number of times that a consumer got a failed message again', copies.length, 1);
-    const place = { queueId: 0, queueOffset: copies[0]!.queueOffset, physicalOffset: undefined };
-    expectFields(fieldsOf(copies[0]!), { ...fieldsOf(failed), ...place, reconsumeTimes: 1 });
+    if (this.#delayMs(1) > retryDelayMaxMs) return;
+    const retried = await this.#receiveRetry(consumer, failed, 1);
+    await consumer.sendBack(retried, { delayLevel: 1 });
+    await this.#receiveRetry(consumer, failed, 2);
+  }
+
+  async #receiveRetry(consumer: ApplicationConsumer, failed: StoredMessage, reconsumeTimes: number) {
+    const sent = fieldsOf(failed);
+    const copies = async () => {
+      if ((await this.#topics.endOf(consumer.retryTopic, 0)) < reconsumeTimes) return [];
+      const { messages } = await consumer.pull(consumer.retryTopic, 0, 0);
+      return messages.filter((message) => fieldsOf(message).keys === sent.keys);
+    };
+    const count = async () => (await copies()).length;
+    await awaitEqual('retry', 'the number of retries of a failed message', count, reconsumeTimes, this.#delayMs(1));
+    const retried = (await copies()).at(-1)!;
+    const place = { queueId: 0, queueOffset: retried.queueOffset, physicalOffset: undefined };
+    expectFields(fieldsOf(retried), { ...sent, ...place, reconsumeTimes });
+    return retried;
+  }
+
+  /** A consumer in broadcasting mode belongs to another group, and reads a queue from its start. */
+  async #broadcast(): Promise<void> {
+    const consumerGroup = `${this.#servers.consumerGroup}_broadcast`;
+    await this.#topics.createGroup(consumerGroup);
+    await using consumer = new ApplicationConsumer({ ...this.#servers, consumerGroup }, 'broadcast');
+    await consumer.join({ isBroadcast: true });
+    const { messages } = await this.#read(consumer, 1, 0, await this.#awaitStored(1));
+    this.#expectMessages(1, 0, messages);
+    await consumer.leave();
+  }
+
+  async #sendToNewTopic(): Promise<void> {
+    if (!this.#isOn('autoCreateTopicEnable') || !(await this.#topics.hasTemplate())) return;
+    await using producer = new ApplicationProducer({ ...this.#servers, topic: `${this.#servers.topic}New` });
+    await producer.send(0, 'Paid');
+  }
+
+  async #expectStillDelayed(sentMs: number): Promise<void> {
+    const end = await this.#topics.endOf(this.#servers.topic, delayedQueue);
+    const isDue = Date.now() >= sentMs + this.#delayMs(delayLevel);
+    if (!isDue) expectEqual('delay', 'the number of delayed messages that arrived early', end, 0);
+  }
+
+  /** A level above the highest one counts as the highest. */
+  #delayMs(level: number): number {
+    const delaysMs = parseDelayLevels(String(this.#servers.masterSettings.messageDelayLevel ?? '1s 5s 10s'));
+    return delaysMs[level - 1] ?? delaysMs.at(-1)!;
+  }
+
+  get #acceptsLargeMessages(): boolean {
+    const { maxMessageSize = Infinity, mappedFileSizeCommitLog = Infinity } = this.#servers.masterSettings;
+    return Math.min(Number(maxMessageSize), Number(mappedFileSizeCommitLog)) > 2 * largeBytes;
   }
 
   #isOn(keyOnByDefault: string): boolean {

@@ -39,10 +39,10 @@ export class ApplicationConsumer implements AsyncDisposable {
     return `%RETRY%${this.#servers.consumerGroup}`;
   }
 
-  async join(): Promise<void> {
+  async join({ isBroadcast = false } = {}): Promise<void> {
     const { consumerGroup, topic, release } = this.#servers;
     const beat = { clientId: this.clientId, consumerGroup, topic, subVersion: Date.now(), tags: subscribedTags };
-    await this.#invoke(pushConsumerHeartbeat(beat, release));
+    await this.#invoke(pushConsumerHeartbeat({ ...beat, isBroadcast }, release));
   }
 
   /** The client ids among which the group divides its queues, in order. */

@@ -4,6 +4,7 @@ import { producerHeartbeat } from '../../../../reference-impl/client/heartbeat.t
 import { expectSuccess } from '../../../../reference-impl/client/refused.ts';
 import { sendBatchRequest, type SendContext, sendRequest } from '../../../../reference-impl/client/send-request.ts';
 import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
+import { PropertyName } from '../../../../reference-impl/message/properties.ts';
 import { SysFlag } from '../../../../reference-impl/message/types.ts';
 import { unregisterClient } from '../../../../reference-impl/remoting/commands/consume/unregister-client.ts';
 import type { RemotingClient, RequestInit } from '../../../../reference-impl/remoting/types.ts';
@@ -14,7 +15,7 @@ import type { ApplicationServers } from './servers.ts';
 const clientID = 'switchlab@producer';
 const producerGroup = 'PG_application';
 /** Apache's producer compresses a body of this size. */
-const largeBytes = 8_192;
+const compressedBytes = 8_192;
 
 interface Draft {
   readonly fields: MessageFields;
@@ -47,11 +48,24 @@ export class ApplicationProducer implements AsyncDisposable {
   }
 
   async sendCompressed(queueId: number, tags: string): Promise<void> {
-    const draft = this.#draft(queueId, tags, deflateSync(Buffer.alloc(largeBytes, 'order ')));
+    const draft = this.#draft(queueId, tags, deflateSync(Buffer.alloc(compressedBytes, 'order ')));
     const request = this.#request(draft);
     // SEND_MESSAGE_V2 abbreviates `sysFlag` as `f`.
     const extFields = { ...request.extFields, f: String(SysFlag.COMPRESSED) };
     await this.#store({ ...request, extFields }, [{ ...draft.fields, isCompressed: true }]);
+  }
+
+  /** Stands for a body that stays large after compression, such as a picture. */
+  async sendLarge(queueId: number, tags: string, bodyBytes: number): Promise<void> {
+    const draft = this.#draft(queueId, tags, Buffer.alloc(bodyBytes, 'picture '));
+    await this.#store(this.#request(draft), [draft.fields]);
+  }
+
+  /** The result names a place in the broker's schedule topic, so it is not checked. */
+  async sendDelayed(queueId: number, delayLevel: number): Promise<void> {
+    const { fields, message } = this.#draft(queueId, 'Reminder');
+    const properties = { [PropertyName.DELAY]: String(delayLevel) };
+    await this.#invoke(this.#request({ fields, message: { ...message, properties } }));
   }
 
   async sendBatch(queueId: number, tags: readonly string[]): Promise<void> {

@@ -8,6 +8,7 @@ import { awaitEqual } from './expectations.ts';
 import type { ApplicationServers } from './servers.ts';
 
 const readWrite = 6;
+const inherit = 1;
 
 /** Creates the application's topic and consumer group, and makes the requests about them that need no membership. */
 export class ApplicationTopics implements AsyncDisposable {
@@ -20,11 +21,22 @@ export class ApplicationTopics implements AsyncDisposable {
   }
 
   async create(queues: number): Promise<void> {
-    const { masterAddress, topic, consumerGroup, release } = this.#servers;
+    const { masterAddress, topic, consumerGroup } = this.#servers;
     const config = { topicName: topic, readQueueNums: queues, writeQueueNums: queues, perm: readWrite };
     await createBrokerCalls(this.#client).createTopic(masterAddress, config);
-    const group = { ...subscriptionGroupDefaults, groupName: consumerGroup };
+    await this.createGroup(consumerGroup);
+  }
+
+  async createGroup(groupName: string): Promise<void> {
+    const { masterAddress, release } = this.#servers;
+    const group = { ...subscriptionGroupDefaults, groupName };
     await createGroupCalls(this.#client, release).createSubscriptionGroup(masterAddress, group);
+  }
+
+  /** Whether the master has the template from which a send creates its topic. */
+  async hasTemplate(): Promise<boolean> {
+    const { TBW102: template } = await createBrokerCalls(this.#client).topicConfigs(this.#servers.masterAddress);
+    return template !== undefined && (template.perm & inherit) !== 0;
   }
 
   /** Waits until every NameServer leads producers and consumers to all queues of the topic on the master. */
