@@ -49,6 +49,7 @@ test("a wait that the scenario's own faults make hopeless is its mistake, and th
       'Then it is a slave',
     ],
     'a stopped subject': [pair, 'When a slave is killed', 'Then the slave has caught up'],
+    'the only copy': ['Given the second replica starts later', pair, 'When the master restarts without its data'],
   });
   assert.equal(exitCode, 3);
   const reasons = {
@@ -60,6 +61,7 @@ test("a wait that the scenario's own faults make hopeless is its mistake, and th
     'no slave is awaited': /waits for no slave.*inSyncReplicas=2/,
     'another group': /checks only replicas of broker-a, but broker-b-0/,
     'a stopped subject': /needs broker-a-\d to run/,
+    'the only copy': /would delete the only copy of the acknowledged messages, on broker-a-0/,
   };
   for (const [title, reason] of Object.entries(reasons)) {
     assert.match(resultOf(title).failure!, /^The feature is wrong: /, title);

@@ -1,15 +1,17 @@
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
 import { access, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { assert } from '../../../../reference-impl/base/assert.ts';
 import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
 import { IdentityFile } from '../../assertions/controllers/identity-file.ts';
+import { watchedGroup } from '../../assertions/group/group-check.ts';
+import { replicasOf } from '../../assertions/group/watched-group.ts';
 import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
 import { assertLogsConverge, logFolder } from '../../assertions/replication/replica-logs.ts';
 import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
 import { awaitJoined } from '../../assertions/roles/sync-state-set.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
-import { ConditionFailure } from '../../../base/errors.ts';
+import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
 import { controllerMode, prerequisites, type StepTraits, subjects } from '../../settings/step-traits.ts';
 import { explainMissingMaster, masterAgain } from '../../trial/missing-master.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -147,10 +149,25 @@ async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
 }
 
 async function loseStore(trial: Trial, server: PlannedServer, kept: readonly string[] = []): Promise<void> {
+  announceLossOfLog(trial, server);
   const store = String(trial.cluster.configOf(server).storePathRootDir);
   for (const name of await readdir(store))
     if (!kept.includes(name)) await removeOwnedAsync(path.join(store, name), 'private');
   trial.wiped.add(server.name);
+}
+
+/** Throws if the step would delete the last copy of acknowledged messages, for whose loss the server would then be blamed. */
+function announceLossOfLog(trial: Trial, { name }: PlannedServer): void {
+  const withLog = replicasOf(watchedGroup(trial)).filter(({ logFolders, dledgerFolder }) =>
+    logFolders.concat(dledgerFolder ?? []).some(existsSync),
+  );
+  const isLastCopy = withLog.length === 1 && withLog[0]!.name === name;
+  const hasMessages = trial.activities.some(({ sends }) => sends.some(({ outcome }) => outcome === 'SEND_OK'));
+  if (isLastCopy && hasMessages)
+    throw new ScenarioError(
+      `This step would delete the only copy of the acknowledged messages, on ${name}. Start another replica first, or start the traffic later.`,
+    );
+  trial.observe('wiped', name, `the scenario deletes the commit log of ${name}`);
 }
 
 async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {
@@ -181,6 +198,7 @@ async function loseMessages(trial: Trial, server: PlannedServer): Promise<void> 
 async function loseLog(trial: Trial, server: PlannedServer): Promise<void> {
   const folder = logFolder(trial, server);
   await access(folder);
+  announceLossOfLog(trial, server);
   await removeOwnedAsync(folder, 'private');
   trial.wiped.add(server.name);
 }
