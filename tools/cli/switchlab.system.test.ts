@@ -113,3 +113,10 @@ test("the global --output option sets the folder for a command's results", onlyI
   assert.equal(exitCode, 0, stderr);
   for (const file of ['runbook.html', 'steps.json']) assert.ok(existsSync(path.join(folder.path, 'tried', file)), file);
 });
+
+test('list steps takes several words without quotes', async () => {
+  const { exitCode, stdout } = await switchlab('list', 'steps', 'comes', 'back');
+  assert.equal(exitCode, 0);
+  assert.match(stdout, /When \{who\} comes back/);
+  assert.doesNotMatch(stdout, /When the scenario waits/);
+});
