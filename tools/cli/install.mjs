@@ -6,6 +6,7 @@ import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSy
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
+import { startToxiproxyEarly } from './early-toxiproxy.mjs';
 import { take } from './install-lock.mjs';
 
 /** Commands that need no dev dependencies. */
@@ -65,8 +66,10 @@ export async function install(root, [script, ...args]) {
   );
   // The previous lock holder may have installed everything.
   if (!isReady()) {
+    const endEarlyWork = wanted === labPackages ? startToxiproxyEarly(root, command, args) : undefined;
     if (!isLight || !isInstalled(root, wanted)) await installPackages(root, wanted);
     if (node() === undefined) await installNode(root);
+    await endEarlyWork?.();
   }
   free();
   return node();

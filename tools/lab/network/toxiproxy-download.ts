@@ -4,17 +4,9 @@ import http from 'node:http';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
 import { within } from '../../base/waiting/within.ts';
+import release from './toxiproxy-release.json' with { type: 'json' };
 
-export const toxiproxyVersion = '2.12.0';
-const releases = 'https://github.com/Shopify/toxiproxy/releases/download';
-
-/** Checksums of the release's server binaries, by Toxiproxy's platform name. */
-const sha256: Readonly<Record<string, string>> = {
-  'linux-amd64': '556d891134a3c582dc1e1a3f7335fd55142e5965769855a00b944e13e48302fc',
-  'linux-arm64': '53e770c1c3035b5a9f1bc629fce537db1f95f62b26f4ebe6e756afd701cf077c',
-  'darwin-amd64': '9625bba4bd96117eedae49f982aba4c2f462b268dd406c9ff18186f9b1ef8afe',
-  'darwin-arm64': 'aa299966b52f16a8594f1cd0d1e9049dc2e8fe2c04a90c19860e2719b2b95d15',
-};
+export const toxiproxyVersion = release.version;
 
 /** Twice the size of the largest binary. */
 const bytesMax = 40_000_000;
@@ -49,9 +41,9 @@ export interface DownloadOptions {
  */
 export async function downloadToxiproxy(
   file: string,
-  { platform = platformHere(), sums = sha256, answerMs = 5_000, wholeMs = 60_000, stop }: DownloadOptions = {},
+  { platform = platformHere(), sums = release.sha256, answerMs = 5_000, wholeMs = 60_000, stop }: DownloadOptions = {},
 ): Promise<void> {
-  const mirror = process.env.TOXIPROXY_MIRROR || releases;
+  const mirror = process.env.TOXIPROXY_MIRROR || release.downloads;
   if (isOffline()) throw new Error('--offline prevents downloading it');
   if (mirror === 'none') throw new Error('TOXIPROXY_MIRROR=none prevents downloading it');
   if (sums[platform] === undefined) throw new Error(`there is no release for ${platform}`);
