@@ -7,7 +7,7 @@ import { displayPath, resultsFolder } from '../../tools/base/paths/user-folder.t
 import { holdResults } from '../../tools/lab/machine/held-folder.ts';
 import { watchedScratch } from '../../tools/lab/machine/watcher.ts';
 import { startLinkServer } from '../../tools/lab/network/link-server.ts';
-import { type RunSettings, settingsFromEnv } from '../../tools/lab/settings/run-settings.ts';
+import { defaultRunSettings, type RunSettings, settingsFromEnv } from '../../tools/lab/settings/run-settings.ts';
 
 const given = settingsFromEnv();
 export const settings = given ?? standaloneSettings();
@@ -29,18 +29,11 @@ function standaloneSettings(): RunSettings {
   AfterAll(() => resources.disposeAsync());
 
   return {
-    target: 'reference',
-    guest: null,
-    roles: {},
-    client: null,
-    profile: 'compressed',
-    seed: 1,
+    ...defaultRunSettings,
     runFolder,
     get toxiproxyUrl() {
       return toxiproxyUrl;
     },
-    labDefect: null,
-    computing: Infinity,
     isStandalone: true,
   };
 }

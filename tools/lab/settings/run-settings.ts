@@ -41,6 +41,20 @@ export interface RunSettings {
   readonly isRerun?: boolean;
 }
 
+/** The settings of steps that no `conformance` run has loaded. */
+export const defaultRunSettings: RunSettings = {
+  target: 'reference',
+  guest: null,
+  roles: {},
+  client: null,
+  profile: 'compressed',
+  seed: 1,
+  runFolder: '',
+  toxiproxyUrl: null,
+  labDefect: null,
+  computing: Infinity,
+};
+
 /** Cucumber's world parameters can override these settings, so that one thread runs scenarios with different seeds. */
 export type ScenarioSettings = Pick<RunSettings, 'seed' | 'runFolder' | 'endings'>;
 

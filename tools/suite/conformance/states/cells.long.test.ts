@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { after, suite, test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { startLinkServer } from '../../../lab/network/link-server.ts';
-import { settingsToEnv } from '../../../lab/settings/run-settings.ts';
+import { defaultRunSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
 import { loadSteps } from '../runner/step-library.ts';
-import { noRun } from '../steps/step-list.ts';
 import { stories } from './stories.fixture.ts';
 import { StoryRun } from './story-run.fixture.ts';
 
@@ -14,7 +13,10 @@ after(async () => {
   await links[Symbol.asyncDispose]();
   await runFolder[Symbol.asyncDispose]();
 });
-Object.assign(process.env, settingsToEnv({ ...noRun, runFolder: runFolder.path, toxiproxyUrl: links.url }));
+Object.assign(
+  process.env,
+  settingsToEnv({ ...defaultRunSettings, computing: 1, runFolder: runFolder.path, toxiproxyUrl: links.url }),
+);
 const library = await loadSteps();
 
 // The stories mostly wait, above all for slaves with fixed roles, which copy their master's tables once a minute.

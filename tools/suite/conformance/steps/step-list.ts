@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
-import { settingsToEnv } from '../../../lab/settings/run-settings.ts';
+import { defaultRunSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
 import { type GroupMode, modesText } from '../../../lab/settings/step-traits.ts';
 import { sentencesOfFeatures } from './sentences.ts';
 import {
@@ -31,27 +31,13 @@ export interface ListedStep {
   readonly kills?: string;
 }
 
-/** Placeholder settings. Step modules read a run's settings when they load, and listing them involves no run. */
-export const noRun = {
-  target: 'reference',
-  guest: null,
-  roles: {},
-  client: null,
-  profile: 'compressed',
-  seed: 1,
-  runFolder: '',
-  toxiproxyUrl: null,
-  labDefect: null,
-  computing: 1,
-};
-
 /** The most characters for one example, and for a line of examples. A longer example is shown alone. */
 const exampleMost = 60;
 const examplesMost = 150;
 
 /** Loads the steps for inspection only. They cannot be run afterwards. */
 export function loadStepsWithoutRun(): ReturnType<typeof loadSteps> {
-  Object.assign(process.env, settingsToEnv(noRun));
+  Object.assign(process.env, settingsToEnv(defaultRunSettings));
   return loadSteps();
 }
 
