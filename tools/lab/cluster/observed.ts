@@ -1,5 +1,6 @@
 import type { AddressBook } from '../../../reference-impl/base/address.ts';
 import type { Account, ClientTls } from '../../../reference-impl/remoting/types.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
 import type { ServerIdentity } from '../../model/cluster/server.ts';
 import type { Timeline } from '../run/timeline.ts';
 
@@ -17,6 +18,8 @@ export interface ObservedCluster {
   servers(): readonly ObservedServer[];
   /** Null while the server's process is stopped or paused. */
   pidOf(server: ObservedServer): number | null;
+  /** A broker's current settings, which name its store. */
+  settingsOf?(broker: ObservedServer): Settings;
   assertNoUnexpectedExit?(): void;
   readonly addressBook?: AddressBook;
   /** The account that signs the observer's requests, or null without access control. */

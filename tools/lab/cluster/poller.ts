@@ -13,6 +13,7 @@ import { listingOf } from '../../model/cluster/groups.ts';
 import { signingAs } from '../access/account.ts';
 import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { SharedRequest } from './shared-request.ts';
+import { readStoredLogEnd } from './stored-log-end.ts';
 import type { TimelineEvent } from '../judge/history/events.ts';
 
 export type PollerOptions = Omit<BaseClientOptions, 'namesrvAddrs' | 'addressBook'>;
@@ -21,6 +22,8 @@ export type PollerOptions = Omit<BaseClientOptions, 'namesrvAddrs' | 'addressBoo
 const pollMs = 250;
 /** Longer than a broker takes to switch roles. */
 const changingMs = 5_000;
+/** Limits the reading of each stored log, so that a long one is read less often. */
+const logBytesPerMs = 8_000;
 
 /** Sends the observer's requests, over connections that faults never cut, and records changes in their responses in the timeline. */
 export class Poller implements AsyncDisposable {
@@ -37,6 +40,8 @@ export class Poller implements AsyncDisposable {
   readonly #copied = new Map<string, { readonly epoch: number | null; readonly untilMs: number }>();
   /** The name of the master that a controller recorded at each address, including addresses that a broker has since left. */
   readonly #mastersByAddress = new Map<string, string>();
+  /** When the stored log of each broker may be read again. */
+  readonly #nextReadMs = new Map<string, number>();
   readonly #stop = new AbortController();
   #watching: Promise<void> | null = null;
 
@@ -160,6 +165,20 @@ export class Poller implements AsyncDisposable {
     if (server.role === 'namesrv') await this.clusterInfo(server);
     if (server.role === 'controller') await this.records(server);
     if (server.role === 'broker' && server.elected) await this.epochs(server);
+    if (server.role === 'broker' && !server.elected) this.#recordStoredLogEnd(server);
+  }
+
+  #recordStoredLogEnd(broker: ObservedServer): void {
+    const { name, group } = broker;
+    const { timeline } = this.#observed;
+    const askedMs = Date.now();
+    const settings = this.#observed.settingsOf?.(broker);
+    const isDue = askedMs >= (this.#nextReadMs.get(name) ?? 0) && !this.#stop.signal.aborted;
+    if (!isDue || settings === undefined || timeline.noteLogEnd === undefined) return;
+    const stored = readStoredLogEnd(settings);
+    this.#nextReadMs.set(name, askedMs + (stored?.bytesRead ?? Infinity) / logBytesPerMs);
+    if (stored !== null)
+      timeline.noteLogEnd({ askedMs, broker: name, group: group!, endOffset: stored.endOffset, epochs: stored.epochs });
   }
 
   /**
