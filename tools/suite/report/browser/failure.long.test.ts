@@ -188,8 +188,9 @@ describe('the page of a failure', { skip: executablePath === null && howToGetChr
     writeReports(fixtureReport([replay(recording, old)]), [], old);
     await using opened = await openReport(browser, old);
     const { page, complaints } = opened;
-    const cause = decodeURI((await page.locator('.story .cause a').getAttribute('href'))!);
-    assert.ok(cause.endsWith('docs/causes/lone-master-acknowledges.md') && existsSync(path.join(old, cause)), cause);
+    await page.locator('.story .cause a').press('Enter');
+    const cause = page.locator('#cause-lone-master-acknowledges[open] pre');
+    assert.match(await cause.innerText(), /## What happens[^]*## Reproduce it/);
     assert.match(await page.locator('.story .unknown').innerText(), /Which replicas had it is unknown/);
     assert.match(
       (await shownRows(page, '.trace'))[0]!.text,

@@ -1,5 +1,6 @@
 // The story, timeline and merged log of each scenario that did not pass, within the page's size.
 import { type Html, html } from '../../../base/text/html.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { readEvidence } from '../evidence.ts';
 import { failurePointOf } from '../failure.ts';
 import { analyseFailure } from '../story/analysis.ts';
@@ -14,6 +15,7 @@ import { renderTimeline } from './timeline.ts';
 export type FailureViews = ReadonlyMap<ScenarioResult, Html>;
 
 interface Parts {
+  readonly issues: readonly KnownIssue[];
   readonly story: Html;
   readonly timeline: Html;
   readonly wholeLog: Html;
@@ -48,6 +50,11 @@ export function renderFailureViews(report: RunReport, runFolder: string): Failur
   return views;
 }
 
+/** The known issues that the stories link to. */
+export function issuesIn(views: FailureViews, runFolder: string): KnownIssue[] {
+  return [...views.keys()].flatMap((scenario) => rememberedParts(scenario, runFolder)!.issues);
+}
+
 /** The page of a run in progress is written again and again, and reading the logs takes time. */
 const remembered = new Map<string, Parts | null>();
 
@@ -64,10 +71,11 @@ function renderParts(scenario: ScenarioResult, runFolder: string): Parts | null 
   if (evidence === null) return null;
   const losses = lostMessagesOf(scenario, evidence);
   const analysis = analyseFailure(scenario, evidence, failurePointOf(scenario, evidence)!, losses);
-  const { replicas, lostRange, story } = analysis;
+  const { replicas, lostRanges, story, causes } = analysis;
   return {
-    story: renderStory(scenario, analysis, runFolder),
-    timeline: renderTimeline(scenario, evidence, { losses, replicas, lostRange, sentences: story.sentences }),
+    issues: causes.map(({ issue }) => issue),
+    story: renderStory(scenario, analysis),
+    timeline: renderTimeline(scenario, evidence, { losses, replicas, lostRanges, sentences: story.sentences }),
     wholeLog: renderMergedLog(scenario, analysis, logSizes.whole),
     briefLog: renderMergedLog(scenario, analysis, logSizes.brief),
   };

@@ -4,7 +4,8 @@ import { reportTitle } from '../text/report-name.ts';
 import { coversGuide } from '../statements/of-run.ts';
 import { type RunReport, type ScenarioResult, verdicts } from '../types.ts';
 import { runHeadline } from '../statements/summary.ts';
-import { type FailureViews, renderFailureViews } from './failure-views.ts';
+import { type FailureViews, issuesIn, renderFailureViews } from './failure-views.ts';
+import { renderKnownCauses } from './known-causes.ts';
 import { logScript } from './log-script.ts';
 import { failureStyle } from './failure-style.ts';
 import { renderAttention } from './attention.ts';
@@ -56,7 +57,7 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
 <nav aria-label="Parts of the report">${links}<button type="button" id="theme" hidden>Theme</button></nav>
 <main id="verdict">${renderFind(report)}<div id="overview">${overview}</div>
-<section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${timelineKey}${renderScenarios(report, views, runFolder)}</section></main>
+<section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${timelineKey}${renderScenarios(report, views, runFolder)}</section>${renderKnownCauses(issuesIn(views, runFolder))}</main>
 <script>${trustedHtml(script)}</script></body></html>
 `.toString();
 }

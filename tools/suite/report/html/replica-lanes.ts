@@ -4,7 +4,7 @@ import { counted } from '../../../base/text/units.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
 import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
 import { replicaOf } from '../lanes.ts';
-import type { LostRange } from '../story/analysis.ts';
+import type { LostRange } from '../story/lost-ranges.ts';
 import { holds } from '../story/copies.ts';
 import { type LogState, type ReplicaHistory, truncationsOf } from '../story/replica-logs.ts';
 import { offsetText } from '../text/replica-words.ts';
@@ -16,6 +16,7 @@ type Scale = (offset: number) => number;
 
 const columns = 200;
 const epochsMax = 8;
+const rangesNamed = 4;
 /** The least part of a lane's height that the lost range gets, in percent. It may be a single message. */
 const lostHeightLeast = 24;
 /** Leaves room for the labels of truncations. */
@@ -28,29 +29,31 @@ const labelWidth = 7;
 export function renderReplicaLanes(
   replicas: readonly ReplicaHistory[],
   timeline: readonly Timed[],
-  lost: LostRange | null,
+  lost: readonly LostRange[],
   axis: Axis,
 ): Html {
   const polled = replicas
     .map((replica) => ({ ...replica, states: replica.states.filter(({ atMs }) => atMs <= axis.toMs) }))
     .filter(({ group, states }) => group !== null && states.length > 0);
   const lanes = [...Map.groupBy(polled, ({ group }) => group!)].map(([group, members]) => {
-    const range = lost?.place.group === group ? lost : null;
+    const ranges = lost.filter(({ place }) => place.group === group);
     const ends = members.flatMap(({ states }) => states.map(({ endOffset }) => endOffset));
-    const highest = ends.reduce((a, b) => Math.max(a, b), (range?.lastOffset ?? 0) + 1);
-    const scale = scaleOf(highest, range);
+    const highest = ends.reduce((a, b) => Math.max(a, b), endOfRanges(ranges));
+    const scale = scaleOf(highest, ranges);
     const masters = new Map(recordsOf(timeline, group).map(({ masterEpoch, master }) => [masterEpoch, master ?? '']));
-    const drawn = members.map((replica) => renderLane(replica, { axis, scale, masters, range }));
-    return html`${drawn}${renderLegend(highest, range)}`;
+    const drawn = members.map((replica) => renderLane(replica, { axis, scale, masters, ranges }));
+    return html`${drawn}${renderLegend(highest, ranges)}`;
   });
   return html`${lanes}`;
 }
 
-function scaleOf(highest: number, lost: LostRange | null): Scale {
+const endOfRanges = (lost: readonly LostRange[]) => Math.max(0, ...lost.map(({ lastOffset }) => lastOffset)) + 1;
+
+function scaleOf(highest: number, lost: readonly LostRange[]): Scale {
   const linear = (offset: number) => (offset / highest) * heightMost;
-  if (lost === null) return linear;
-  const from = lost.place.offset;
-  const to = lost.lastOffset + 1;
+  if (lost.length === 0) return linear;
+  const from = Math.min(...lost.map(({ place }) => place.offset));
+  const to = endOfRanges(lost);
   if (linear(to - from) >= lostHeightLeast) return linear;
   const rest = (heightMost - lostHeightLeast) / Math.max(1, highest - (to - from));
   return (offset) =>
@@ -63,12 +66,12 @@ interface Drawing {
   readonly scale: Scale;
   /** By epoch. */
   readonly masters: ReadonlyMap<number, string>;
-  readonly range: LostRange | null;
+  readonly ranges: readonly LostRange[];
 }
 
 function renderLane(replica: ReplicaHistory, drawing: Drawing): Html {
-  const { axis, scale, masters, range } = drawing;
-  const points = withAcknowledged(replica, range);
+  const { axis, scale, masters, ranges } = drawing;
+  const points = ranges.filter(({ place }) => place.broker === replica.broker).reduce(withAcknowledged, replica.states);
   const epochs = [...new Set(points.flatMap((point) => point.epochs.slice(-epochsMax).map(({ epoch }) => epoch)))];
   // Each layer reaches down to the baseline, so earlier epochs are painted over later ones.
   const layers = epochs
@@ -79,13 +82,12 @@ function renderLane(replica: ReplicaHistory, drawing: Drawing): Html {
       return html`<path class="r${replicaOf(masters.get(epoch) ?? '')}" d="${path}"/>`;
     });
   const whole = html`<path d="${areaPath(points, ({ endOffset }) => scale(endOffset), 0, axis)}"/>`;
-  const chart = html`<svg viewBox="0 0 ${columns} 100" preserveAspectRatio="none" aria-hidden="true">${whole}${layers}${range !== null && renderHeld(points, range, drawing)}</svg>`;
-  return html`<div class="ln log-end" data-server="${replica.broker}"><span>log of ${replica.broker}</span><div class="tr">${chart}${renderUnpolled(replica, axis)}${range !== null && renderRange(range, drawing)}${renderEpochs(replica, axis)}${renderTruncations(replica, axis)}</div></div>`;
+  const chart = html`<svg viewBox="0 0 ${columns} 100" preserveAspectRatio="none" aria-hidden="true">${whole}${layers}${ranges.map((range) => renderHeld(points, range, drawing))}</svg>`;
+  return html`<div class="ln log-end" data-server="${replica.broker}"><span>log of ${replica.broker}</span><div class="tr">${chart}${renderUnpolled(replica, axis)}${ranges.map((range) => renderRange(range, drawing))}${renderEpochs(replica, axis)}${renderTruncations(replica, axis)}</div></div>`;
 }
 
 /** An acknowledgement proves that the log reached its offset, even if the broker failed before the next poll. */
-function withAcknowledged({ broker, states }: ReplicaHistory, lost: LostRange | null): readonly Point[] {
-  if (lost?.place.broker !== broker) return states;
+function withAcknowledged(states: readonly Point[], lost: LostRange): readonly Point[] {
   const before = states.findLast(({ atMs }) => atMs <= lost.lastMs);
   if (before === undefined || before.endOffset > lost.lastOffset) return states;
   const acknowledged = { atMs: lost.lastMs, endOffset: lost.lastOffset + 1, epochs: before.epochs };
@@ -172,13 +174,18 @@ function renderTruncations(replica: ReplicaHistory, axis: Axis): Html[] {
   });
 }
 
-function renderLegend(highest: number, lost: LostRange | null): Html {
-  const scale = `Height: the end of the log, from offset 0 to ${offsetText(highest)}. Hatched: not polled.`;
-  if (lost === null) return html`<div class="ln note"><span></span><div>${scale}</div></div>`;
-  const { place, lastOffset, count } = lost;
+function renderLegend(highest: number, lost: readonly LostRange[]): Html {
+  const scale = `Height: the end of the log, from offset 0 to ${offsetText(highest)}. Hatched: the lab could not see it.`;
+  if (lost.length === 0) return html`<div class="ln note"><span></span><div>${scale}</div></div>`;
+  const more = lost.length > rangesNamed ? [counted(lost.length - rangesNamed, 'more range')] : [];
+  const named = [...lost.slice(0, rangesNamed).map(rangeText), ...more].join('; ');
+  return html`<div class="ln note"><span></span><div><strong>Dashed: ${named}; not to scale. Red: the replica has that range.</strong> ${scale}</div></div>`;
+}
+
+function rangeText({ place, lastOffset, count }: LostRange): string {
   const offsets =
     lastOffset === place.offset
       ? `offset ${offsetText(lastOffset)}`
       : `offsets ${offsetText(place.offset)} to ${offsetText(lastOffset)}`;
-  return html`<div class="ln note"><span></span><div><strong>Dashed: ${offsets}, where ${place.broker} stored ${counted(count, 'lost message')}; not to scale. Red: the replica has that range.</strong> ${scale}</div></div>`;
+  return `${offsets}, where ${place.broker} stored ${counted(count, 'lost message')}`;
 }

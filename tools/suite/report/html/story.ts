@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { isPackage, projectRoot } from '../../../base/paths/project-root.ts';
 import { type Html, html } from '../../../base/text/html.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { type Entry, entryId, labSource } from '../logs/entry.ts';
@@ -7,10 +6,14 @@ import type { FailureAnalysis } from '../story/analysis.ts';
 import type { KnownCause } from '../story/known-causes.ts';
 import { momentsOf, type Sentence } from '../story/story.ts';
 import type { ScenarioResult } from '../types.ts';
-import { fileLink } from './text.ts';
+import { causeLink } from './known-causes.ts';
 
-/** An installed package has its manual beside `dist`. */
-const manualRoot = isPackage ? path.dirname(projectRoot) : projectRoot;
+/** RocketMQ's terms, for a reader who meets them here first. */
+const glossary = {
+  SyncStateSet: 'the replicas that count as up to date, and from which the controllers elect a master',
+  epoch: 'the time in office of one master; each election begins the next',
+  offset: 'a position in a broker’s commit log, in bytes',
+};
 
 const basisWords: Readonly<Record<KnownCause['basis'], string>> = {
   verdict: 'Known cause',
@@ -18,20 +21,21 @@ const basisWords: Readonly<Record<KnownCause['basis'], string>> = {
   trace: 'Possible cause, whose trace is in the logs',
 };
 
-export function renderStory(scenario: ScenarioResult, { story, causes }: FailureAnalysis, runFolder: string): Html {
+export function renderStory(scenario: ScenarioResult, { story, causes }: FailureAnalysis): Html {
   const settings = new Set(scenario.asked.map(({ key, value }) => `${key}=${value}`));
   const moments = momentsOf(story.sentences).map((moment) => renderMoment(moment, scenario));
-  return html`<section class="story"><h3>${story.title}</h3><p class="summary">${story.summary.join(' ')}</p>${causes.map((cause) => renderKnownCause(cause, runFolder))}<ol>${moments}</ol>${settings.size > 0 && html`<p><small>Settings: ${[...settings].join(', ')}</small></p>`}</section>`;
+  return html`<section class="story"><h3>${story.title}</h3><p class="summary">${story.summary.join(' ')}</p>${causes.map(renderKnownCause)}<ol>${moments}</ol>${renderGlossary(story.sentences)}${settings.size > 0 && html`<p><small>Settings: ${[...settings].join(', ')}</small></p>`}</section>`;
 }
 
-/** The page has the cause's text too, because a report that is copied elsewhere cannot reach the manual. */
-function renderKnownCause({ issue, basis }: KnownCause, runFolder: string): Html {
-  const page =
-    issue.analysis === undefined
-      ? path.join(projectRoot, `matrix/known-issues/${issue.id}.yaml`)
-      : path.join(manualRoot, `docs/causes/${issue.id}.md`);
-  const link = fileLink(path.relative(runFolder, page), issue.id);
-  return html`<p class="cause"><b>${basisWords[basis]}: ${link}.</b> ${issue.title} ${issue.cause}</p>`;
+function renderKnownCause({ issue, basis }: KnownCause): Html {
+  return html`<p class="cause"><b>${basisWords[basis]}: ${causeLink(issue)}.</b> ${issue.title} ${issue.cause}</p>`;
+}
+
+function renderGlossary(sentences: readonly Sentence[]): Html | false {
+  const used = Object.entries(glossary).filter(([term]) => sentences.some(({ text }) => text.includes(term)));
+  return (
+    used.length > 0 && html`<p><small>${used.map(([term, meaning]) => html`<b>${term}</b>: ${meaning}. `)}</small></p>`
+  );
 }
 
 function renderMoment(sentences: readonly Sentence[], scenario: ScenarioResult): Html {

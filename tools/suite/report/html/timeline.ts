@@ -3,7 +3,7 @@ import { counted, durationText } from '../../../base/text/units.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
 import { type Bar, type Lane, lanesOf, type Mark, spanOf, type TimeSpan } from '../lanes.ts';
 import { sendCategories, type SendCategory, sendDensity } from '../send-density.ts';
-import type { LostRange } from '../story/analysis.ts';
+import type { LostRange } from '../story/lost-ranges.ts';
 import type { LostMessages } from '../story/lost-messages.ts';
 import type { ReplicaHistory } from '../story/replica-logs.ts';
 import { momentsOf, type Sentence } from '../story/story.ts';
@@ -37,14 +37,14 @@ const numberWidth = 4.2;
 export interface TimelineExtras {
   readonly losses?: LostMessages;
   readonly replicas?: readonly ReplicaHistory[];
-  readonly lostRange?: LostRange | null;
+  readonly lostRanges?: readonly LostRange[];
   readonly sentences?: readonly Sentence[];
 }
 
 export function renderTimeline(
   scenario: ScenarioResult,
   { timeline, attempts }: Pick<ScenarioEvidence, 'timeline' | 'attempts'>,
-  { losses, replicas = [], lostRange = null, sentences = [] }: TimelineExtras = {},
+  { losses, replicas = [], lostRanges = [], sentences = [] }: TimelineExtras = {},
 ): Html {
   const axis = axisOf(scenario, sentences);
   // The axis of a story has a margin, in which the cleanup kills the servers.
@@ -63,7 +63,7 @@ export function renderTimeline(
     renderNumbers(sentences, axis),
     lanes.map((lane) => renderLane(lane, axis)),
     strips,
-    renderReplicaLanes(replicas, timeline, lostRange, axis),
+    renderReplicaLanes(replicas, timeline, lostRanges, axis),
   ];
   return html`<div class="tl" role="img" aria-label="${summary}" data-period="${period}" style="--t:${share(axis.fromMs + tickMs, axis)}%">${drawn}</div>`;
 }

@@ -1,4 +1,5 @@
 // One log of all servers and the lab, in the order of time.
+import { impacts } from '../../../operate/explain/diagnosis/signatures.ts';
 import { type Entry, entryId } from './entry.ts';
 
 export interface MergedRow {
@@ -29,7 +30,7 @@ export function mergeLogs({ servers, lab, cited }: Sources, troubleMs: number): 
   const said = new Set<string>();
   const rows = entries.map((entry) => {
     const topic = `${entry.source} ${entry.atMs < troubleMs} ${topicOf(entry)}`;
-    const isNew = isNotable(entry) && !said.has(topic);
+    const isNew = isNotable(entry, troubleMs) && !said.has(topic);
     said.add(topic);
     return { entry, isKey: isNew || citedIds.has(entryId(entry)) };
   });
@@ -37,7 +38,9 @@ export function mergeLogs({ servers, lab, cited }: Sources, troubleMs: number): 
 }
 
 /** Apache's servers log warnings in normal operation, whereas Switchlab's own, whose lines have fields, does not. */
-function isNotable({ meaning, level, fields }: Entry): boolean {
+function isNotable({ atMs, meaning, level, fields }: Entry, troubleMs: number): boolean {
+  // The cluster worked until the trouble began, so earlier symptoms matter only if they concern a start or data.
+  if (meaning?.kind === 'symptom' && atMs < troubleMs && (meaning.rank ?? -1) > impacts.indexOf('data')) return false;
   if (meaning !== undefined) return meaning.kind !== 'routine';
   return level === 'error' || (level === 'warn' && fields !== undefined);
 }

@@ -2,12 +2,12 @@
 import path from 'node:path';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { counted } from '../../../base/text/units.ts';
-import { physicalOffsetOf } from '../../../lab/judge/history/ledger.ts';
 import { type LogEndSample, logEndsFile } from '../../../lab/run/log-ends.ts';
 import { readLines, type ScenarioEvidence } from '../evidence.ts';
 import type { FailurePoint } from '../failure.ts';
 import { failureEntry, labEntries } from '../logs/lab-entries.ts';
 import { type MergedLog, mergeLogs } from '../logs/merged-log.ts';
+import { withRoutineAfterRoleChanges } from '../logs/routine-symptoms.ts';
 import { readServerLogs } from '../logs/server-logs.ts';
 import { detailsOfStep, violationParts } from '../failure-details.ts';
 import { isLoss, violationsIn } from '../../../lab/judge/checks.ts';
@@ -16,28 +16,19 @@ import { plainFailure, withFullStop } from '../text/plain-failure.ts';
 import { shortened } from '../text/readable-json.ts';
 import { failedStep } from '../text/reason.ts';
 import type { ScenarioResult } from '../types.ts';
-import type { Place } from './copies.ts';
 import { failureStory } from './failure-story.ts';
 import { type KnownCause, knownCauses } from './known-causes.ts';
 import { lossStory, placeOf } from './loss-story.ts';
-import { firstLostMessage, type LostMessage, type LostMessages } from './lost-messages.ts';
+import { firstLostMessage, type LostMessages } from './lost-messages.ts';
+import { type LostRange, lostRangesOf } from './lost-ranges.ts';
 import { type ReplicaHistory, replicaHistories } from './replica-logs.ts';
 import type { Story } from './story.ts';
-
-/** The offsets of the lost messages that one broker acknowledged. */
-export interface LostRange {
-  /** The first of them. */
-  readonly place: Place;
-  readonly lastOffset: number;
-  readonly lastMs: number;
-  readonly count: number;
-}
 
 export interface FailureAnalysis {
   readonly story: Story;
   readonly causes: readonly KnownCause[];
   readonly replicas: readonly ReplicaHistory[];
-  readonly lostRange: LostRange | null;
+  readonly lostRanges: readonly LostRange[];
   readonly log: MergedLog;
   readonly partlyRead: readonly string[];
 }
@@ -52,7 +43,7 @@ export function analyseFailure(
 ): FailureAnalysis {
   const { timeline } = evidence;
   const { entries, traces, partlyRead } = readServerLogs(scenario, evidence);
-  const servers = entries.toSorted((a, b) => a.atMs - b.atMs);
+  const servers = withRoutineAfterRoleChanges(entries.toSorted((a, b) => a.atMs - b.atMs));
   const replicas = replicaHistories(readLogEnds(evidence), servers);
   const message = firstLostMessage(losses, evidence);
   const sources = { scenario, timeline, replicas, entries: servers, failure: failedCheck(scenario, message !== null) };
@@ -63,7 +54,7 @@ export function analyseFailure(
     story,
     causes: knownCauses(scenario, traces),
     replicas,
-    lostRange: message && place && lostRangeOf(message, place),
+    lostRanges: lostRangesOf(message?.recorded ?? [], sources),
     log: mergeLogs({ servers, lab: labEntries(scenario, timeline), cited }, story.troubleMs),
     partlyRead,
   };
@@ -93,13 +84,4 @@ function seenText(details: FailureDetails, { verdict, broken }: ScenarioResult):
   const violation = broken.find(({ text }) => details.message.includes(text));
   if (violation !== undefined) return `It finds: ${withFullStop(violationParts(violation).summary)}`;
   return plainFailure(verdict === 'inconclusive' ? details : { ...details, busy: undefined }).text;
-}
-
-function lostRangeOf({ companions }: LostMessage, place: Place): LostRange {
-  // A later term of the same broker can store other lost messages at lower offsets.
-  const inRange = companions.filter(
-    (send) => physicalOffsetOf(send) >= place.offset && physicalOffsetOf(send) < Infinity,
-  );
-  const lastOffset = inRange.reduce((last, send) => Math.max(last, physicalOffsetOf(send)), place.offset);
-  return { place, lastOffset, lastMs: inRange.at(-1)!.answeredMs, count: inRange.length };
 }

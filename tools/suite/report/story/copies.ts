@@ -1,7 +1,7 @@
 // Which replicas had a lost message, and when each lost it. A replica's log is taken to have the message if it reaches
 // past the message's offset, and assigns that offset to the message's epoch.
 import type { Timed } from '../../../lab/judge/history/events.ts';
-import { masterObservations } from '../../../lab/judge/history/master-terms.ts';
+import { masterObservations, recordsOf } from '../../../lab/judge/history/master-terms.ts';
 import { processEvents, recordAt } from './happenings.ts';
 import { epochAt, type LogState, type ReplicaHistory } from './replica-logs.ts';
 import type { StorySources } from './story.ts';
@@ -55,6 +55,11 @@ export function epochOfMessage(
     .filter(({ masterAddress, seenMs }) => masterAddress === broker && seenMs <= acknowledgedMs + noticeMs)
     .map(({ masterEpoch }) => masterEpoch);
   const states = replicas.find((replica) => replica.broker === broker)?.states ?? [];
+  // No controller records the terms of a DLedger group, so the term is the one that the leader's log had then.
+  if (recordsOf(timeline, group).length === 0) {
+    const soonAfter = states.findLast(({ atMs }) => atMs <= acknowledgedMs + noticeMs);
+    return soonAfter === undefined ? null : epochAt(soonAfter, offset);
+  }
   const begun = states.flatMap(({ epochs }) => epochs.at(-1) ?? []).filter(({ startOffset }) => startOffset <= offset);
   return begun.findLast(({ epoch }) => led.includes(epoch))?.epoch ?? null;
 }
@@ -94,7 +99,11 @@ export function copyOf(
     absence: hadIt ? undefined : absenceOf(broker, place, timeline),
     gone: hadIt ? gone : undefined,
     ledWithout,
-    kept: hadIt && gone === undefined && last !== undefined && holds(last, place) ? last : undefined,
+    // Without epochs, a log that has grown again cannot be told from one that has kept the message.
+    kept:
+      hadIt && gone === undefined && place.epoch !== null && last !== undefined && holds(last, place)
+        ? last
+        : undefined,
   };
 }
 

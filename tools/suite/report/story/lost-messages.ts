@@ -10,17 +10,22 @@ import type { ScenarioResult } from '../types.ts';
 /** By key. `allowed`: the settings allow the loss. */
 export type LostMessages = ReadonlyMap<string, 'lost' | 'allowed'>;
 
-/** The first lost message. */
-export interface LostMessage {
+export interface LostSend {
   readonly send: SendReceipt;
-  /** The file that records the send. */
-  readonly file: string;
   /** The broker that acknowledged it, if the response says so. */
   readonly broker: string | undefined;
+}
+
+/** The first lost message. */
+export interface LostMessage extends LostSend {
+  /** The file that records the send. */
+  readonly file: string;
   /** Where it begins in the commit log, if the response says so. */
   readonly offset: number | null;
   /** The lost messages that the same broker acknowledged, including this one, in order. */
   readonly companions: readonly SendReceipt[];
+  /** The lost messages of all brokers whose acknowledgement is recorded, in order. */
+  readonly recorded: readonly LostSend[];
   /** The number of all lost messages. */
   readonly total: number;
   /** The replicas in whose log files the lab found the message, after their master had failed. */
@@ -74,6 +79,7 @@ export function firstLostMessage(losses: LostMessages, { folder, attempts }: Sce
     broker,
     offset: offset === Infinity ? null : offset,
     companions,
+    recorded: inOrder.map((other) => ({ send: other, broker: storedBy(other, brokers) })),
     total,
     foundIn: [...new Set(copies.map((copy) => copy.broker))],
   };

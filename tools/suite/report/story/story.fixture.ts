@@ -76,6 +76,7 @@ export const lostMessage: LostMessage = {
   offset: 500,
   file: 'attempts.jsonl',
   companions: [send],
+  recorded: [{ send, broker: nameOf(0) }],
   total: 1,
   foundIn: [],
 };

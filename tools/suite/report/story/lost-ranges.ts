@@ -1,0 +1,33 @@
+// Where the lost messages were in the commit log: one range for each master, and each of its epochs.
+import { physicalOffsetOf } from '../../../lab/judge/history/ledger.ts';
+import { epochOfMessage, type Place } from './copies.ts';
+import type { LostSend } from './lost-messages.ts';
+import type { StorySources } from './story.ts';
+
+export interface LostRange {
+  /** The first of its messages. */
+  readonly place: Place;
+  readonly lastOffset: number;
+  readonly lastMs: number;
+  readonly count: number;
+}
+
+/** @param lost in the order of their acknowledgements. Those whose response names no broker or offset are left out */
+export function lostRangesOf(lost: readonly LostSend[], { replicas, timeline }: StorySources): LostRange[] {
+  const places = lost.flatMap(({ send, broker }): Place[] => {
+    const offset = physicalOffsetOf(send);
+    if (broker === undefined || offset === Infinity) return [];
+    const place = { group: send.brokerName, broker, offset, sentMs: send.sentMs, acknowledgedMs: send.answeredMs };
+    return [{ ...place, epoch: epochOfMessage(place, replicas, timeline) }];
+  });
+  const byTerm = Map.groupBy(places, ({ broker, epoch }) => `${broker} ${epoch}`);
+  return Array.from(byTerm.values(), (same) => {
+    const byOffset = same.toSorted((a, b) => a.offset - b.offset);
+    return {
+      place: byOffset[0]!,
+      lastOffset: byOffset.at(-1)!.offset,
+      lastMs: same.at(-1)!.acknowledgedMs,
+      count: same.length,
+    };
+  });
+}
