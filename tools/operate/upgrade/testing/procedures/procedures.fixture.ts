@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import path from 'node:path';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import type { RehearseArguments } from '../../rehearsal/request.ts';
@@ -62,4 +63,22 @@ export async function reviewSteps(
   await using folder = await temporaryFolder();
   writeFiles(folder.path, { 'plan.yaml': `steps: [${steps.map((step) => `{ ${step} }`).join(',\n  ')}]` });
   return await review(cluster, { plan: path.join(folder.path, 'plan.yaml'), ...more });
+}
+
+export type Procedure = readonly [
+  what: string,
+  cluster: ClusterName,
+  steps: readonly string[],
+  warnings: readonly string[],
+];
+
+export const titleOf = ([what, , , expected]: Procedure): string => `${what}: ${expected.join(', ') || 'no warning'}`;
+
+export async function assertWarnings([, cluster, steps, expected]: Procedure): Promise<void> {
+  const { warnings } = await reviewSteps(cluster, steps);
+  // A restart on the old release is a mistake of its own.
+  assert.deepEqual(
+    warnings.filter((warning) => !warning.endsWith('not-upgraded')),
+    expected,
+  );
 }
