@@ -3,8 +3,8 @@ title: Upgrade a cluster in controller mode from 5.0.0 or 5.1.0, with slaves tha
 about: >-
   Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the
   brokers keep running. Then each group stops and starts again with the new release, the old master first. On Apache releases
-  up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores
-  before they start, or use the plan with slaves fully caught up.
+  up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so the slaves get a copy
+  of the running master's log before they start.
 goal: new-release
 rank: 2
 takeIf: writes may stop only while the master restarts, and you can empty the stores of the slaves
@@ -35,4 +35,7 @@ steps:
       - upgrade: replicas
       - keep synchronous: replicas
       - start: master
+      - { keep: slaves, avoids: &behind late-slave-never-joins-after-upgrade }
+      - { clear: { except: [] }, on: slaves, avoids: *behind }
+      - { seed: slaves, rollback: { clear: { except: [] } }, avoids: *behind }
       - start: slaves

@@ -3,7 +3,7 @@ title: Move master/slave groups to controller mode with slaves that lag behind, 
 about: >-
   Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing
   is lost. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so
-  empty the slaves' stores before they start.
+  the slaves get a copy of the running master's log before they start.
 goal: controller-mode
 rank: 5
 takeIf: NameServers and controllers already run the new release, and writes may stop only while the master restarts
@@ -24,4 +24,7 @@ steps:
       - { unset: [brokerRole, brokerId], on: replicas }
       - keep synchronous: replicas
       - start: master
+      - { keep: slaves, avoids: &behind late-slave-never-joins-after-upgrade }
+      - { clear: { except: [] }, on: slaves, avoids: *behind }
+      - { seed: slaves, rollback: { clear: { except: [] } }, avoids: *behind }
       - start: slaves

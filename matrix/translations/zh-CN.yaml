@@ -3391,16 +3391,16 @@
   "等待 {group} 所有副本的 commitLogMaxOffset 相同："
 "Copy the users that the broker lacks, such as those of your own metadata provider:":
   "复制该 Broker 缺少的用户，例如你自己的元数据提供者中的用户："
-"Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the brokers keep running. Then each group stops and starts again with the new release, the old master first. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start, or use the plan with slaves fully caught up.":
-  "5.1.1 及以后版本的 Controller 无法读取旧版 Controller 的数据。新 Controller 不带数据启动，Broker 继续运行。随后每个组停止并以新版本启动，原 Master 先启动。在 5.5.1 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在 Slave 启动前清空其存储，或使用 Slave 完全追平的方案。"
+"Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the brokers keep running. Then each group stops and starts again with the new release, the old master first. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so the slaves get a copy of the running master's log before they start.":
+  "5.1.1 及以后版本的 Controller 无法读取旧版 Controller 的数据。新 Controller 不带数据启动，Broker 继续运行。随后每个组停止并以新版本启动，原 Master 先启动。在 5.5.1 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此 Slave 启动前会先从运行中的 Master 复制日志。"
 "If storePathEpochFile is not set, they are in ~/store up to 5.1.0. Delete them there too.":
   "如果没有设置 storePathEpochFile，在 5.1.0 及之前它们位于 ~/store。请把那里的也删除。"
 "From now on, do not create or change any topic or consumer group.":
   "从现在起，不要创建或修改任何 Topic 和消费组。"
 "Convert the store. group.txt must have the output of convert --line for every replica:":
   "转换存储。group.txt 中必须有每个副本的 convert --line 输出："
-"Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing is lost. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start.":
-  "写入持续到 Master 停止，因此它有 Slave 没有的消息。Master 先启动，所以不会丢失消息。在 5.5.1 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在 Slave 启动前清空其存储。"
+"Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing is lost. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so the slaves get a copy of the running master's log before they start.":
+  "写入持续到 Master 停止，因此它有 Slave 没有的消息。Master 先启动，所以不会丢失消息。在 5.5.1 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此 Slave 启动前会先从运行中的 Master 复制日志。"
 "Make {0} the master. This fails unless the SyncStateSet has a broker at {1}:":
   "让 {0} 成为 Master。如果 SyncStateSet 中没有地址为 {1} 的 Broker，这条命令会失败："
 "Not rehearsed:":

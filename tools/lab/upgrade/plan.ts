@@ -21,6 +21,8 @@ export interface PlanStep extends Selection {
   readonly note?: InstructionTemplate;
   readonly noReturn?: string;
   readonly harm?: PlanHarm;
+  /** The known issue that the step avoids. */
+  readonly avoids?: string;
   readonly onlyTo?: string;
   readonly onlyOn?: '4.x' | '5.x';
   readonly onlyWith?: readonly string[];

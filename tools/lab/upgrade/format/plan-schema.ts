@@ -66,6 +66,11 @@ const stepKeys = z.strictObject({
     .describe("What undoes the step, instead of the verb's own undo."),
   noReturn: text.optional().describe('Why no rollback is possible from this step on.'),
   harm: harm.optional().describe('The damage that this step is meant to demonstrate.'),
+  avoids: text
+    .optional()
+    .describe(
+      'The id of a known issue. The step applies only to upgrades to an affected release. Scenarios leave it out.',
+    ),
   onlyTo: versionRange.optional().describe('The step applies only to upgrades to these releases.'),
   onlyOn: z.enum(['4.x', '5.x']).optional().describe('The step applies only to servers of this series.'),
   onlyWith: z.array(text).min(1).optional().describe('The step applies only to servers that enable one of these keys.'),

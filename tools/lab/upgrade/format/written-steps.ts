@@ -2,6 +2,7 @@
 
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { type PlanAction, isVerb, wordsOf } from '../action.ts';
 import { adminCallOf, needsShell } from '../commands/admin-call.ts';
 import type { PlanStep } from '../plan.ts';
@@ -37,12 +38,15 @@ export function stepsOf(written: WrittenStep | string, around: StepSurroundings)
     throw mistake(`"${action.verb}" already names its servers. Remove "on".`);
   if (step.rollback !== undefined && step.noReturn !== undefined)
     throw mistake('This step has both rollback and noReturn.');
-  const { hand, note, before, after, noReturn, harm, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups } = step;
+  if (step.avoids !== undefined && !knownIssues().some(({ id }) => id === step.avoids))
+    throw mistake(`"${step.avoids}" is not a known issue. The names of the files in matrix/known-issues are the ids.`);
+  const { hand, note, before, after, noReturn, harm, avoids, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups } = step;
   const rollback =
     typeof step.rollback === 'object'
       ? { do: actionIn(step.rollback, mistake)?.action, after: step.rollback.after, hand: step.rollback.hand }
       : step.rollback && null;
-  const common = { do: action, place, hand, note, noReturn, harm, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups };
+  const limits = { avoids, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups };
+  const common = { do: action, place, hand, note, noReturn, harm, ...limits };
   if (step.do !== undefined && hand !== undefined) {
     // The long form says everything itself. Only a start without any wait cannot be meant.
     const waits = after ?? (effectsOf(action).process === 'starts' ? ['serves' as const] : []);

@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { isOn, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
-import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { fillPlaceholders, storePaths } from '../instructions/placeholders.ts';
 import { type PlannedState, writesOldRecords } from '../state/planned-state.ts';
 import { type SiteMember, isConfiguredMaster, roleModeOf } from '../site.ts';
@@ -10,7 +9,7 @@ import { missingForSynchronous } from '../verbs/missing-settings.ts';
 import type { StepContext } from '../state/step-context.ts';
 import type { OrderRule } from './order-rule.ts';
 import type { OrderMistake } from './warning.ts';
-import { isInVersionRange } from '../script/release-ranges.ts';
+import { hasKnownIssue } from '../script/release-ranges.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { takesOver } from '../state/transitions.ts';
 
@@ -266,9 +265,8 @@ export const startRules: readonly OrderRule[] = [
     "A slave enters controller mode although its log may be shorter than its master's.",
     ({ name, group, target, behindSince }, { state }) => {
       if (behindSince === null) return false;
-      const { affected } = knownIssues().find(({ id }) => id === 'late-slave-never-joins-after-upgrade')!;
       return (
-        isInVersionRange(target, affected) && {
+        hasKnownIssue(target, 'late-slave-never-joins-after-upgrade') && {
           harm: t`No step has shown that the log of ${name} equals its master's, which appends delayed messages and retries even without producers. On Apache RocketMQ, a slave that is behind here never gets in sync, so ${group} cannot fail over.`,
           remedy: alignment(state, group),
           provocation: { kind: 'late message', group, step: behindSince },

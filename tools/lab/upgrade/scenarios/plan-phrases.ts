@@ -1,5 +1,6 @@
 // The words in which a scenario spells out a plan. Each phrase runs the plan's next steps, and is rejected if those do
-// something else. The scenario therefore tests the plan that operators get, and cannot describe it wrongly.
+// something else. The scenario therefore tests the plan that operators get, apart from its workarounds, and cannot
+// describe it wrongly.
 import { isDeepStrictEqual } from 'node:util';
 import { ScenarioError } from '../../../base/errors.ts';
 import type { Condition } from '../conditions/condition.ts';

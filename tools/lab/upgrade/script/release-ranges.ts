@@ -1,6 +1,5 @@
-import { satisfies } from 'semver';
-import { lt } from 'semver';
-import { gte } from 'semver';
+import { gte, lt, satisfies } from 'semver';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { Target } from '../../targets/target.ts';
 import { type SiteMember, type Site, hostsController } from '../site.ts';
 
@@ -13,6 +12,10 @@ const withOtherFolder = '5.2.0';
  */
 export function isInVersionRange({ rocketmq }: Target, range: string): boolean {
   return rocketmq === null || satisfies(rocketmq, range);
+}
+
+export function hasKnownIssue(target: Target, issueId: string): boolean {
+  return isInVersionRange(target, knownIssues().find(({ id }) => id === issueId)!.affected);
 }
 
 /** Whether a controller keeps its data in the default folder, and the new release has a different default. */

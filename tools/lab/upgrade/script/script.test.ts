@@ -36,13 +36,11 @@ const mastersIn = (site: Site) =>
   new Map(site.groups(false).map((group) => [group, site.replicas(group)[0]!] as const));
 const namesOf = ({ members }: ScriptStep) => members.map(({ name }) => name).join(' ');
 
-/** Three plans demonstrate a loss. The guide also allows slaves that are behind, which Apache's releases never get in sync. */
+/** Three plans demonstrate a loss. */
 const warned: Readonly<Record<string, readonly string[]>> = {
   'master-slave-slave-first': ['slave-first'],
   'controller-mode-from-5.1.0-roles-changed': ['slave-first'],
   'dledger-in-place': ['no-successor', 'dledger-store'],
-  'master-slave-master-first': ['slave-behind'],
-  'controller-mode-from-5.1.0': ['slave-behind'],
 };
 
 test('every plan expands on a matching site and leaves no placeholder in its instructions', async () => {

@@ -1,8 +1,8 @@
-import { satisfies } from 'semver';
 import { SetupError } from '../../../base/errors.ts';
 import { type BrokerFacts, brokerFacts, type ClusterFacts, unmetRequirement } from './plan-requirements.ts';
 import type { PlanStep, UpgradePlan } from '../plan.ts';
 import { PlannedState } from '../state/planned-state.ts';
+import { hasKnownIssue, isInVersionRange } from './release-ranges.ts';
 import { ScriptBuilder } from './script-builder.ts';
 import type { Masters, ScriptStep } from './script-step.ts';
 import { membersOf, stageRunsOf } from './selection.ts';
@@ -29,10 +29,11 @@ export function scriptOf(plan: UpgradePlan, site: Site, masters: Masters): Scrip
   // A group that enters controller mode needs other settings to stay synchronous, even on the same release.
   const isNeedless = ({ accounts, files }: Effects) =>
     accounts === 'copies files' || (files === 'completes' && plan.start.roles === 'elected');
-  const applies = ({ do: action, onlyTo, onlyWithOtherGroups }: PlanStep) =>
+  const applies = ({ do: action, avoids, onlyTo, onlyWithOtherGroups }: PlanStep) =>
     (hasOtherGroups || !onlyWithOtherGroups) &&
     !(keepsRelease && isNeedless(effectsOf(action))) &&
-    (onlyTo === undefined || site.to.rocketmq === null || satisfies(site.to.rocketmq, onlyTo));
+    (avoids === undefined || hasKnownIssue(site.to, avoids)) &&
+    (onlyTo === undefined || isInVersionRange(site.to, onlyTo));
   const steps = withRepeatedUpgrades(
     runs.flatMap((run) =>
       run.stage.steps

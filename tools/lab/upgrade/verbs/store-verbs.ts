@@ -134,7 +134,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
   },
   seed: {
     about:
-      'Fills the empty store of a new replica with the epochs and the commit log of its running master. Undone by emptying it.',
+      'Fills the empty store of a stopped replica with the epochs and the commit log of its running master. Undone by emptying it.',
     example: 'seed: joining brokers',
     title: () => t`Copy data to`,
     effects: { store: 'seeds' },

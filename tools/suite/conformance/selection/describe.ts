@@ -9,7 +9,7 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import type { PlacedStep } from './step-fit.ts';
 import { readTopology, type Topology } from '../../../lab/settings/topology.ts';
-import { readPlan, type PlanStep } from '../../../lab/upgrade/plan-file.ts';
+import { readPlan, withoutWorkarounds, type PlanStep } from '../../../lab/upgrade/plan-file.ts';
 import { hashOf } from '../../matrix/content-hash.ts';
 import { isPrecondition } from '../../report/decide.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
@@ -50,7 +50,7 @@ export function described(
 
 /** What the lab does with a plan. Its prose cannot change a result. */
 function hashedPlan(name: string): object {
-  const { from, to, start, mayKeepRelease, stages } = readPlan(name);
+  const { from, to, start, mayKeepRelease, stages } = withoutWorkarounds(readPlan(name));
   const hashedStep = ({
     do: action,
     on,
