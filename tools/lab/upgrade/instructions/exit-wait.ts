@@ -11,9 +11,12 @@ const mainClasses: Readonly<Record<Role, string>> = {
   namesrv: 'NamesrvStartup',
 };
 
-/** The command that waits until the host runs no server of this role. The brackets keep it from matching itself. */
+/** Finds the servers of a role in the output of `ps`. The brackets keep it from matching the command that searches. */
+export const processPattern = (role: Role): string => `[j]ava.*${mainClasses[role]}`;
+
+/** The command that waits until the host runs no server of this role. */
 export function roleExitWait(role: Role): string[] {
-  return ['sh', '-c', waitWhile(`ps axww | grep -Eq "[j]ava.*${mainClasses[role]}"`)];
+  return ['sh', '-c', waitWhile(`ps axww | grep -Eq "${processPattern(role)}"`)];
 }
 
 /** The command that signals the process on a port, and waits until it has exited. */

@@ -196,6 +196,7 @@ export class ScriptBuilder {
       stage: translated(stage.title),
       action,
       effects,
+      isRolling: context.isRolling,
       states: state.history.around(number),
       members,
       groups,

@@ -40,6 +40,8 @@ export interface ScriptStep {
   readonly sends?: ReadonlyMap<string, Sends>;
   /** The groups whose writes pause until a master has been elected, or has given up on a slave. */
   readonly pauses?: readonly string[];
+  /** The step handles a group's replicas one at a time. */
+  readonly isRolling?: boolean;
   /** The step applies advised settings, or those of `--configure`. */
   readonly isInserted?: boolean;
   /** The rules about order that the step breaks. */

@@ -3,7 +3,7 @@ import { t } from '../../../base/text/language.ts';
 import type { OpenPoint } from '../guarantees/acceptance.ts';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
+import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask, type RemainsQuery } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { containerRelease } from './release-edits.ts';
 import { inContainerShutdownCommand } from './shutdown-in-container.ts';
@@ -34,6 +34,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
     host,
     stop: commands.stop,
     inContainer: commands.inContainer,
+    remains: () => commands.remains,
     start: () => commands.start,
     switchTo: (to) => release.switchTo(to),
     // Run `mqadmin` in a separate container, so that it has all commands of the new release whichever release is
@@ -97,6 +98,7 @@ function shutdownOf(server: DeployedServer, state: ServerState): string[] | null
 interface Commands extends Pick<Platform, 'inContainer'> {
   readonly stop: (state: ServerState) => InstructionPart[];
   readonly start: InstructionPart[];
+  readonly remains?: RemainsQuery;
   readonly verify: readonly PlatformTask[];
   readonly questions: readonly OpenPoint[];
 }
@@ -174,6 +176,8 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
     ],
     start: [...exportFirst, compose(['up', '-d', '--no-deps', service])],
     inContainer: (argv) => [...exportFirst, ...indexes.map((index) => compose(['exec'].concat(index, service, argv)))],
+    // Without the filter, version 1 of Compose also lists stopped services.
+    remains: { listing: compose(['ps', '--services', '--filter', 'status=running']), line: service },
     verify: [{ kind: 'verify', parts: verify }],
     questions: [],
   };
@@ -192,6 +196,7 @@ function runCommands(server: DeployedServer, { joins }: PlatformContext): Comman
     stop: (state) => [stop(shutdownOf(server, state)), ...(joins ? remove : [])],
     start: joins ? parts : [...remove, ...parts],
     inContainer: (argv) => [docker(['exec', name, ...argv])],
+    remains: { listing: docker(['ps', '-q', '--filter', `name=^/?${name}$`]) },
     verify: [],
     questions,
   };

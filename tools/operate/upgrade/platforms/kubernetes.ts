@@ -5,7 +5,7 @@ import {
   type InstructionPart,
   textPart,
 } from '../../../lab/upgrade/instructions/instruction.ts';
-import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
+import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask, type RemainsQuery } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { inContainerShutdownCommand } from './shutdown-in-container.ts';
@@ -102,25 +102,35 @@ export function untilGone(server: DeployedServer, name: string, selection: reado
   ];
 }
 
+/** @param selection the names of the pods, or a label selector with its option */
+export function remainingPods(server: DeployedServer, selection: readonly string[]): RemainsQuery {
+  return { listing: kubectl(server, 'get', 'pod', ...selection, '--ignore-not-found', '-o', 'name') };
+}
+
+/** Selects the pods of a workload whose pods have no fixed names. Null if its labels do not tell them from others. */
+function labelSelection({ container }: DeployedServer, { servers }: PlatformContext): string[] | null {
+  const { owner, labels = [] } = container!.workload.pods!;
+  const selectsOthers = servers
+    .flatMap((other) => other.container?.workload.pods ?? [])
+    .some((other) => other.owner !== owner && labels.every((label) => other.labels?.includes(label)));
+  return labels.length === 0 || selectsOthers ? null : ['-l', labels.join(',')];
+}
+
 /** Waits for the pods that scaling down from `running` to `stopped` removes. */
 function untilScaledDown(
   server: DeployedServer,
   stopped: number,
   running: number,
-  { servers }: PlatformContext,
+  context: PlatformContext,
 ): InstructionPart[] {
   const { workload, index, name } = server.container!;
-  const { names, owner, labels = [] } = workload.pods!;
+  const { names } = workload.pods!;
   // Only the last server waits, or the others would be killed before they get their shutdown commands.
   if (server.role !== 'namesrv' && index < running - 1) return [];
   const removed = names.slice(stopped, running);
   if (removed.length > 0) return untilGone(server, removed.join(', '), removed);
-  const selectsOthers = servers
-    .flatMap(({ container }) => container?.workload.pods ?? [])
-    .some((other) => other.owner !== owner && labels.every((label) => other.labels?.includes(label)));
-  return labels.length === 0 || selectsOthers
-    ? [manualWork('stop', t`Watch the pod of ${name}.`)]
-    : untilGone(server, name, ['-l', labels.join(',')]);
+  const selection = labelSelection(server, context);
+  return selection === null ? [manualWork('stop', t`Watch the pod of ${name}.`)] : untilGone(server, name, selection);
 }
 
 export function inPod(
@@ -150,16 +160,18 @@ export function podsOneByOne(
     textPart(t`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
   ];
+  const mark = (pod: string) => kubectl(server, 'label', '--overwrite', 'pod', pod, label(pod));
   const remove = (pod: string, state: ServerState) =>
     isAwaited
-      ? [kubectl(server, 'delete', 'pod', pod)]
+      ? [mark(pod), kubectl(server, 'delete', 'pod', pod)]
       : [
-          kubectl(server, 'label', '--overwrite', 'pod', pod, label(pod)),
+          mark(pod),
           kubectl(server, 'delete', 'pod', pod, '--wait=false'),
           ...shutdownPod(server, pod, container, state),
           ...untilGone(server, pod, ['-l', label(pod)]),
         ];
   return {
+    remains: () => remainingPods(server, ['-l', label(pods.at(-1)!)]),
     stop: (state: ServerState) =>
       pods.flatMap((pod, i) => [...(i === 0 ? [] : ready(pods[i - 1]!)), ...remove(pod, state)]),
     start: ({ isSwitched }: ServerState) => [
@@ -209,8 +221,13 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
     ),
     { ...kubectlOnManifests(server, 'diff'), readOnly: true },
   ];
+  const scaledDown = () => {
+    const selection = names.length > 0 ? standsFor : labelSelection(server, context);
+    return selection === null ? undefined : remainingPods(server, selection);
+  };
   const platform: Platform = {
     ...commonPodPlatform(server, context),
+    remains: (state) => single(state)?.remains() ?? scaledDown(),
     stop: (state) =>
       context.joins
         ? [kubectl(server, 'scale', workloadName, '--replicas=0'), ...ending(state)]
@@ -235,6 +252,7 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
     releaseEdits: release.edits,
   };
   const byHand = {
+    remains: () => undefined,
     stop: () => [manualWork('stop', t`Stop the pod of ${name}, and keep Kubernetes from recreating it.`)],
     start: () => [manualWork('start', t`Let Kubernetes create the pod of ${name} from the current manifest.`)],
   };

@@ -7,6 +7,7 @@ import {
   commonPodPlatform,
   inPod,
   podsOneByOne,
+  remainingPods,
   shutdownPod,
   untilGone,
   sharedByPods,
@@ -50,6 +51,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
             ...shutdownPod(server, pod, container, state),
             ...untilGone(server, pod, [pod]),
           ],
+          remains: () => remainingPods(server, [pod]),
           start: () => [kubectlOnManifests(server, 'apply'), scale(1)],
           switchTo: (release: 'old' | 'new') => [...setImage(release), ...setNamesrvs(server, set, context)],
         }
@@ -64,6 +66,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
   return {
     ...commonPodPlatform(server, context),
     stop: commands.stop,
+    remains: commands.remains,
     start: commands.start,
     switchTo: commands.switchTo,
     inContainer: (argv) => [inPod(server, pod, container, argv)],

@@ -8,7 +8,7 @@ import { newControllerPlatform } from './new-controller.ts';
 import { operatorPlatform } from './operator.ts';
 import { scriptPlatform } from './script.ts';
 import { systemdPlatform } from './systemd.ts';
-import { unknownPlatform } from './host.ts';
+import { hostServer, unknownPlatform } from './host.ts';
 import { withSharedConf } from './shared-conf.ts';
 import { unreadInputsOf } from './unread-inputs.ts';
 import { unseenContainerPlatform } from './unseen-container.ts';
@@ -45,6 +45,10 @@ function byStartFiles(server: DeployedServer, context: PlatformContext): Platfor
     );
     return { ...platform, hostPath: (folder) => hostPathOf(folder, server) };
   }
+  return { ...onHostPlatform(server, context), neighbours: hostServer(server, context).neighbours };
+}
+
+function onHostPlatform(server: DeployedServer, context: PlatformContext): Platform {
   const launch = launchOf(server);
   if (launch === null)
     return (context.joins ? newControllerPlatform(server, context) : null) ?? unknownPlatform(server, context);

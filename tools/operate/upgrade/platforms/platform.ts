@@ -1,7 +1,12 @@
 import { t } from '../../../base/text/language.ts';
 import type { OpenPoint } from '../guarantees/acceptance.ts';
-import type { ConfPlace, PlatformOperations } from '../../../lab/upgrade/instructions/operations.ts';
-import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import type { ConfPlace, PlatformOperations, ServerState } from '../../../lab/upgrade/instructions/operations.ts';
+import type {
+  CommandPart,
+  FileEdit,
+  Instruction,
+  InstructionPart,
+} from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -39,6 +44,13 @@ export interface UnreadInput {
   readonly guess?: string;
 }
 
+/** A command that lists a server's container or pod for as long as it has not exited. */
+export interface RemainsQuery {
+  readonly listing: CommandPart;
+  /** The line that stands for this server. Default: any. */
+  readonly line?: string;
+}
+
 /** Describes how one of the user's servers is operated: with a script, systemd, Docker or Kubernetes. */
 export interface Platform extends PlatformOperations {
   /** @param isUpgraded whether the plan upgrades this server */
@@ -58,6 +70,10 @@ export interface Platform extends PlatformOperations {
    * edits.
    */
   readonly lastingEdits?: readonly FileEdit[] | null;
+  /** The names of the other servers of its role on its host. Absent unless it runs directly on the host. */
+  readonly neighbours?: readonly string[];
+  /** For a container: how to find out whether it is still there after its stop. Undefined if no command can. */
+  readonly remains?: (state: ServerState) => RemainsQuery | undefined;
   /** Whether the steps stop the server by scaling its workload down. */
   readonly scalesDown?: boolean;
   /** Whether the server's working folder, and so the meaning of its relative paths, is the same on both releases. */

@@ -13,7 +13,7 @@ import { type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
 import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/run/plan-result.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import { withholdGuessesOf, type WithholdGuesses } from '../platforms/withhold-guesses.ts';
-import { checksBeforeStop, routeWaits } from './checks/stop-checks.ts';
+import { checksBeforeFreeze, checksBeforeStop, routeWaits } from './checks/stop-checks.ts';
 import { displayText } from './pages/display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { RollbackTask } from '../../../lab/upgrade/script/rollback-task.ts';
@@ -110,13 +110,14 @@ function stepOf(step: ScriptStep, context: StepsContext, result: PlanStepResult 
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
   const titleOf = ({ verb }: PlanAction) =>
     `${verbs[verb].title?.() ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
-  const beforeStop = checksBeforeStop(context.subjectOf(step, 'before'), context.masters);
+  const subject = context.subjectOf(step, 'before');
+  const added = [...checksBeforeFreeze(subject), ...checksBeforeStop(subject, context.masters)];
   const forward = printedWork(
     step,
     step,
     ['before', 'after'],
     context,
-    [context.routeWaits.get(number) ?? [], beforeStop].flat(),
+    [context.routeWaits.get(number) ?? [], added].flat(),
   );
   const back =
     rollback &&

@@ -78,7 +78,7 @@ test('a step has its precondition, downtime, host, commands and expectation, in 
     "```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4 | grep 'update broker config success'\n```",
     '**Expect:** The route of broker-a has no writable queue.',
   ]);
-  assert.match(page, /writes forbidden:\*\* Repeat the command/);
+  assert.match(page, /"writes forbidden":\*\* Repeat the command/);
   assertOrder(page, ['**Do not go ahead: the rehearsal failed.**', 'One step failed.', 'failed after 1.2 s: it grows']);
 });
 

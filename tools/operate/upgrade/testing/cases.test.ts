@@ -95,8 +95,10 @@ test('each pod behind a shared Service is restarted by name, and the Service is 
     ),
     [
       'kubectl apply -f pods-behind-one-service/mq.yaml',
+      'kubectl label pod names-0 switchlab-old-pod=names-0',
       'kubectl delete pod names-0',
       'kubectl wait pod/names-0',
+      'kubectl label pod names-1 switchlab-old-pod=names-1',
       'kubectl delete pod names-1',
       'kubectl wait pod/names-1',
       'kubectl describe pod names-0',

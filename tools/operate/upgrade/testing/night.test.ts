@@ -16,7 +16,7 @@ test('four brokers get a short runbook, with at most 12 blocks besides the check
   const files = renderMarkdownFiles(runbook);
   const lengths = ['runbook.md', 'window.md', 'rollback.md'].map((name) => files.get(name)!.split('\n').length);
   assert.ok(
-    lengths.every((length) => length < 510),
+    lengths.every((length) => length < 540),
     `the pages have ${lengths.join(', ')} lines`,
   );
   const downtimes = page.match(/Downtime begins[^]*?Downtime ends/g)!;
@@ -69,14 +69,14 @@ test('each group has its own filled-in commands and tick boxes, on a page that b
   assert.equal(new Set(boxes).size, boxes.length);
 });
 
-test('every check but that of an exit is one command that prints its result', async () => {
+test('every check of a running or stopping server is one command that prints its result', async () => {
   const { steps } = (await night()).runbook;
   const checks = steps.flatMap(({ before, after, rollbackBefore, rollbackAfter }) =>
     [before, after, rollbackBefore, rollbackAfter].flat(),
   );
   const unaided = checks.filter(({ printsResult }) => !printsResult);
   // Stopped replicas are known to be aligned from the check before their stop.
-  assert.deepEqual(new Set(unaided.map(({ name }) => name)), new Set(['stopped', 'aligned']));
+  assert.deepEqual(new Set(unaided.map(({ name }) => name)), new Set(['aligned']));
   assert.deepEqual(
     unaided.flatMap(({ commands }) => commands),
     [],
@@ -86,10 +86,20 @@ test('every check but that of an exit is one command that prints its result', as
 test('a group closes only after producers have had time to return to the previous one, in both directions', async () => {
   const { steps } = (await night()).runbook;
   const waiting = (checks: (step: RunbookStep) => RunbookStep['before']) =>
-    steps.filter((step) => checks(step).some(({ name }) => name === 'routes refreshed')).map(({ names }) => names);
+    steps
+      .filter((step) => checks(step).some(({ expected }) => expected.includes('has accepted writes for 30 s')))
+      .map(({ names }) => names);
   assert.deepEqual(
     waiting(({ before }) => before),
     ['b0-broker'],
   );
   assert.equal(waiting(({ rollbackBefore }) => rollbackBefore).length, 1);
+});
+
+test('the wait before a master is frozen is a command', async () => {
+  const { before } = (await night()).runbook.steps.find(({ effects }) => effects.appends === 'freezes')!;
+  assert.deepEqual(
+    before.flatMap(({ commands }) => commands),
+    [{ kind: 'shell', line: "sleep 30 && echo 'PASS: routes refreshed'" }],
+  );
 });

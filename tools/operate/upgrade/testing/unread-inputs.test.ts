@@ -92,7 +92,7 @@ test('pods whose configuration is unknown are refused, and get kubectl steps onc
   const page = pageOf(await dryRunOf({ 'mq.yaml': manifest }, { to: '5.3.3' }));
   assert.match(page, /upgrades from 4\.9\.4 to 5\.3\.3/);
   assert.deepEqual(
-    pastedIn(page).filter((line) => !/^kubectl |^\+|doctor|rehearse/.test(line)),
+    pastedIn(page).filter((line) => !/^(?:\{ )?kubectl |^\+|doctor|rehearse/.test(line)),
     [],
   );
   for (const pod of [0, 1, 2]) assert.ok(page.includes(`kubectl delete pod broker-${pod}`));

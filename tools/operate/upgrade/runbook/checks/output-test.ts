@@ -16,6 +16,8 @@ export interface OutputTest {
   /** An awk variable that is printed with the result. */
   readonly shows?: string;
   readonly readsErrors?: boolean;
+  /** For commands whose good result is no output: the test fails unless they succeed. */
+  readonly needsSuccess?: boolean;
 }
 
 export const awkString = (text: string): string => `"${text.replaceAll(/["\\]/g, String.raw`\$&`)}"`;
@@ -23,13 +25,20 @@ export const awkString = (text: string): string => `"${text.replaceAll(/["\\]/g,
 export const sleep = (seconds: number): CommandPart => command(null, ['sleep', String(seconds)], { readOnly: true });
 
 /** The command line. It exits with 1 after FAIL. */
-export function testLine(name: string, { sources, rules, atEnd, passes, shows, readsErrors }: OutputTest): string {
+export function testLine(name: string, test: OutputTest): string {
+  const { sources, atEnd, shows, readsErrors } = test;
+  const { rules, passes } = test.needsSuccess ? failingOnError(test) : test;
   const lines = sources.map(commandLine);
   if (passes === undefined) return [...lines, `echo ${shellQuoted(`PASS: ${name}`)}`].join(' && ');
-  const isSimple = sources.length === 1 && sources[0]!.folder === undefined;
-  const input = (isSimple ? lines[0] : `{ ${lines.join('; ')}; }`) + (readsErrors ? ' 2>&1' : '');
+  const isSimple = sources.length === 1 && sources[0]!.folder === undefined && !test.needsSuccess;
+  const list = test.needsSuccess ? `${lines.join(' && ')} || echo ERROR` : lines.join('; ');
+  const input = (isSimple ? lines[0] : `{ ${list}; }`) + (readsErrors ? ' 2>&1' : '');
   const printed = ['ok ? "PASS" : "FAIL"', awkString(name), shows ?? []].flat();
   const print = `printf "%s: %s${shows === undefined ? '' : ' (%s)'}\\n", ${printed.join(', ')}`;
   const end = [atEnd ?? [], `ok = (${passes})`, print, 'exit !ok'].flat();
   return `${input} | awk ${shellQuoted([rules ?? [], `END { ${end.join('; ')} }`].flat().join(' '))}`;
+}
+
+function failingOnError({ rules, passes }: OutputTest): Pick<OutputTest, 'rules' | 'passes'> {
+  return { rules: `/^ERROR$/ { error++ } ${rules}`, passes: `!error && ${passes}` };
 }

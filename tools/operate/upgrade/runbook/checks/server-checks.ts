@@ -2,11 +2,10 @@
 import { t } from '../../../../base/text/language.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
-import { platformIn } from '../../platforms/platform.ts';
-import { hasProxy } from '../warnings/unprotected-proxies.ts';
-import { type CheckRows, tested, type CheckRow } from './check-row.ts';
+import { type CheckRows, tested } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
 import { addressOf } from './check-subject.ts';
+import { exitRow } from './exit-checks.ts';
 import { sleep, type OutputTest, awkString } from './output-test.ts';
 
 export const serverChecks: CheckRows = {
@@ -22,7 +21,7 @@ export const serverChecks: CheckRows = {
     const expected = t`Another server of the same kind as ${names} responds to mqadmin without an error.`;
     return [tested({ expected, commands: others.map((other) => probeOf(other, subject)) }, responseTest)];
   },
-  stopped: (subject) => [stopRow(subject)],
+  stopped: (subject) => subject.members.map((member) => exitRow(member, subject)),
   'does not serve': ({ names }) => [{ expected: t`${names} has exited, or its log ends with an error.` }],
   online: (subject) => {
     const { groups } = subject.step;
@@ -87,23 +86,4 @@ function rowsOfGroups({ hasManyGroups, groups }: CheckSubject): string {
   if (hasManyGroups) return '';
   const any = groups.map((group) => `$2 == ${awkString(group)}`).join(' || ');
   return groups.length === 1 ? `${any} && ` : `(${any}) && `;
-}
-
-/** No query can decide this: a server closes its ports before it exits. The stop command itself waits for the exit. */
-function stopRow({ names, first, members, files }: CheckSubject): CheckRow {
-  const exited = t`The process or container of ${names} has exited.`;
-  const limit = platformIn(first)?.stopLimit;
-  if (limit === undefined)
-    return {
-      expected: exited,
-      remedy: t`Keep waiting as long as the server still writes to its log file. Do not use kill -9.`,
-    };
-  // With `--enable-proxy`, the shutdown hook is that of ProxyStartup, which logs no last line.
-  const withProxy = members.some((member) => hasProxy(files.serverOf?.(member) ?? null));
-  const sign = withProxy ? t`removes the file abort from the store` : t`logs "Shutdown hook over" in broker.log`;
-  const clean = first.role === 'broker' ? t` A clean shutdown ${sign}.` : '';
-  return {
-    expected: t`${exited} It is killed if it takes more than ${limit.seconds} s (${limit.setting}).${clean}`,
-    remedy: t`Keep waiting if that limit has not passed. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.`,
-  };
 }

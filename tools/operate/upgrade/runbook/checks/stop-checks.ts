@@ -7,7 +7,7 @@ import { stepsOn } from '../../plan/steps-on.ts';
 import { tested } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
 import { addressOf } from './check-subject.ts';
-import { type OperatorCheck, checkOf } from './checks.ts';
+import { type OperatorCheck, checkOf, checksOf } from './checks.ts';
 import { stillAlignedRow } from './log-checks.ts';
 import { awkString, sleep } from './output-test.ts';
 
@@ -15,6 +15,13 @@ import { awkString, sleep } from './output-test.ts';
 export function checksBeforeStop(subject: CheckSubject, masters: Masters): OperatorCheck[] {
   if (subject.step.effects.process !== 'stops' || subject.first.role !== 'broker') return [];
   return [...notMaster(subject, masters), ...lastComparison(subject)];
+}
+
+/** A frozen master refuses the sends of producers that have not yet learned that its group is closed. */
+export function checksBeforeFreeze(subject: CheckSubject): OperatorCheck[] {
+  const { effects, before } = subject.step;
+  const needsWait = effects.appends === 'freezes' && !before.includes('routes refreshed');
+  return needsWait ? checksOf(subject, ['routes refreshed']) : [];
 }
 
 /**

@@ -162,8 +162,9 @@ function remedies({ steps }: Runbook): RunbookBlock[] {
     checks.filter(({ remedy }) => remedy !== ''),
     ({ name }) => name,
   );
+  // The label quotes what the command prints, which is English in every language.
   return [...byName].map(([name, same]) =>
-    paragraph(distinct(same.map(({ remedy }) => remedy)).join(' '), { label: name }),
+    paragraph(distinct(same.map(({ remedy }) => remedy)).join(' '), { label: `"${name}"` }),
   );
 }
 

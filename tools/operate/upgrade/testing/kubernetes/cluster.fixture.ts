@@ -117,6 +117,11 @@ class Cluster implements StandIn {
     return args.includes('--for=condition=Ready') ? await this.#awaitPod(args.at(-1)!, kubectl) : await kubectl();
   }
 
+  async runCheck(line: string): Promise<string> {
+    const { plane, kubelet, folder } = this.#parts;
+    return await plane.run('sh', ['-c', line], folder, kubelet.signal);
+  }
+
   async restarts(): Promise<Restart[]> {
     const { plane, volumes, servers } = this.#parts;
     const sets = await plane.list<Workload>('/apis/apps/v1/statefulsets');

@@ -51,10 +51,15 @@ export class ControlPlane implements AsyncDisposable {
 
   /** Resolves with the output. Throws the output if `kubectl` fails. */
   async kubectl(args: readonly string[], cwd: string, cancelSignal: AbortSignal): Promise<string> {
+    return await this.run('kubectl', args, cwd, cancelSignal);
+  }
+
+  /** Runs a program in whose environment kubectl reaches this control plane. */
+  async run(program: string, args: readonly string[], cwd: string, cancelSignal: AbortSignal): Promise<string> {
     // No other variable is passed on, so that kubectl cannot find the developer's clusters or preferences.
     const env = { PATH: process.env.PATH, HOME: this.#folder, KUBECONFIG: this.#file('kubeconfig') };
     const limits = { timeout: commandMs, cancelSignal, reject: false };
-    const run = await execa('kubectl', args, { cwd, env, extendEnv: false, stdin: 'ignore', all: true, ...limits });
+    const run = await execa(program, args, { cwd, env, extendEnv: false, stdin: 'ignore', all: true, ...limits });
     cancelSignal.throwIfAborted();
     if (run.failed) throw new Error(run.all.trim() || run.shortMessage);
     return run.all;

@@ -58,7 +58,8 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   const traffic = { topic, seed: 1, rate: 50, ...(upgrade.sendsDelayed && { plan: planOf(runbook) }) };
   await using load = await UpgradeLoad.start({ site, evidenceFolder: scratch, deadline, ...traffic });
   await load.awaitFlow(groups, messagesBefore);
-  await work(new RunbookExecutor(runbook, { machines, load, deadline, misprint }), machines, printed);
+  const window = readFileSync(path.join(printed, 'window.md'), 'utf8');
+  await work(new RunbookExecutor(runbook, { machines, load, deadline, misprint, window }), machines, printed);
   return await load.checkMessages();
 }
 

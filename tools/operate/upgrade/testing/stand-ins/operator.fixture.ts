@@ -26,6 +26,8 @@ interface ExecutorOptions {
   readonly load: UpgradeLoad;
   readonly deadline: Deadline;
   readonly misprint: Misprint;
+  /** The text of `window.md`, which has the commands of the checks. */
+  readonly window: string;
 }
 
 /** What is typed at one go, and where that leaves the upgrade. */
@@ -51,12 +53,13 @@ export class RunbookExecutor {
   readonly #load: UpgradeLoad;
   readonly #deadline: Deadline;
   readonly #misprint: Misprint;
+  readonly #window: string;
   readonly #check: StepCheck;
   /** The steps that the test runs. */
   #chosen: readonly Step[];
   #done = 0;
 
-  constructor(runbook: StepsFile, { machines, load, deadline, misprint }: ExecutorOptions) {
+  constructor(runbook: StepsFile, { machines, load, deadline, misprint, window }: ExecutorOptions) {
     this.steps = runbook.steps;
     this.#chosen = runbook.steps;
     this.#runbook = runbook;
@@ -64,6 +67,7 @@ export class RunbookExecutor {
     this.#load = load;
     this.#deadline = deadline;
     this.#misprint = misprint;
+    this.#window = window;
     this.#editor = new Editor(machines.folder);
     this.#check = new StepCheck(runbook, machines);
   }
@@ -79,6 +83,7 @@ export class RunbookExecutor {
       const { number, hand, after, condition, verb } = step;
       const before = [...step.before, ...(condition === null ? [] : [condition])];
       await this.#take({ title: `Step ${number}`, hand, step, before, after, starts: verb === 'start', done: i + 1 });
+      if (after.includes('stopped')) await this.#runExitChecks(number);
     }
   }
 
@@ -113,6 +118,16 @@ export class RunbookExecutor {
   async execute(hand: readonly Instruction[]): Promise<void> {
     const typed = hand.map(({ host, parts }) => ({ host, parts: parts.flatMap(this.#misprint) }));
     await execute(typed, this.#machines, this.#editor);
+  }
+
+  async #runExitChecks(number: number): Promise<void> {
+    const { standIn } = this.#machines;
+    if (standIn.runCheck === undefined) return;
+    const entry = this.#window.split('\n#### ').find((text) => text.startsWith(`Step ${number}. `));
+    const checks = entry?.match(/^.*"FAIL", "stopped".*$/gm) ?? [];
+    if (checks.length === 0) throw new Error(`Step ${number} has no command that checks the exit.`);
+    for (const line of checks)
+      await until(`step ${number} passes ${line}`, () => standIn.runCheck!(line), Boolean, this.#deadline);
   }
 
   async #take(turn: Turn): Promise<void> {

@@ -24,6 +24,8 @@ export interface StandIn extends Partial<AsyncDisposable> {
   restarts(): Promise<Restart[]> | Restart[];
   /** Simulates a command, based on the current files. Resolves with its output, or throws its error message. */
   run(command: CommandPart): Promise<string>;
+  /** Runs a printed check in a real shell, and throws if it fails. Absent if the platform's tools are simulated. */
+  runCheck?(line: string): Promise<string>;
   /**
    * Simulates the work that the runbook leaves to the operator. Absent if such work has no effect on these machines.
    */
