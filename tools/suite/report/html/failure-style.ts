@@ -9,7 +9,7 @@ export const failureStyle = `
 .story ol{list-style:none;counter-reset:sentence;padding:0;margin:.5rem 0}
 .story li{counter-increment:sentence;display:grid;grid-template-columns:1.5rem 4.2rem minmax(0,1fr);gap:.5rem;align-items:baseline;padding:.08rem 0;overflow-wrap:anywhere}
 .story li::before{content:counter(sentence);text-align:center}.story li::before,.tr u.number{font-size:.72rem;font-weight:700;border-radius:999px;background:var(--dim-bg);color:var(--fg)}
-.story li.fact::before{background:var(--fg);color:var(--bg)}.story li.unknown{font-style:italic}.story li.fact{font-weight:600}
+.story li.fact::before{background:var(--fg);color:var(--bg)}.story li.unknown{font-style:italic}
 .story time{text-align:right;font-weight:400;color:var(--soft);font-variant-numeric:tabular-nums;white-space:nowrap}.story li a{font-size:.8em;font-weight:400}
 .tr u.number{padding:0 .45em;white-space:nowrap;text-shadow:none}
 .failure .tl{position:relative;user-select:none;touch-action:pan-y}.failure .tr{cursor:col-resize}.failure [data-server]>span{cursor:pointer}
