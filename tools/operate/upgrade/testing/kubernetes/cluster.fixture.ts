@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { until } from '../../../../base/waiting/until.ts';
-import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { CommandPart, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { SimulatedContainer } from '../stand-ins/container.fixture.ts';
 import type { Restart, StandIn, StandInFactory, UsersFiles } from '../stand-ins/stand-in.fixture.ts';
 import type { StandInServerProcess } from '../stand-ins/user-process.fixture.ts';
@@ -117,7 +117,17 @@ class Cluster implements StandIn {
     return args.includes('--for=condition=Ready') ? await this.#awaitPod(args.at(-1)!, kubectl) : await kubectl();
   }
 
+  /** The operator's pods have no fixed addresses, so the reader fills them in. Here, a server's name is its host. */
+  async doByHand({ text }: ManualWork): Promise<void> {
+    const outline = /kubectl .* updateBrokerConfig .*/.exec(text)?.[0];
+    if (outline !== undefined) await this.#shell(outline.replaceAll(/<host of ([^>]+)>/g, '$1'));
+  }
+
   async runCheck(line: string): Promise<string> {
+    return await this.#shell(line);
+  }
+
+  async #shell(line: string): Promise<string> {
     const { plane, kubelet, folder } = this.#parts;
     return await plane.run('sh', ['-c', line], folder, kubelet.signal);
   }
