@@ -6,7 +6,7 @@ import { FakeBrokerGroup } from '../tools/lab/actions/protocol/fake-broker-group
 import { WaitingSends } from '../tools/lab/actions/clients/waiting-sends.ts';
 import { ControllerRecord } from '../tools/lab/assertions/controllers/controller-record.ts';
 import { assertElectionRefused } from '../tools/lab/assertions/roles/elect-master.ts';
-import { awaitGroupOnline, assertStaysOffline } from '../tools/lab/assertions/roles/group.ts';
+import { assertStaysOffline } from '../tools/lab/assertions/roles/group.ts';
 import {
   awaitFailover,
   assertOneMasterPerEpoch,
@@ -14,7 +14,6 @@ import {
   assertNoFailover,
 } from '../tools/lab/assertions/roles/masters.ts';
 import { awaitFailoverIfPossible } from '../tools/lab/assertions/roles/successor.ts';
-import { explainTakenDown } from '../tools/lab/trial/taken-down.ts';
 import { prerequisites } from '../tools/lab/settings/step-traits.ts';
 import { serverOf } from '../tools/lab/trial/who.ts';
 import {
@@ -28,6 +27,7 @@ import {
   withControllers,
   withFailover,
 } from './support/after.ts';
+import { requireGroupOnline } from './support/groups.ts';
 import { allOf, declares, plannedElection, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -39,10 +39,7 @@ const masterChanges = 'the master changes 2 times under traffic';
 const secondGroup = 'a second group whose slaves report logs of 1 GiB and 4 GiB';
 
 Then('the group is online', declares({ asks: ['namesrv', 'controller'] }), async function (this: SwitchlabWorld) {
-  const faulty = this.trial.replicas.filter((replica) => this.trial.faults.open.includes(replica));
-  await awaitGroupOnline(this.trial).catch((thrown: unknown) => {
-    throw explainTakenDown(this.trial, faulty, thrown);
-  });
+  await requireGroupOnline(this.trial);
 });
 
 Then('the group stays offline', async function (this: SwitchlabWorld) {

@@ -16,12 +16,7 @@ import {
 import { noLoss } from '../tools/lab/assertions/messages/message-evidence.ts';
 import { expectingAwaitedSlave, expectingOutcome } from '../tools/lab/assertions/messages/unawaited-slaves.ts';
 import * as answers from '../tools/lab/assertions/messages/send-outcomes.ts';
-import {
-  assertNoRoute,
-  awaitGroupOnline,
-  awaitTraffic,
-  awaitTrafficOlderThanLag,
-} from '../tools/lab/assertions/roles/group.ts';
+import { assertNoRoute, awaitTraffic, awaitTrafficOlderThanLag } from '../tools/lab/assertions/roles/group.ts';
 import { awaitTopicOnReplicas } from '../tools/lab/assertions/replication/replica-logs.ts';
 import { awaitLeaveSet } from '../tools/lab/assertions/roles/sync-state-set.ts';
 import type { OutcomeKind } from '../tools/lab/judge/history/ledger.ts';
@@ -42,6 +37,7 @@ import {
   stopsProducers,
   whileProducing,
 } from './support/after.ts';
+import { requireGroupOnline } from './support/groups.ts';
 import { allOf, declares, faultOn, oneOf, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -63,7 +59,7 @@ Given(
   'producers and consumers work',
   traits(() => ({ hasTraffic: true })),
   async function (this: SwitchlabWorld) {
-    if (!this.trial.hasTraffic) await awaitGroupOnline(this.trial);
+    if (!this.trial.hasTraffic) await requireGroupOnline(this.trial);
     await awaitTraffic(this.trial);
   },
 );
@@ -81,7 +77,7 @@ Given(
   'an old producer and an old consumer at work',
   declares({ gives: givenByTraffic }),
   async function (this: SwitchlabWorld) {
-    await awaitGroupOnline(this.trial);
+    await requireGroupOnline(this.trial);
     await this.trial.startTraffic(['old']);
     await awaitTraffic(this.trial);
   },
@@ -91,7 +87,7 @@ Given(
   'producers and consumers work for longer than replication may lag',
   traits(() => ({ hasTraffic: true })),
   async function (this: SwitchlabWorld) {
-    if (!this.trial.hasTraffic) await awaitGroupOnline(this.trial);
+    if (!this.trial.hasTraffic) await requireGroupOnline(this.trial);
     await awaitTrafficOlderThanLag(this.trial);
   },
 );

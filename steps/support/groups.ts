@@ -1,5 +1,7 @@
 import { awaitGroupOnline, awaitTraffic } from '../../tools/lab/assertions/roles/group.ts';
 import type { Topology } from '../../tools/lab/settings/topology.ts';
+import { explainNobodyToAsk, explainTakenDown } from '../../tools/lab/trial/taken-down.ts';
+import type { Trial } from '../../tools/lab/trial/trial.ts';
 import type { SwitchlabWorld } from './world.ts';
 
 const old = 'nameservers/old';
@@ -31,6 +33,15 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
     'brokers/guests',
   ],
 };
+
+/** Like `awaitGroupOnline`, for a step that may follow faults. If they keep the group offline, that is the scenario's mistake. */
+export async function requireGroupOnline(trial: Trial): Promise<void> {
+  const faulty = trial.replicas.filter((replica) => trial.faults.open.includes(replica));
+  const asked = trial.isElected ? (['namesrv', 'controller'] as const) : (['namesrv'] as const);
+  await awaitGroupOnline(trial).catch((thrown: unknown) => {
+    throw explainNobodyToAsk(trial, asked, explainTakenDown(trial, faulty, thrown));
+  });
+}
 
 export async function startGroup(
   world: SwitchlabWorld,

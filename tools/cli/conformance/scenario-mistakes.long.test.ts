@@ -69,6 +69,57 @@ test("a wait that the scenario's own faults make hopeless is its mistake, and th
   }
 });
 
+test('traffic that cannot begin, and states that the scenario has made impossible, are its mistake', async () => {
+  const three = 'Given 3 replicas under three controllers, with traffic';
+  const mistakes = {
+    'first traffic without controllers': {
+      steps: [
+        'Given a group under one controller',
+        'When the controller is killed',
+        'Then producers and consumers work',
+      ],
+      reason: /asks the leading controller, but the scenario has left 0 of 1/,
+    },
+    'first traffic without a slave': {
+      steps: ['Given a group under one controller', 'When a slave is killed', 'Then producers and consumers work'],
+      reason: /needs broker-a-\d to run/,
+    },
+    'a slave is left': {
+      steps: [
+        three,
+        'When a slave is killed',
+        'And 3 seconds pass',
+        'Then the master withholds messages that no other broker has',
+      ],
+      reason: /needs every other replica to be down/,
+    },
+    'paused voters': {
+      steps: [
+        three,
+        'When every following controller is paused',
+        'Then the controller that is left votes once in a term',
+      ],
+      reason: /needs a controller that is down/,
+    },
+    'heartbeats to a stopped controller': {
+      steps: [
+        'Given the requests between brokers and controllers are recorded',
+        three,
+        'When a following controller is killed',
+        'Then the master sends heartbeats to every controller',
+      ],
+      reason: /needs controller-\d to run/,
+    },
+  };
+  const { resultOf } = await run(
+    Object.fromEntries(Object.entries(mistakes).map(([title, { steps }]) => [title, steps])),
+  );
+  for (const [title, { reason }] of Object.entries(mistakes)) {
+    assert.match(resultOf(title).failure ?? 'It passed.', /^The feature is wrong: /, title);
+    assert.match(resultOf(title).failure!, reason);
+  }
+});
+
 test('controllers that elect nobody although they could fail the step, which names the SyncStateSet', async () => {
   const { resultOf } = await run({
     silent: [

@@ -3,7 +3,7 @@ import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { controllerGetNextBrokerId } from '../../../../reference-impl/remoting/commands/controller/controller-get-next-broker-id.ts';
 import { decodeHeader, encodeHeader } from '../../../../reference-impl/remoting/header.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
-import { ConditionFailure, NotYet } from '../../../base/errors.ts';
+import { ConditionFailure, NotYet, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { withNames } from '../../trial/descriptions.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -78,9 +78,9 @@ export async function assertIdsListed(trial: Trial): Promise<void> {
  */
 export async function assertKeptId(trial: Trial, server: PlannedServer): Promise<void> {
   const address = trial.cluster.addressOf(server);
-  const { inSyncReplicas, notInSyncReplicas } = trial.with(ControllerRecord).remembered;
-  const before = [...inSyncReplicas, ...notInSyncReplicas].find((one) => one.brokerAddress === addressOf(server));
-  const brokerId = before?.brokerId;
+  if (address === addressOf(server))
+    throw new ConditionFailure(`${server.name} should have a new address, but still has its first address.`);
+  const brokerId = idBeforeMove(trial, server);
   await new TrialCondition(trial, 'same broker id', [server], { brokerId }).until(
     `id ${brokerId} is in the SyncStateSet at ${address}`,
     {
@@ -88,10 +88,23 @@ export async function assertKeptId(trial: Trial, server: PlannedServer): Promise
       expected: `${server.name} is in the SyncStateSet with id ${brokerId} at its new address`,
     },
   );
-  await new TrialCondition(trial, 'listed as only slave', [server]).until(`the NameServers list ${address}`, {
+  const isPair = trial.replicas.length === 2;
+  const listed = new TrialCondition(trial, isPair ? 'listed as only slave' : 'listed as slave', [server]);
+  await listed.until(`the NameServers list ${address}`, {
     ...trial.within('online'),
-    expected: `the NameServers list ${server.name} as the only slave, at its new address`,
+    expected: `the NameServers list ${server.name} as ${isPair ? 'the only' : 'a'} slave, at its new address`,
   });
+}
+
+/** The record is saved before each fault. If a fault has followed the move, the id is at the new address already. */
+function idBeforeMove(trial: Trial, server: PlannedServer): number {
+  const { remembered } = trial.with(ControllerRecord);
+  const [before] = [addressOf(server), trial.cluster.addressOf(server)].flatMap((at) => replicasAt(remembered, at));
+  if (before === undefined)
+    throw new ScenarioError(
+      `This step compares with the broker id that ${server.name} had at its first address. Put it after the first move.`,
+    );
+  return before.brokerId;
 }
 
 export async function assertNewId(trial: Trial, server: PlannedServer): Promise<void> {

@@ -20,7 +20,9 @@ interface VoteRequest {
  * stopped controller, captures the candidate's vote request, and requests its vote in the same term.
  */
 export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer): Promise<void> {
-  const absent = trial.controllers.find(({ process }) => trial.cluster.process(process).state !== 'running');
+  // A paused controller still has its port.
+  const hasPort = ({ name }: PlannedServer) => ['running', 'paused'].includes(trial.cluster.process(name).state);
+  const absent = trial.controllers.find((controller) => !hasPort(controller));
   if (absent === undefined)
     throw new ScenarioError('This step needs a controller that is down: add "And 2 controllers are killed".');
   const { host, port } = parseAddress(absent.ports[0].listens);

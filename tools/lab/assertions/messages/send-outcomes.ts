@@ -219,14 +219,26 @@ export async function assertUndeliveredWhileInSet(trial: Trial, server: PlannedS
  */
 export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group, faults } = trial;
-  const alone = faults.lastSlaveFault;
+  const others = trial.replicas.filter((replica) => replica !== server);
+  // The replica's own faults do not count: a leader that has stepped down and restarts still has its earlier messages.
+  const alone = faults.all.findLast((fault) => others.includes(fault.server));
   if (alone === undefined)
     throw new ScenarioError('This step needs slaves that are down: add "When 2 slaves are killed".');
   const keys = new Set(since(trial, alone.doneMs).map(({ key }) => key));
+  if (keys.size === 0) throw new Inconclusive(`Nothing was checked: no send has ended since ${server.name} is alone.`);
   const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
   const poll = async () => (await drainBroker(operator, from)).filter(({ key }) => keys.has(key)).map(({ key }) => key);
   const what = `${server.name} delivers no unreplicated message`;
-  await throughout(what, poll, (given) => given.length === 0, trial.within('quiet'), describeKeys('it returned'));
+  try {
+    await throughout(what, poll, (given) => given.length === 0, trial.within('quiet'), describeKeys('it returned'));
+  } catch (thrown) {
+    const healthy = others.find((replica) => trial.running.includes(replica) && !faults.open.includes(replica));
+    if (healthy === undefined || !(thrown instanceof ConditionFailure)) throw thrown;
+    throw new ScenarioError(
+      `This step needs every other replica to be down, but ${healthy.name} runs and copies the messages. Stop it first.`,
+      { cause: thrown },
+    );
+  }
 }
 
 export async function assertDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {

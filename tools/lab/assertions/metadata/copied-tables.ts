@@ -121,7 +121,7 @@ export class CopiedTables {
     const text = `${master.name} lacks ${missing.length} of ${2 * count} topics and consumer groups; ${refused ?? 'nothing keeps slaves from copying them'}`;
     this.#trial.observe('missing', missing.length, text);
     if (missing.length < 2 * count || !refused?.includes(`${brokerAccountKey} is missing`))
-      throw new ConditionFailure(`The new master should have none of them without ${brokerAccountKey}, but ${text}.`);
+      throw new ConditionFailure(`${master.name} should have none of them without ${brokerAccountKey}, but ${text}.`);
   }
 
   async #missingFrom(server: PlannedServer): Promise<readonly string[]> {

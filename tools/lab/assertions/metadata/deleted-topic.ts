@@ -6,7 +6,7 @@ import { serverOf } from '../../trial/who.ts';
 import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 /** The audit deletes a topic too, whose name must differ. */
-const topic = 'SwitchlabRetired';
+export const deletedTopic = 'SwitchlabRetired';
 
 /** A topic that an operator deletes, as `mqadmin deleteTopic` does. It is not the traffic's, whose messages must all be found. */
 export class DeletedTopic {
@@ -24,22 +24,24 @@ export class DeletedTopic {
     // With fixed roles, a slave would copy the topic only after a minute.
     const holders = mode === 'fixed' ? replicas.map((replica) => cluster.addressOf(replica)) : [];
     for (const address of new Set([master, ...holders]))
-      await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
-    const queue = { topic, brokerName: group, queueId: 0 };
-    const { outcome } = await operator.send(master, 'PID_deleted_topic', queue, { body: Buffer.from(topic) });
+      await operator.createTopic(address, { topicName: deletedTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
+    const queue = { topic: deletedTopic, brokerName: group, queueId: 0 };
+    const { outcome } = await operator.send(master, 'PID_deleted_topic', queue, { body: Buffer.from(deletedTopic) });
     if (outcome.kind === 'refused')
-      throw new ConditionFailure(`The master refused a message for ${topic}: ${outcome.remark}`, { isLate: true });
+      throw new ConditionFailure(`The master refused a message for ${deletedTopic}: ${outcome.remark}`, {
+        isLate: true,
+      });
     for (const replica of replicas)
       await until(
-        `${replica.name} has the topic ${topic}`,
+        `${replica.name} has the topic ${deletedTopic}`,
         () => this.#isOn(replica),
         Boolean,
         tableCopyDeadline(this.#trial),
         () => 'it lacked it',
       );
-    await operator.deleteTopic(master, topic);
+    await operator.deleteTopic(master, deletedTopic);
     for (const namesrv of cluster.running('namesrv'))
-      await operator.deleteTopicInNamesrv(cluster.addressOf(namesrv), topic, null);
+      await operator.deleteTopicInNamesrv(cluster.addressOf(namesrv), deletedTopic, null);
   }
 
   async awaitGoneFrom(server: PlannedServer): Promise<void> {
@@ -48,13 +50,17 @@ export class DeletedTopic {
       () => this.#isOn(server),
       (isThere) => !isThere,
       { ...tableCopyDeadline(this.#trial), id: 'topic-deleted' },
-      () => `it still had ${topic}`,
+      () => `it still had ${deletedTopic}`,
     );
-    this.#trial.observe('deleted', true, `${server.name} no longer lists ${topic}; its queue files were not checked`);
+    this.#trial.observe(
+      'deleted',
+      true,
+      `${server.name} no longer lists ${deletedTopic}; its queue files were not checked`,
+    );
   }
 
   async #isOn(server: PlannedServer): Promise<boolean> {
     const { cluster, operator } = this.#trial;
-    return topic in (await operator.topicConfigs(cluster.addressOf(server)));
+    return deletedTopic in (await operator.topicConfigs(cluster.addressOf(server)));
   }
 }

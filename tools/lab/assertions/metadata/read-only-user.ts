@@ -12,6 +12,7 @@ import { topic, type Trial } from '../../trial/trial.ts';
 
 /** A consumer group that the user must not be allowed to use, since that would take other consumers' messages. */
 const groupOfOthers = 'GID_of_others';
+export const readerName = 'reader';
 
 /**
  * A user who may read the topic but not send to it. It is created on every broker, because brokers do not replicate
@@ -19,7 +20,7 @@ const groupOfOthers = 'GID_of_others';
  */
 export class ReadOnlyUser {
   readonly #trial: Trial;
-  readonly #account = { ...newAccount(), accessKey: 'reader' };
+  readonly #account = { ...newAccount(), accessKey: readerName };
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -51,29 +52,29 @@ export class ReadOnlyUser {
       this.#trial.within('switch'),
       () => `${server.name} returned no message`,
     );
-    await this.#assertCannotSend(reader, address);
-    await assertCannotTakePart(reader, address);
-    this.#trial.observe('user', read, `the user read ${read} messages from the new master, and could not send`);
+    await this.#assertCannotSend(reader, server);
+    await assertCannotTakePart(reader, server);
+    this.#trial.observe('user', read, `the user read ${read} messages from ${server.name}, and could not send`);
   }
 
-  async #assertCannotSend(reader: Operator, address: string): Promise<void> {
+  async #assertCannotSend(reader: Operator, server: PlannedServer): Promise<void> {
     const queue = { topic, brokerName: this.#trial.group, queueId: 0 };
-    const { outcome } = await reader.send(address, 'PID_reader', queue, { body: Buffer.from('not allowed') });
+    const { outcome } = await reader.send(addressOf(server), 'PID_reader', queue, { body: Buffer.from('not allowed') });
     if (outcome.kind === 'refused' && outcome.code === ResponseCode.NO_PERMISSION) return;
     throw new ConditionFailure(
-      `The new master should refuse the user's sends, but responded with ${outcome.kind} (${outcome.code}, ${outcome.remark}).`,
+      `${server.name} should refuse the user's sends, but responded with ${outcome.kind} (${outcome.code}, ${outcome.remark}).`,
     );
   }
 }
 
-async function assertCannotTakePart(reader: Operator, address: string): Promise<void> {
+async function assertCannotTakePart(reader: Operator, server: PlannedServer): Promise<void> {
   const place = { consumerGroup: groupOfOthers, topic, queueId: 0, queueOffset: 0 };
-  const code = await reader.pull(address, { ...place, maxMsgNums: 1, suspendTimeoutMillis: 0 }).then(
+  const code = await reader.pull(addressOf(server), { ...place, maxMsgNums: 1, suspendTimeoutMillis: 0 }).then(
     () => ResponseCode.SUCCESS,
     (thrown: unknown) => refusalCode(thrown) ?? Promise.reject(thrown),
   );
   if (code !== ResponseCode.NO_PERMISSION)
     throw new ConditionFailure(
-      `The new master should refuse a user who reads with another user's consumer group, but responded with code ${code}.`,
+      `${server.name} should refuse a user who reads with another user's consumer group, but responded with code ${code}.`,
     );
 }

@@ -5,10 +5,14 @@ import { until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-export async function assertEpochFile(trial: Trial, server: PlannedServer): Promise<void> {
-  const { folder, config } = trial.cluster.prepared(server.name);
+export function epochFileOf({ cluster }: Trial, server: PlannedServer): string {
+  const { folder, config } = cluster.prepared(server.name);
   const byDefault = path.join(String(config.storePathRootDir), 'epochFileCheckpoint');
-  const file = path.resolve(folder, String(config.storePathEpochFile ?? byDefault));
+  return path.resolve(folder, String(config.storePathEpochFile ?? byDefault));
+}
+
+export async function assertEpochFile(trial: Trial, server: PlannedServer): Promise<void> {
+  const file = epochFileOf(trial, server);
   const poll = async () => ({
     reported: (await trial.cluster.observer.epochs(server.name)).epochList.map(
       (one) => `${one.epoch}-${one.startOffset}`,

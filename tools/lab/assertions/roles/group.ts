@@ -126,6 +126,9 @@ export async function assertStaysUnwritable(trial: Trial): Promise<void> {
 }
 
 export async function awaitActingMaster(trial: Trial, server: PlannedServer): Promise<void> {
+  // The routes name the real master in the same way.
+  if (Number(trial.cluster.settingsOverTime(server).at(-1)!.brokerId) === 0)
+    throw new ConditionFailure(`${server.name} should stand in for the master, but is the master itself.`);
   await new TrialCondition(trial, 'routed as master', [server]).until(
     `routes have ${server.name} as master`,
     trial.within('switch'),

@@ -1,13 +1,14 @@
 // A cell is one state with one subject in one mode. `cells.system.test.ts` accounts for every cell, and `cells.long.test.ts` runs them.
+import { stateTraits } from '../../../lab/assertions/assert-state.ts';
 import { serverStates } from '../../../lab/assertions/states.ts';
 import { roles } from '../../../lab/settings/role.ts';
 import type { GroupMode } from '../../../lab/settings/step-traits.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';
-import { countedWords, whoWords } from '../../../lab/trial/who.ts';
+import { countedWords, subjectOf, whoWords } from '../../../lab/trial/who.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { ISupportCodeLibrary } from '../runner/cucumber.ts';
 import { traitsOf } from '../runner/step-library.ts';
-import { type Misfit, misfitsOf } from '../selection/step-fit.ts';
+import { type Misfit, misfitsOf, type PlacedStep } from '../selection/step-fit.ts';
 
 export const modes: readonly GroupMode[] = ['elected', 'fixed', 'dledger'];
 export const allStates = roles.flatMap((role) => Object.keys(serverStates[role]));
@@ -24,6 +25,31 @@ export function topologyOf(mode: GroupMode): Topology {
     controllers: [],
     brokers: [{ group: 'broker-a', release: 'new', roles: mode, replicas: 3, guests: [], config }],
   };
+}
+
+export function withSecondGroup(mode: GroupMode): Topology {
+  const topology = topologyOf(mode);
+  const [first] = topology.brokers;
+  return { ...topology, brokers: [first!, { ...first!, group: 'broker-b', replicas: 1 }] };
+}
+
+export function withOneController(mode: GroupMode): Topology {
+  const controller = { release: 'new', guest: false, config: {} } as const;
+  return { ...topologyOf(mode), namesrvs: [{ ...controller, controller: false }], controllers: [controller] };
+}
+
+/** Whether `--dry-run` accepts the cell once earlier steps have met its prerequisites. */
+export function isAccepted(who: string, state: string, mode: GroupMode): boolean {
+  const text = `${who} ${state}`;
+  const step: PlacedStep = { ...stateTraits(who, state), text, written: text, line: 2, whos: [who] };
+  const gives = [...(step.needs ?? []), ...(subjectOf(who).needs ?? [])];
+  const start: PlacedStep = { topology: [], gives, text: 'a start', written: 'a start', line: 1, whos: [] };
+  return misfitsOf([start, step], withSecondGroup(mode)).length === 0;
+}
+
+/** "it" and "they" do not count: they may name any server, so they are refused only while the scenario runs. */
+export function isAcceptedIn(mode: GroupMode, state: string): boolean {
+  return allSubjects.some((who) => subjectOf(who).kind !== null && isAccepted(who, state, mode));
 }
 
 /** What `--dry-run` finds wrong with a scenario of these steps. */

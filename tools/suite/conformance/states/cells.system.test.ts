@@ -1,21 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { stateTraits } from '../../../lab/assertions/assert-state.ts';
 import type { GroupMode } from '../../../lab/settings/step-traits.ts';
-import { subjectOf } from '../../../lab/trial/who.ts';
-import { misfitsOf, type PlacedStep } from '../selection/step-fit.ts';
+import { changedFiles } from '../../planted/source-changes.ts';
 import { sentencesOfFeatures } from '../steps/sentences.ts';
-import { allStates, allSubjects, modes, topologyOf } from './cells.fixture.ts';
-import { neverFalse, provedByFeatures, stories } from './stories.fixture.ts';
-
-/** Whether `--dry-run` accepts the cell once earlier steps have met its prerequisites. */
-function isAccepted(who: string, state: string, mode: GroupMode): boolean {
-  const text = `${who} ${state}`;
-  const step: PlacedStep = { ...stateTraits(who, state), text, written: text, line: 2, whos: [who] };
-  const gives = [...(step.needs ?? []), ...(subjectOf(who).needs ?? [])];
-  const start: PlacedStep = { topology: [], gives, text: 'a start', written: 'a start', line: 1, whos: [] };
-  return misfitsOf([start, step], topologyOf(mode)).length === 0;
-}
+import { allStates, allSubjects, isAccepted, isAcceptedIn, modes } from './cells.fixture.ts';
+import { provedByFeatures, stories } from './stories.fixture.ts';
 
 function statesTried(mode: GroupMode, expectation: 'holds' | 'fails'): string[] {
   const stages = stories.filter((story) => story.modes.includes(mode)).flatMap((story) => story.stages);
@@ -24,13 +13,15 @@ function statesTried(mode: GroupMode, expectation: 'holds' | 'fails'): string[] 
 
 for (const mode of modes)
   test(`every state is refused with every subject, or tried on a healthy and on a broken cluster: ${mode}`, () => {
-    // "it" and "they" may name any server, so they are refused only while the scenario runs.
-    const definite = allSubjects.filter((who) => subjectOf(who).kind !== null);
-    const accepted = allStates.filter((state) => definite.some((who) => isAccepted(who, state, mode)));
+    const accepted = allStates.filter((state) => isAcceptedIn(mode, state));
     const untried = (tried: readonly string[]) => accepted.filter((state) => !tried.includes(state));
     assert.deepEqual(untried([...statesTried(mode, 'holds'), ...provedByFeatures]), []);
-    assert.deepEqual(untried([...statesTried(mode, 'fails'), ...neverFalse]), []);
+    assert.deepEqual(untried(statesTried(mode, 'fails')), []);
   });
+
+test('the defects of the stories apply to the source of the server', () => {
+  for (const { name, defects = [] } of stories) assert.doesNotThrow(() => changedFiles({ name, changes: defects }));
+});
 
 test('the built-in features use the states that no story makes true', () => {
   const sentences = sentencesOfFeatures();

@@ -1,23 +1,12 @@
-// The clusters on which the states are tried. Each goes through stages, in which it is known of whom a state is true, and of whom it is false.
-import type { GroupMode } from '../../../lab/settings/step-traits.ts';
+// The stories on which the states are tried. Those for the states that are hard to make false are in `broken-stories.fixture.ts`.
+import { brokenStories } from './broken-stories.fixture.ts';
 import { modes, startStep } from './cells.fixture.ts';
-
-export interface Stage {
-  /** A step that does not fit the mode is left out, and so are the states that need it. */
-  readonly steps?: readonly string[];
-  /** This replica is replaced by an empty broker of another group, without the lab's knowledge. */
-  readonly breaks?: string;
-  /** States by the servers of which they are true. Every subject that names only such servers must pass. */
-  readonly holds?: Readonly<Record<string, readonly string[]>>;
-  /** States by the servers of which they are false. Every subject that names one of those must fail. */
-  readonly fails?: Readonly<Record<string, readonly string[]>>;
-}
-
-export interface Story {
-  readonly name: string;
-  readonly modes: readonly GroupMode[];
-  readonly stages: readonly Stage[];
-}
+import {
+  createDeletedTopicAgain,
+  replaceSlaveWithEmptyBroker,
+  wipeWritePermissionOnLastNamesrv,
+} from './damage.fixture.ts';
+import type { Story } from './story.fixture.ts';
 
 /** The states that hold once a replica has copied from its master. */
 const copied = [
@@ -126,16 +115,23 @@ const copies: Story = {
     },
     { steps: ['producers stop'], holds: { 'every replica': compared } },
     {
+      damage: [wipeWritePermissionOnLastNamesrv],
+      fails: { 'every NameServer': ['returns the same routes'] },
+      says: { 'returns the same routes': /perm: 6.*perm: 4/ },
+    },
+    {
       steps: ['an operator wipes the write permission of the group'],
       holds: { 'every NameServer': ['lists no writable queue'] },
       fails: { 'every NameServer': ['returns a route for producers'] },
     },
     {
-      breaks: 'the slave',
+      damage: [replaceSlaveWithEmptyBroker, createDeletedTopicAgain],
       fails: {
         'the slave': [...copied, ...compared, 'is a slave', beginsAtFirstFile],
+        'every replica': ['lacks the deleted topic'],
         'the controllers': ['reports every replica as in sync'],
       },
+      says: { 'lacks the deleted topic': /Last seen: true/ },
     },
   ],
 };
@@ -215,12 +211,14 @@ const failover: Story = {
 
 const slowDisk: Story = {
   name: 'a slow disk, and a clock that jumps',
-  // A DLedger leader with a slow disk soon loses its role.
-  modes: ['elected', 'fixed'],
+  modes,
+  // With the profile's heartbeat, a DLedger leader with a slow disk soon loses its role.
+  environment: { SWITCHLAB_RAFT_HEARTBEAT_MS: 1000 },
   stages: [
     {
       steps: ['brokers with controllerHeartBeatTimeoutMills=10000', startStep, 'the master has a slow disk'],
       fails: { 'the master': ['acknowledges only flushed messages'] },
+      says: { 'acknowledges only flushed messages': /did not wait for the disk/ },
     },
     {
       steps: ['the master comes back', 'the master has a clock that jumps'],
@@ -241,50 +239,21 @@ const readOnlyTopic: Story = {
   ],
 };
 
-export const stories: readonly Story[] = [copies, failover, slowDisk, readOnlyTopic];
+export const stories: readonly Story[] = [copies, failover, slowDisk, readOnlyTopic, ...brokenStories];
 
 /** The states that need a cluster of their own in order to be true, in some mode at least. The built-in features have one for each. */
 export const provedByFeatures = [
   'stands in for the master',
   'gets each of these timer messages once',
   'lacks these topics and consumer groups, because brokers have no account',
-  'lets this user read but not send',
   'withholds messages that no other broker has',
   'acknowledges only flushed messages',
   'acknowledges sends unevenly',
   'stores messages with future timestamps',
   "has a log that begins at the last file of the master's log",
-  'has the same broker id at its new address',
   'stays out of the group',
   'refuses to start with its settings',
   'counts every running replica in its metrics',
   'knows no broker of the group',
   'runs no controller',
-];
-
-/** The states that no story makes false, in some mode at least. */
-export const neverFalse = [
-  'sends heartbeats to every controller',
-  'lacks the deleted topic',
-  'gets each of these timer messages once',
-  'keeps no threads for closed HA connections',
-  'lacks these topics and consumer groups, because brokers have no account',
-  'lets this user read but not send',
-  'stands in for the master',
-  'withholds messages that no other broker has',
-  'acknowledges only flushed messages',
-  'acknowledges sends unevenly',
-  'stores messages with future timestamps',
-  'refuses a message that is larger than a commit log file',
-  'has only whole messages in its log',
-  'has its epochs in its epoch file',
-  "has a log that begins at the last file of the master's log",
-  'has the same broker id at its new address',
-  'has the same log',
-  'votes once in a term',
-  'refuses to start with its settings',
-  'counts every running replica in its metrics',
-  'has files under controllerStorePath',
-  'elects a running replica from the former SyncStateSet',
-  'returns the same routes',
 ];

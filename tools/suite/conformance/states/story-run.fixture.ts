@@ -3,18 +3,21 @@ import path from 'node:path';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { assertState } from '../../../lab/assertions/assert-state.ts';
 import type { PlannedServer } from '../../../lab/cluster/plan-servers.ts';
-import { strangerSettings } from '../../../lab/cluster/stranger.ts';
+import type { Profile } from '../../../lab/settings/profile.ts';
 import type { GroupMode } from '../../../lab/settings/step-traits.ts';
+import type { Topology } from '../../../lab/settings/topology.ts';
 import type { Trial } from '../../../lab/trial/trial.ts';
-import { serverOf, serversOf } from '../../../lab/trial/who.ts';
+import { serversOf } from '../../../lab/trial/who.ts';
 import { verdictOfError } from '../../report/verdict-of-error.ts';
 import type { ISupportCodeLibrary } from '../runner/cucumber.ts';
-import { allSubjects, misfitsIn, topologyOf } from './cells.fixture.ts';
-import { comparisons, type Stage } from './stories.fixture.ts';
+import { allSubjects, isAcceptedIn, misfitsIn, topologyOf } from './cells.fixture.ts';
+import { comparisons } from './stories.fixture.ts';
+import type { Stage, Story } from './story.fixture.ts';
 
 interface World {
   readonly trial: Trial;
   failpoints: boolean;
+  profile: Profile;
   beginEvidence(place: { uri: string; line: number; name: string }): void;
   end(): Promise<void>;
 }
@@ -37,26 +40,31 @@ export class StoryRun implements AsyncDisposable {
   readonly cells = { holds: 0, fails: 0, refused: 0 };
   readonly #library: ISupportCodeLibrary;
   readonly #mode: GroupMode;
+  readonly #topology: Topology;
   readonly #world: World;
   readonly #sentences: string[] = [];
 
-  constructor(library: ISupportCodeLibrary, name: string, mode: GroupMode, folder: string) {
+  constructor(library: ISupportCodeLibrary, story: Story, mode: GroupMode, featureFile: string) {
     this.#library = library;
     this.#mode = mode;
+    this.#topology = (story.topology ?? topologyOf)(mode);
     this.#world = new (library as unknown as Definitions).World({ attach() {}, log() {}, parameters: {} });
     this.#world.failpoints = true;
-    this.#world.beginEvidence({ uri: path.join(folder, 'cells.feature'), line: 1, name: `${mode} ${name}` });
-    writeFileSync(path.join(folder, 'cells.yaml'), JSON.stringify(topologyOf(mode)));
+    const { profile } = this.#world;
+    this.#world.profile = { ...profile, environment: { ...profile.environment, ...story.environment } };
+    this.#world.beginEvidence({ uri: featureFile, line: 1, name: `${mode} ${story.name}` });
+    writeFileSync(path.join(path.dirname(featureFile), 'cells.yaml'), JSON.stringify(this.#topology));
   }
 
-  async play({ steps = [], breaks, holds = {}, fails = {} }: Stage): Promise<void> {
-    for (const sentence of steps) if (this.#fits(sentence)) await this.#run(sentence);
-    if (breaks !== undefined) await this.#replaceWithEmptyBroker(breaks);
+  async play(stage: Stage): Promise<void> {
+    for (const sentence of stage.steps ?? []) if (this.#fits(sentence)) await this.#run(sentence);
+    for (const damage of stage.damage ?? []) await damage(this.#world.trial);
+    if (stage.holds === undefined && stage.fails === undefined) return;
     const subjects = await this.#resolveSubjects();
-    await this.#tryAll('holds', holds, subjects);
+    await this.#tryAll('holds', stage, subjects);
     // What is false stays false, so there is no need to wait long.
     this.#world.trial.hurries = true;
-    await this.#tryAll('fails', fails, subjects);
+    await this.#tryAll('fails', stage, subjects);
     this.#world.trial.hurries = false;
   }
 
@@ -65,7 +73,7 @@ export class StoryRun implements AsyncDisposable {
   }
 
   #fits(sentence: string): boolean {
-    return misfitsIn([...this.#sentences, sentence], topologyOf(this.#mode), this.#library).length === 0;
+    return misfitsIn([...this.#sentences, sentence], this.#topology, this.#library).length === 0;
   }
 
   async #run(sentence: string): Promise<void> {
@@ -75,15 +83,6 @@ export class StoryRun implements AsyncDisposable {
       if (parameters !== undefined) return void (await unwrappedCode.apply(this.#world, parameters));
     }
     throw new Error(`There is no step "${sentence}".`);
-  }
-
-  async #replaceWithEmptyBroker(who: string): Promise<void> {
-    const { cluster } = this.#world.trial;
-    const server = await serverOf(this.#world.trial, who);
-    const prepared = cluster.prepared(server.name);
-    await prepared.process.kill();
-    prepared.reconfigure({ config: strangerSettings(prepared.config, 'empty', path.join(prepared.folder, 'empty')) });
-    await cluster.mend(server);
   }
 
   /** The phrases that name a server now. Those that would wait for a leader that cannot exist are left out. */
@@ -97,18 +96,14 @@ export class StoryRun implements AsyncDisposable {
     return new Map(possible.flatMap((who, i) => (found[i]!.length === 0 ? [] : [[who, found[i]!]])));
   }
 
-  async #tryAll(
-    expected: Expectation,
-    states: NonNullable<Stage['holds']>,
-    subjects: ReadonlyMap<string, Servers>,
-  ): Promise<void> {
-    const tries = Object.entries(states).flatMap(([whose, texts]) => {
+  async #tryAll(expected: Expectation, stage: Stage, subjects: ReadonlyMap<string, Servers>): Promise<void> {
+    const tries = Object.entries(stage[expected] ?? {}).flatMap(([whose, texts]) => {
       const known = subjects.get(whose) ?? [];
       const isKnown = (server: PlannedServer) => known.includes(server);
       const meant = [...subjects].filter(([, servers]) =>
         expected === 'holds' ? servers.every(isKnown) : servers.some(isKnown),
       );
-      return texts.map((state) => this.#tryState(expected, state, meant));
+      return texts.map((state) => this.#tryState(expected, stage, state, meant));
     });
     await Promise.all(tries);
   }
@@ -116,21 +111,30 @@ export class StoryRun implements AsyncDisposable {
   /** A state sees only the servers that its subject names, so subjects that name the same ones share a run. */
   async #tryState(
     expected: Expectation,
+    stage: Stage,
     state: string,
     subjects: readonly (readonly [string, Servers])[],
   ): Promise<void> {
     const accepted = subjects.filter(([who]) => this.#fits(`${who} ${state}`));
     this.cells.refused += subjects.length - accepted.length;
     this.cells[expected] += accepted.length;
+    if (accepted.length === 0 && isAcceptedIn(this.#mode, state))
+      this.wrongCells.push(`"${state}" ${expected}, but was tried with no subject`);
     const alike = Map.groupBy(accepted, ([, servers]) => servers.map(({ name }) => name).join());
-    await Promise.all([...alike.values()].map(([first]) => this.#tryCell(expected, first![0], state)));
+    const whos = [...alike.values()].map(([first]) => first![0]);
+    const tryCell = (who: string) => this.#tryCell(expected, who, state, stage.says?.[state]);
+    if (stage.isSerial) for (const who of whos) await tryCell(who);
+    else await Promise.all(whos.map(tryCell));
   }
 
-  async #tryCell(expected: Expectation, who: string, state: string): Promise<void> {
+  async #tryCell(expected: Expectation, who: string, state: string, says: RegExp | undefined): Promise<void> {
     const thrown = await assertState(this.#world.trial, who, state).catch((error: unknown) => error as Error);
     const verdict = thrown === undefined ? 'pass' : verdictOfError({ type: thrown.name, message: thrown.message });
-    if (verdict === (await this.#rightVerdict(expected, who, state))) return;
-    this.wrongCells.push(`"${who} ${state}" ${expected}, but got ${verdict}${thrown ? `: ${errorText(thrown)}` : ''}`);
+    const cell = `"${who} ${state}" ${expected}`;
+    if (verdict !== (await this.#rightVerdict(expected, who, state)))
+      this.wrongCells.push(`${cell}, but got ${verdict}${thrown ? `: ${errorText(thrown)}` : ''}`);
+    else if (thrown && says?.test(thrown.message) === false)
+      this.wrongCells.push(`${cell}, but without saying ${says}: ${thrown.message}`);
   }
 
   async #rightVerdict(expected: Expectation, who: string, state: string): Promise<string> {
