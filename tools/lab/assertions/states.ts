@@ -1,7 +1,13 @@
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
-import { controllerMode, prerequisites, settingPrerequisite, subjects } from '../settings/step-traits.ts';
+import {
+  controllerMode,
+  failoverModes,
+  prerequisites,
+  settingPrerequisite,
+  subjects,
+} from '../settings/step-traits.ts';
 import type { Trial } from '../trial/trial.ts';
 import {
   assertUnreplicatedWithheld,
@@ -213,6 +219,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   'returns every acknowledged message': ofEach(assertReadableFrom, copies, { readsMessages: true }, after(traffic)),
   'has the offset that the operator set': ofEach(
     (trial, server) => trial.with(OffsetReset).assertKeptBy(server),
+    { modes: failoverModes },
     after('an operator sets a consumer group back'),
   ),
   'withholds messages that no other broker has': ofEach(
