@@ -101,15 +101,6 @@ test('traffic that cannot begin, and states that the scenario has made impossibl
       ],
       reason: /needs a controller that is down/,
     },
-    'heartbeats to a stopped controller': {
-      steps: [
-        'Given the requests between brokers and controllers are recorded',
-        three,
-        'When a following controller is killed',
-        'Then the master sends heartbeats to every controller',
-      ],
-      reason: /needs controller-\d to run/,
-    },
   };
   const { resultOf } = await run(
     Object.fromEntries(Object.entries(mistakes).map(([title, { steps }]) => [title, steps])),

@@ -20,11 +20,7 @@ interface VoteRequest {
  * stopped controller, captures the candidate's vote request, and requests its vote in the same term.
  */
 export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer): Promise<void> {
-  // A paused controller still has its port.
-  const hasPort = ({ name }: PlannedServer) => ['running', 'paused'].includes(trial.cluster.process(name).state);
-  const absent = trial.controllers.find((controller) => !hasPort(controller));
-  if (absent === undefined)
-    throw new ScenarioError('This step needs a controller that is down: add "And 2 controllers are killed".');
+  const absent = controllerToImpersonate(trial);
   const { host, port } = parseAddress(absent.ports[0].listens);
   const listener = createRemotingServer({ release: 'new', log: silentLog, bindAddress: host, port });
   let received: VoteRequest | null = null;
@@ -55,4 +51,14 @@ export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer):
   } finally {
     await listener.stop();
   }
+}
+
+/** Avoids the last leader. Its followers have voted for it, and may repeat that vote as long as they stay in its term. */
+function controllerToImpersonate({ cluster, controllers }: Trial): PlannedServer {
+  // A paused controller still has its port.
+  const stopped = controllers.filter(({ name }) => !['running', 'paused'].includes(cluster.process(name).state));
+  if (stopped.length === 0)
+    throw new ScenarioError('This step needs a controller that is down: add "And 2 controllers are killed".');
+  const leader = cluster.observer.history.findLast((event) => event.kind === 'record')?.controller;
+  return stopped.find(({ name }) => name !== leader) ?? stopped[0]!;
 }

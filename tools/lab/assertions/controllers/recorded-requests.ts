@@ -2,7 +2,6 @@ import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import { assertDuration } from '../../../base/waiting/duration.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import { explainTakenDown, isTakenDown } from '../../trial/taken-down.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { leadingController } from '../../trial/who.ts';
 
@@ -60,12 +59,7 @@ export async function awaitHeartbeatsToAll(trial: Trial, broker: PlannedServer):
     (without) => without.length === 0,
     { ...trial.within('online'), id: 'heartbeats-to-all' },
     (without) => `it sent none to ${without.join(' and ')}`,
-  ).catch((thrown: unknown) => {
-    const missed = trial.controllers.filter(hasNone);
-    throw missed.every((controller) => isTakenDown(trial, controller))
-      ? explainTakenDown(trial, missed, thrown)
-      : thrown;
-  });
+  );
 }
 
 /** The notifications that a broker has got since the master was lost. */

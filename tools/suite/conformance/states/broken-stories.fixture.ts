@@ -1,5 +1,5 @@
 // The stories in which a cluster is damaged, misconfigured or built with defects, in order to make particular states false.
-import { modes, startStep, withOneController, withSecondGroup } from './cells.fixture.ts';
+import { modes, patientRaft, startStep, withOneController, withSecondGroup } from './cells.fixture.ts';
 import * as damage from './damage.fixture.ts';
 import * as defects from './defects.fixture.ts';
 import type { Stage, Story } from './story.fixture.ts';
@@ -18,7 +18,15 @@ const damagedFiles: Story = {
   modes: ['elected'],
   stages: [
     {
-      steps: [smallFiles, startStep, 'the master writes 2048 KiB', 'a slave restarts', 'the group is online'],
+      steps: [
+        smallFiles,
+        startStep,
+        'producers that send large messages as fast as they can',
+        'the master writes 2048 KiB',
+        'the large messages stop',
+        'a slave restarts',
+        'the group is online',
+      ],
       ...falseOf('every slave', { "has a log that begins at the last file of the master's log": /begins at 0,/ }),
     },
     { steps: ['a slave restarts at another address'], holds: { 'the slave': [keepsId] } },
@@ -125,12 +133,14 @@ const loneLeader: Story = {
 };
 
 const defectiveBrokers: Story = {
-  name: 'brokers with defects, and jitter that ends',
+  name: 'brokers with defects',
   modes,
+  environment: patientRaft,
   defects: [
     defects.heartbeatsSkipAController,
     defects.largeMessagesAreCutShort,
     defects.clockIsIgnored,
+    defects.sendsWaitForNoReplica,
     defects.haConnectionsLeakThreads,
   ],
   stages: [
@@ -154,9 +164,8 @@ const defectiveBrokers: Story = {
         'stores messages with future timestamps': /future timestamp: not within .* Last seen: -?\d/,
       },
     },
-    { steps: ['the master has network jitter'], damage: [damage.removeNetworkFaults] },
     {
-      steps: ['2 seconds pass'],
+      steps: ['the master has network jitter'],
       ...falseOf('the master', { 'acknowledges sends unevenly': /were not delayed|send latency varies/ }),
     },
     falseOf('the first replica', { 'keeps no threads for closed HA connections': /keeps no thread .* Last seen: \d/ }),
@@ -174,8 +183,9 @@ const defectiveControllers: Story = {
       ...falseOf('the slave', { [keepsId]: /id \d is in the SyncStateSet at|still has its first address/ }),
     },
     {
-      steps: ['2 controllers are killed', '2 seconds pass'],
-      isSerial: true,
+      // Only the leader has voted for itself in the present term.
+      steps: ['every following controller is killed', '2 seconds pass'],
+      isExact: true,
       ...falseOf('the controller that is left', { 'votes once in a term': /voted twice/ }),
     },
   ],

@@ -16,6 +16,9 @@ export const allSubjects = [...whoWords, ...countedWords.map((kind) => `2 ${kind
 
 export const startStep = 'the topology "cells.yaml", with traffic';
 
+/** With the profile's heartbeat, a DLedger leader with a slow disk or network soon loses its role. */
+export const patientRaft = { SWITCHLAB_RAFT_HEARTBEAT_MS: 1000 };
+
 /** Three replicas, and three NameServers, each with a controller if the mode has any. */
 export function topologyOf(mode: GroupMode): Topology {
   const namesrv = { release: 'new', controller: mode === 'elected', guest: false, config: {} } as const;
@@ -34,8 +37,8 @@ export function withSecondGroup(mode: GroupMode): Topology {
 }
 
 export function withOneController(mode: GroupMode): Topology {
-  const controller = { release: 'new', guest: false, config: {} } as const;
-  return { ...topologyOf(mode), namesrvs: [{ ...controller, controller: false }], controllers: [controller] };
+  const namesrv = { release: 'new', controller: false, guest: false, config: {} } as const;
+  return { ...topologyOf(mode), namesrvs: [namesrv], controllers: [{ guest: false, config: {} }] };
 }
 
 /** Whether `--dry-run` accepts the cell once earlier steps have met its prerequisites. */

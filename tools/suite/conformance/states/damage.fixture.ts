@@ -39,10 +39,6 @@ export async function letReaderSend({ cluster, operator, replicas }: Trial): Pro
     await operator.updateAcl(cluster.addressOf(server), { subject: `User:${readerName}`, policies: [{ entries }] });
 }
 
-export async function removeNetworkFaults({ cluster }: Trial): Promise<void> {
-  await Promise.all(cluster.links.filter(({ fault }) => fault !== 'none').map((link) => link.heal()));
-}
-
 export function emptyEpochFiles(trial: Trial): void {
   for (const server of trial.replicas) writeFileSync(epochFileOf(trial, server), '0\n0\n');
 }

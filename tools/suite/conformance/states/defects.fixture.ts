@@ -18,6 +18,12 @@ export const largeMessagesAreCutShort: SourceChange = {
   to: ': appendSingle(this.#broker, send, { ...message, body: message.body.subarray(0, 65536) }, sent);',
 };
 
+export const sendsWaitForNoReplica: SourceChange = {
+  file: 'reference-impl/broker/send/acknowledgements.ts',
+  from: 'Math.min(stored, role.replicatedOffset)',
+  to: 'stored',
+};
+
 export const clockIsIgnored: SourceChange = {
   file: 'reference-impl/base/lab-faults.ts',
   from: "moveBy(() => numberIn('clock'), clock);",

@@ -1,6 +1,6 @@
 // The stories on which the states are tried. Those for the states that are hard to make false are in `broken-stories.fixture.ts`.
 import { brokenStories } from './broken-stories.fixture.ts';
-import { modes, startStep } from './cells.fixture.ts';
+import { modes, patientRaft, startStep } from './cells.fixture.ts';
 import {
   createDeletedTopicAgain,
   replaceSlaveWithEmptyBroker,
@@ -212,8 +212,7 @@ const failover: Story = {
 const slowDisk: Story = {
   name: 'a slow disk, and a clock that jumps',
   modes,
-  // With the profile's heartbeat, a DLedger leader with a slow disk soon loses its role.
-  environment: { SWITCHLAB_RAFT_HEARTBEAT_MS: 1000 },
+  environment: patientRaft,
   stages: [
     {
       steps: ['brokers with controllerHeartBeatTimeoutMills=10000', startStep, 'the master has a slow disk'],

@@ -3,6 +3,8 @@ import path from 'node:path';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { assertState } from '../../../lab/assertions/assert-state.ts';
 import type { PlannedServer } from '../../../lab/cluster/plan-servers.ts';
+import type { Host } from '../../../lab/host/host.ts';
+import { clusterPorts } from '../../../lab/machine/ports.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import type { GroupMode } from '../../../lab/settings/step-traits.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';
@@ -16,6 +18,7 @@ import type { Stage, Story } from './story.fixture.ts';
 
 interface World {
   readonly trial: Trial;
+  get host(): Host;
   failpoints: boolean;
   profile: Profile;
   beginEvidence(place: { uri: string; line: number; name: string }): void;
@@ -34,6 +37,18 @@ interface Definitions {
 type Expectation = 'holds' | 'fails';
 type Servers = readonly PlannedServer[];
 
+/** Several clusters run at once. With a port source each, one could get the port of another's stopped server. */
+const ports = clusterPorts();
+
+function createWorld({ World }: Definitions): World {
+  class WorldWithSharedPorts extends World {
+    override get host(): Host {
+      return { ...super.host, createPorts: () => ports };
+    }
+  }
+  return new WorldWithSharedPorts({ attach() {}, log() {}, parameters: {} });
+}
+
 /** Takes one cluster through the stages of a story. */
 export class StoryRun implements AsyncDisposable {
   readonly wrongCells: string[] = [];
@@ -48,7 +63,7 @@ export class StoryRun implements AsyncDisposable {
     this.#library = library;
     this.#mode = mode;
     this.#topology = (story.topology ?? topologyOf)(mode);
-    this.#world = new (library as unknown as Definitions).World({ attach() {}, log() {}, parameters: {} });
+    this.#world = createWorld(library as unknown as Definitions);
     this.#world.failpoints = true;
     const { profile } = this.#world;
     this.#world.profile = { ...profile, environment: { ...profile.environment, ...story.environment } };
@@ -101,7 +116,7 @@ export class StoryRun implements AsyncDisposable {
       const known = subjects.get(whose) ?? [];
       const isKnown = (server: PlannedServer) => known.includes(server);
       const meant = [...subjects].filter(([, servers]) =>
-        expected === 'holds' ? servers.every(isKnown) : servers.some(isKnown),
+        expected === 'holds' || stage.isExact ? servers.every(isKnown) : servers.some(isKnown),
       );
       return texts.map((state) => this.#tryState(expected, stage, state, meant));
     });
@@ -121,10 +136,8 @@ export class StoryRun implements AsyncDisposable {
     if (accepted.length === 0 && isAcceptedIn(this.#mode, state))
       this.wrongCells.push(`"${state}" ${expected}, but was tried with no subject`);
     const alike = Map.groupBy(accepted, ([, servers]) => servers.map(({ name }) => name).join());
-    const whos = [...alike.values()].map(([first]) => first![0]);
-    const tryCell = (who: string) => this.#tryCell(expected, who, state, stage.says?.[state]);
-    if (stage.isSerial) for (const who of whos) await tryCell(who);
-    else await Promise.all(whos.map(tryCell));
+    const says = stage.says?.[state];
+    await Promise.all([...alike.values()].map(([first]) => this.#tryCell(expected, first![0], state, says)));
   }
 
   async #tryCell(expected: Expectation, who: string, state: string, says: RegExp | undefined): Promise<void> {

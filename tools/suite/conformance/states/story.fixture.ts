@@ -16,8 +16,8 @@ export interface Stage {
   readonly fails?: Readonly<Record<string, readonly string[]>>;
   /** What the failure of a state must say, so that it is known to fail for the intended reason. */
   readonly says?: Readonly<Record<string, RegExp>>;
-  /** The subjects of a state are tried one after the other, because its check listens on a port. */
-  readonly isSerial?: true;
+  /** Subjects that also name other servers are left out, because those are down and would make the step a mistake. */
+  readonly isExact?: true;
 }
 
 export interface Story {
