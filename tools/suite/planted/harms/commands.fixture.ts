@@ -14,7 +14,7 @@ import { readDurations } from '../../report/scenarios/shards.ts';
 
 const fixture = (name: string) => path.join(import.meta.dirname, 'fixture', name);
 const samples = ['namesrv', 'broker-0', 'broker-1'].map((name) => `configs/samples/${name}.conf`);
-const program = [process.execPath, fixture('every-kind.ts')].map(shellQuoted).join(' ');
+const program = `${shellQuoted(process.execPath)} tools/api/fixture/every-kind.ts`;
 const killed = ['--row', 'master killed', '--no-confirm'];
 
 export const lastingCase = 'lasting faults: master killed, lasting';
