@@ -1,15 +1,15 @@
 # Notes on the configurations of docs/reference/comparison.md. They are model-labelled.
 # After a change, run: node tools/dev/publish/write-pages.ts
 #
-# `trial` is what an independent attempt, with another harness and other sizes, found in one ordinary event. It is null until
-# somebody has tried.
+# `trial` is what a language model's own test, with another harness and other sizes, found after one fault. It is null if
+# that test did not have the configuration.
 fixed:
   name: 5.5.1, fixed roles
   cost: Sends fail while either broker is down, although consumers can still get a message whose send failed.
   risk: >-
     A crash can strip a message of its tag. A master that returns with an empty disk acknowledges messages that its slave never gets.
     No event reads the slave, so the figures do not show that a second copy exists.
-  trial: A trial lost nothing.
+  trial: A language model's test lost nothing.
 dledger:
   name: 5.5.1, DLedger
   cost: A third broker.
@@ -27,14 +27,14 @@ three-min-2:
     Partitions lose messages. Simulated failovers lose POP retries, which the same group without minInSyncReplicas=2 does not.
     The load makes every POP message fail just before each fault, so the figures do not say how often that happens in production.
   trial: >-
-    A trial lost 61 messages in a planned switch. It also lost timers, retries, POP retries, new topics and groups. One switch hung.
+    A language model's test lost 61 messages in a planned switch. It also lost timers, retries, POP retries, new topics and groups. One switch hung.
 pair-5.2.0:
   name: 5.2.0, controller mode
   cost: One copy while a broker is down.
   risk: >-
     It lacks all later fixes, including that of CVE-2024-23321. A power loss or a second failover can hide messages.
     No event tears a file or begins a new log file, so the figures leave out some of its known losses.
-  trial: A trial lost retries, new topics and groups. One switch hung, and a 4 MiB timer blocked others.
+  trial: A language model's test lost retries, new topics and groups. One switch hung, and a 4 MiB timer blocked others.
 pair-patches-1-2-4:
   name: 5.5.1 with patches 1, 2 and 4
   cost: &own-build Your own build. One copy while a broker is down.
@@ -44,4 +44,4 @@ pair-all-patches:
   name: 5.5.1 with all patches
   cost: *own-build
   risk: The patches are experimental, and do not end all losses. They were developed with the simulator, so its results favour them.
-  trial: A trial lost new topics and groups, with their messages.
+  trial: In a language model's test, new topics and groups were missing, so their messages could not be read.

@@ -18,7 +18,7 @@ avoid:
     No setting is known to prevent the loss, so keep a way to resend recent messages.
     Setting minInSyncReplicas=2 on every broker reduces the loss, but costs availability:
     a group of two brokers then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute.
-    With that setting, only the sends that were already waiting for a slave can be lost.
+    Even then, sends that were already waiting for a slave can be lost, and in simulated failovers, consumers skipped messages and lost POP retries.
     docs/patches.md has an experimental patch for 5.5.1.
   settings: { minInSyncReplicas: 2 }
   fromSource: true
@@ -48,7 +48,7 @@ analysis:
 
     In one run of each on two cores of AMD EPYC, the lone master of 5.5.1 acknowledged 354 messages in 5 s, and all were lost. The core of
     the patch deletes lines 111 and 112 of `AutoSwitchHAService.java`, which shrink the local set. Sends then time out until the controllers
-    agree, as on 5.3.3. With an earlier version of the patch, the lone master acknowledged none, and none was lost.
+    agree, as on 5.3.3.
 
     The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912; RocketMQ opens 10912 and 11912 on all interfaces. Logs and
     stores stay in `run-*`.

@@ -56,7 +56,7 @@
 "Rehearse all steps on Apache RocketMQ.":
   "在 Apache RocketMQ 上演练全部步骤。"
 "Go ahead, although the trial failover lost acknowledged messages. The notes list what you accepted.":
-  "可以执行，但故障切换试验丢失了已确认的消息。已接受的内容见注意事项。"
+  "可以执行，但主备切换试验丢失了已确认的消息。已接受的内容见注意事项。"
 "Not ready yet. Before you go ahead:":
   "尚不能执行。请先完成以下事项："
 "Recovery would erase the commit log from the first message that lacks the expected property.":
@@ -85,8 +85,8 @@
   "Switchlab 没有 {0} 的已知问题数据。"
 "Move the accounts to users and rules in the upgrade, which disables aclEnable.":
   "升级后 aclEnable 不再生效，请在升级时把账号迁移为用户和规则。"
-"Every client has access today, despite aclEnable: move the accounts now (docs/rehearse.md).":
-  "虽然设置了 aclEnable，目前任何客户端都能访问：请立即迁移账号（docs/rehearse.md）。"
+"Every client has access today, despite aclEnable: move the accounts now (docs/reference/rehearse.md).":
+  "虽然设置了 aclEnable，目前任何客户端都能访问：请立即迁移账号（docs/upgrade.zh-CN.md）。"
 "Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.":
   "请设置 inSyncReplicas = 2 和 totalReplicas，否则 SYNC_MASTER 不再等待 Slave。"
 "Set {0}.":
@@ -154,13 +154,13 @@
 "Losses not measured.":
   "丢失情况未实测。"
 "{0} of {1} simulated":
-  "{1} 次模拟事件中的 {0} 次"
+  "{1} 次模拟故障中有 {0} 次"
 "{0} of {1} real":
-  "{1} 次真实事件中的 {0} 次"
+  "{1} 次真实故障中有 {0} 次"
 "Losses in {0} events.":
-  "{0}有丢失。"
+  "{0}丢消息。"
 "Losses in {0} events, {1} with ordinary messages{2}.":
-  "{0}有丢失，其中 {1} 次涉及普通消息{2}。"
+  "{0}丢消息，其中 {1} 次涉及普通消息{2}。"
 " (up to {0})":
   "（单次最多 {0} 条）"
 "No recovery in {0}.":
@@ -251,8 +251,8 @@
   "失去最后一个 Slave 的 Master 仍继续确认消息；如果该 Slave 成为 Master，这些消息会丢失。"
 "a master is cut off from the network":
   "Master 断网"
-"No setting is known to prevent the loss, so keep a way to resend recent messages. Setting minInSyncReplicas=2 on every broker reduces the loss, but costs availability: a group of two brokers then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute. With that setting, only the sends that were already waiting for a slave can be lost. docs/patches.md has an experimental patch for 5.5.1.":
-  "目前没有已知的配置能避免这种丢失，请保留重发近期消息的手段。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；代价是可用性：主备切换后，两个 Broker 的副本组会拒绝写入，直到第二个副本恢复；三个 Broker 的副本组也可能拒绝写入一分钟以上。5.5.1 的实验性补丁见 docs/patches.md。"
+"No setting is known to prevent the loss, so keep a way to resend recent messages. Setting minInSyncReplicas=2 on every broker reduces the loss, but costs availability: a group of two brokers then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute. Even then, sends that were already waiting for a slave can be lost, and in simulated failovers, consumers skipped messages and lost POP retries. docs/patches.md has an experimental patch for 5.5.1.":
+  "目前没有已知的配置能避免这种丢失，请保留重发近期消息的手段。在每个 Broker 上设置 minInSyncReplicas=2，可以减少丢失，代价是可用性：主备切换后，两个 Broker 的副本组会拒绝写入，直到第二个副本恢复；三个 Broker 的副本组也可能拒绝写入一分钟以上。即使如此，已在等待 Slave 的消息仍可能丢失；在模拟的主备切换中，消费者还跳过了消息，并丢失了 POP 重试消息。5.5.1 的实验性补丁见 docs/patches.md。"
 "When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.":
   "Master 和 Controller Leader 同时故障时，新消息可能占用旧消息的队列位点，旧消息永远不会被投递。"
 "With SYNC_FLUSH, consumers can get messages that a crash then removes; they then skip the new messages at those offsets.":
@@ -386,11 +386,11 @@
 "A POP message that is taken while replication stalls is never redelivered if the master then fails.":
   "在复制停滞期间被 POP 取走的消息，如果 Master 随后故障，将永远不会被重新投递。"
 "A replica whose commit log alone is restored from a snapshot can keep messages that a failover had removed, and still counts as in sync.":
-  "如果只从快照恢复副本的 CommitLog，它可能保留故障切换已删除的消息，却仍被视为已同步。"
+  "如果只从快照恢复副本的 CommitLog，它可能保留主备切换已删除的消息，却仍被视为已同步。"
 "Set allAckInSyncStateSet=true on every broker.":
   "在每个 Broker 上设置 allAckInSyncStateSet=true。"
 "With allAckInSyncStateSet=false, consumers can skip messages that were acknowledged after a failover.":
-  "当 allAckInSyncStateSet=false 时，消费者可能跳过故障切换之后才确认的消息。"
+  "当 allAckInSyncStateSet=false 时，消费者可能跳过主备切换之后才确认的消息。"
 "Consume queue entries of truncated messages reappear after a restart, and hide acknowledged messages of the next master.":
   "已截断消息的 ConsumeQueue 条目会在重启后重新出现，遮住下一任 Master 已确认的消息。"
 "A replaced master that truncates its log leaves out of its queues the messages that it keeps but had not confirmed. If it becomes master again, they are not delivered.":
@@ -774,7 +774,7 @@
 "The members of a DLedger group share one brokerName, which no other group uses":
   "DLedger 副本组的成员使用同一个 brokerName，且不与其他组重名"
 "A broker in a DLedger group runs in DLedger mode and has no fixed role":
-  "DLedger 副本组的 Broker 以 DLedger 模式运行，且没有固定角色"
+  "DLedger 副本组的 Broker 以 DLedger 模式运行，且不区分固定的主从"
 "A broker's messages are in a permanent folder":
   "Broker 的消息位于持久目录中"
 "Every broker registers with every NameServer":
@@ -920,7 +920,7 @@
 "controller mode":
   "Controller 模式"
 "fixed roles":
-  "固定角色"
+  "主从模式（不自动切换）"
 "three replicas and minInSyncReplicas = 2":
   "三个副本及 minInSyncReplicas = 2"
 "two replicas":
@@ -1230,7 +1230,7 @@
 "Set aside the backup of":
   "移走备份："
 "Skip this entry if mqadmin getSyncStateSet shows MasterEpoch 1: no failover has happened.":
-  "如果 mqadmin getSyncStateSet 显示 MasterEpoch 为 1，说明没有发生过故障切换，请跳过本项。"
+  "如果 mqadmin getSyncStateSet 显示 MasterEpoch 为 1，说明没有发生过主备切换，请跳过本项。"
 "Skip this entry if {0} is the master.":
   "如果 {0} 就是 Master，请跳过本项。"
 "Skip this entry if the group has never started in controller mode, or if no controller runs.":
@@ -1242,7 +1242,7 @@
 "The controllers have a record from an earlier attempt, and the stores may have its epochs, with which a slave can erase its commit log. First carry out \"Set aside the files of controller mode\" and the entry after it, from the rollback in the runbook.":
   "Controller 中还有上一次尝试的记录，存储目录中也可能留有当时的 epoch，这会导致 Slave 清空自己的 CommitLog。请先执行操作手册回滚部分的“移走 Controller 模式的文件”及其下一项。"
 "WARNING: This runbook is from an older version of Switchlab. Its rollback is unsafe after a failover, and leaves files with which another upgrade can erase a commit log. Run rehearse --dry-run on your files from before the upgrade, and roll back with the new runbook.":
-  "警告：这份操作手册由旧版 Switchlab 生成。它的回滚在故障切换之后并不安全，而且会留下一些文件，使再次升级可能清空 CommitLog。请用升级前的文件运行 rehearse --dry-run，并按新的操作手册回滚。"
+  "警告：这份操作手册由旧版 Switchlab 生成。它的回滚在主备切换之后并不安全，而且会留下一些文件，使再次升级可能清空 CommitLog。请用升级前的文件运行 rehearse --dry-run，并按新的操作手册回滚。"
 "First check that":
   "请先确认："
 "producers may still have their old routes":
@@ -1282,7 +1282,7 @@
 "The rollback is complete. For another attempt, run follow without --back.":
   "回滚已完成。如需再次尝试，请运行不带 --back 的 follow。"
 "The rollback makes {0} ({1}) the master again, so it must be the master before any broker of {2} stops. After a failover, every replica must be an InSyncReplica: start those that are stopped. If one cannot get in sync, stay in controller mode until you have rebuilt it: see resync-replica in docs/reference/procedures.md.":
-  "回滚会让 {0}（{1}）重新成为 Master，因此在停止 {2} 的任何 Broker 之前，它必须已经是 Master。发生过故障切换时，每个副本都必须是 InSyncReplica：请启动已停止的副本。如果某个副本无法同步，请保持 Controller 模式，直到重建该副本：见 docs/reference/procedures.md 中的 resync-replica。"
+  "回滚会让 {0}（{1}）重新成为 Master，因此在停止 {2} 的任何 Broker 之前，它必须已经是 Master。发生过主备切换时，每个副本都必须是 InSyncReplica：请启动已停止的副本。如果某个副本无法同步，请保持 Controller 模式，直到重建该副本：见 docs/reference/procedures.md 中的 resync-replica。"
 "WARNING: No completed step is recorded. If you have run steps without follow, this rollback is incomplete: add --live, or use the rollback in the runbook.":
   "警告：没有任何已完成步骤的记录。如果你曾不通过 follow 执行步骤，这份回滚是不完整的：请加上 --live，或使用操作手册中的回滚。"
 "Step {0} replaces a master on {1}. {2}":
@@ -2084,7 +2084,7 @@
 "an election":
   "选主"
 "A failover can lose acknowledged messages, as the old settings allowed.":
-  "故障切换可能丢失已确认的消息，原有配置也是如此。"
+  "主备切换可能丢失已确认的消息，原有配置也是如此。"
 "--accept: only the doctor reads {0}. Errors must be fixed before an upgrade.":
   "--accept：{0} 仅对 doctor 有效。升级前必须修正错误。"
 "Accepted, {0} ({1}): {2}":
@@ -3344,7 +3344,7 @@
 "Start {0} first, in a step of its own. {1}":
   "请用单独的步骤先启动 {0}。{1}"
 "{0} becomes master without your topics and consumer groups.":
-  "{0} 成为 Master 时没有你的 Topic 和消费组。"
+  "{0} 成为 Master 时没有你的 Topic 和消费者组。"
 "Keep or copy config/topics.json and config/subscriptionGroup.json.":
   "请保留或复制 config/topics.json 和 config/subscriptionGroup.json。"
 "No step has shown that the log of {0} equals its master's, which appends delayed messages and retries even without producers. On Apache RocketMQ, a slave that is behind here never gets in sync, so {1} cannot fail over.":
@@ -3396,7 +3396,7 @@
 "If storePathEpochFile is not set, they are in ~/store up to 5.1.0. Delete them there too.":
   "如果没有设置 storePathEpochFile，在 5.1.0 及之前它们位于 ~/store。请把那里的也删除。"
 "From now on, do not create or change any topic or consumer group.":
-  "从现在起，不要创建或修改任何 Topic 和消费组。"
+  "从现在起，不要创建或修改任何 Topic 和消费者组。"
 "Convert the store. group.txt must have the output of convert --line for every replica:":
   "转换存储。group.txt 中必须有每个副本的 convert --line 输出："
 "Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing is lost. On Apache releases up to 5.5.1, a slave whose log is shorter than its master's does not join the SyncStateSet, so the slaves get a copy of the running master's log before they start.":
@@ -3423,8 +3423,8 @@
   "由 rehearse 添加"
 "Checks":
   "检查项"
-"Paths are those of the files that you rehearsed with: edit the ones that your servers use. follow (docs/follow.md) gives each exact command, and checks each step.":
-  "这里的路径来自演练所用的文件：请修改服务实际使用的文件。follow（docs/follow.md）会给出每条确切的命令，并检查每个步骤。"
+"Paths are those of the files that you rehearsed with: edit the ones that your servers use. follow (docs/upgrade.md) gives each exact command, and checks each step.":
+  "这里的路径来自演练所用的文件：请修改服务实际使用的文件。follow（docs/upgrade.zh-CN.md）会给出每条确切的命令，并检查每个步骤。"
 "Figures of the rehearsal":
   "演练数据"
 "Known issues, their workarounds, and the figures of the rehearsal":
@@ -3640,9 +3640,9 @@
 "Does this procedure work? {0}":
   "这套流程可行吗？{0}"
 "Do not go ahead: the steps passed, but the resulting cluster failed a trial failover.":
-  "请勿执行：各步骤已通过，但升级后的集群未通过故障切换试验。"
+  "请勿执行：各步骤已通过，但升级后的集群未通过主备切换试验。"
 "Accept each known issue that failed a check, and prepare for any loss in the trial failover.":
-  "请接受每个导致检查失败的已知问题，并为故障切换试验中的丢失做好准备。"
+  "请接受每个导致检查失败的已知问题，并为主备切换试验中的丢失做好准备。"
 "Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: {0}.":
   "可以执行：流程可行。升级后的集群可能丢失已确认的消息，你已接受这一风险：{0}。"
 "Go ahead: the procedure works. The decisions and risks that you accepted still apply; the notes list them.":
@@ -3656,7 +3656,7 @@
 "Choose another release or other settings, and rehearse again.":
   "请改用其他版本或配置，然后重新演练。"
 "After the upgrade, a failover of {0} loses acknowledged messages, which the old settings did not allow.":
-  "升级后，{0} 的故障切换会丢失已确认的消息，而原来的配置不允许丢失。"
+  "升级后，{0} 的主备切换会丢失已确认的消息，而原来的配置不允许丢失。"
 "the {0}":
   "{0}"
 "This plan leaves {0} on {1}.":
@@ -3698,7 +3698,7 @@
 "Set inSyncReplicas and minInSyncReplicas to at most {0}.":
   "请把 inSyncReplicas 和 minInSyncReplicas 设为不超过 {0}。"
 "After the last step, {0} cannot fail over, because learners are never elected.":
-  "最后一步之后，{0} 无法故障切换，因为 Learner 不会当选。"
+  "最后一步之后，{0} 无法主备切换，因为 Learner 不会当选。"
 "Keep two replicas without asyncLearner.":
   "请保留两个未设置 asyncLearner 的副本。"
 "The producers stop here, and no later step starts them.":
@@ -3714,13 +3714,13 @@
 "{0} If the whole cluster is meant to be down, stop the producers first, with \"load: off\".":
   "{0}如果本来就要停掉整个集群，请先用 \"load: off\" 停止生产者。"
 "Only {0} of {1} controllers run after this step. Without a majority, no group can fail over.":
-  "本步骤之后，{1} 个 Controller 中只有 {0} 个在运行。没有多数派，任何组都无法故障切换。"
+  "本步骤之后，{1} 个 Controller 中只有 {0} 个在运行。没有多数派，任何组都无法主备切换。"
 "Stop one controller at a time, and start it before the next one stops, in a block \"for: each controller\".":
   "请在 \"for: each controller\" 块中逐个停止 Controller，并在停止下一个之前启动它。"
 "Start the controller of {0} before this step, so that only one is down at a time.":
   "请在本步骤之前启动 {0} 的 Controller，保证同一时间只停一个。"
 "After this step, a majority of the controllers lacks the record of each group's master and epoch. No group can fail over, and a broker that restarts can become master with a shorter log.":
-  "本步骤之后，多数 Controller 没有各组的 Master 和 epoch 记录。任何组都无法故障切换，重启的 Broker 可能带着较短的 CommitLog 成为 Master。"
+  "本步骤之后，多数 Controller 没有各组的 Master 和 epoch 记录。任何组都无法主备切换，重启的 Broker 可能带着较短的 CommitLog 成为 Master。"
 "Keep the controllers' stores. To rebuild one, empty only that one while the others run.":
   "请保留 Controller 的存储。如需重建其中一个，请在其他 Controller 运行时只清空这一个。"
 "Start a controller that has the data first, and then the new ones, one at a time.":
@@ -3796,7 +3796,7 @@
 "Keep the commit log, or drain the group. {0}":
   "请保留 CommitLog，或先排空该组。{0}"
 "After this step, no slave can take over from {0}, so {1} cannot fail over.":
-  "本步骤之后，没有 Slave 能接替 {0}，因此 {1} 无法故障切换。"
+  "本步骤之后，没有 Slave 能接替 {0}，因此 {1} 无法主备切换。"
 "{0} starts with another {1} than {2}, so it cannot rejoin the other controllers.":
   "{0} 启动时的 {1} 与 {2} 不同，因此无法重新加入其他 Controller。"
 "Keep {0}. It cannot be changed one controller at a time.":

@@ -9,8 +9,8 @@ import { fixFile, ruleIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
 import { fixedRelease, type FixTrial, fixTrials, patchOutcomes } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, rangeText } from '../../model/known-issues/known-issue.ts';
-import { issueLink, linkedWorkaround } from './known-issues-page.ts';
-import { patchesNaming, seriesDigest } from '../../model/known-issues/patches.ts';
+import { linkedWorkaround } from './known-issues-page.ts';
+import { patchesNaming } from '../../model/known-issues/patches.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { lossTraces } from '../../model/known-issues/traces.ts';
 import { type ProofOutcome, proofsOf } from '../../model/known-issues/track-record.ts';
@@ -37,7 +37,7 @@ function causePage(issue: KnownIssue): string {
   const others = hiding.length === 0 ? '' : ` --fixes ${trials[0].fixes.join()}`;
   const paragraphs = [
     `# ${title.replace(/\.$/, '')}`,
-    `*Generated from ${issueLink(id, 'the known issue')}.*`,
+    `*Generated from \`matrix/known-issues/${id}.yaml\`.*`,
     markdownTable(['', ''], factsOf(issue)).join('\n'),
     issue.upstream === undefined ? [] : `Others found this bug first: see ${referenceLink(issue)}.`,
     '## What happens',
@@ -96,14 +96,13 @@ function fixSection(issue: KnownIssue, withRules: FixTrial): string[] {
   const result = ({ outcomes, fixes }: FixTrial) => `${tally(outcomes, 'passed')} (\`--fixes ${fixes.join()}\`)`;
   const byBuild = Array.from(
     patchOutcomes(issue),
-    ([series, own]) =>
-      `${tally(own, 'passed')} in the ${series === seriesDigest() ? 'current' : 'earlier'} build ${series}`,
+    ([series, outcomes]) => `${tally(outcomes, 'passed')} in build ${series}`,
   );
   if (patches.length > 0)
     return [
       '## The patch',
       ...patches.map(({ number, file, invariant }) => `[Patch ${number}](../../${file}): **${invariant}**`),
-      `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)). It ${byBuild.join(', and ') || tally([], 'passed')} (\`--fixes patches\`).`,
+      `\`sh matrix/fixes/patch.sh --series ${id}\` prints this unofficial patch ([limits](../reference/patch-series.md)). It ${byBuild.join(', and ') || 'was not run on the present build'} (\`--fixes patches\`).`,
       ...(rules === undefined ? [] : [`Other releases get ${rules}, for tests only.`]),
     ];
   if (rules === undefined) return ['## Why it is open', limits].flat();

@@ -1,4 +1,4 @@
-// The comparison of modes and releases: its page, and its tables in the analysis.
+// The comparison of modes and releases: its page, and its table of costs on the page of measurements.
 import { t } from '../../base/text/language.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import {
@@ -26,9 +26,12 @@ import {
 const table = ([headings, ...rows]: readonly (readonly string[])[]) => markdownTable(headings!, rows).join('\n');
 const methodNames = Object.keys(methods) as Method[];
 
+/** The pages show one patched build, which has all patches. */
+export const shownConfigurations = configurationNames.filter((name) => !Array.isArray(configurations[name].patches));
+
 export function comparisonPage(): string {
   const current = configurationNames.flatMap((name) => methodNames.flatMap((method) => currentEvents(name, method)));
-  const overview = configurationNames.map((name) =>
+  const overview = shownConfigurations.map((name) =>
     [`[${name}](#${name.replaceAll('.', '')})`].concat(
       methodNames.map((method) => summaryOf(currentEvents(name, method))),
     ),
@@ -52,26 +55,12 @@ skips them. Stops are in seconds, from the shortest to the longest, and ∞ did 
 stops in namespaces.
 
 The line below each heading identifies the measurement, and is not a configuration file. [The program](../../examples/outages/Group.java) adds the keys
-of each mode, such as \`brokerRole=SYNC_MASTER\`, without which \`inSyncReplicas\` has no effect. The notes are model-labelled. In the
-[trial](../development/comparison.md#the-independent-trial), a model used other tools and a heavier load. A *new* topic or group was
-[created seconds before a failover](../../matrix/known-issues/new-topic-missing-after-failover.yaml), or on the old master during it.
+of each mode, such as \`brokerRole=SYNC_MASTER\`, without which \`inSyncReplicas\` has no effect. The notes are model-labelled. They include the findings of
+[a language model's own test](../development/comparison.md#a-second-test), with other tools and a heavier load. A *new* topic or group was
+[created seconds before a failover](known-issues.md#new-topic-missing-after-failover), or on the old master during it.
 
-${configurationNames.map(sectionOf).join('\n\n')}
+${shownConfigurations.map(sectionOf).join('\n\n')}
 `;
-}
-
-/** The stops of writes on real processes. */
-export function outagesTable(): string {
-  const measured = configurationNames.filter((name) => currentEvents(name, 'namespaces').length > 0);
-  if (measured.length === 0) return t`Outage not measured.`;
-  const cellOf = (name: ConfigurationName, event: string) => {
-    const own = currentEvents(name, 'namespaces').filter((one) => one.event === event);
-    return own.length === 0 ? t`not measured` : `${stopRange(own, 'writes')} (${own.length})`;
-  };
-  return table([
-    [t`Seconds without writes (events)`, ...measured.map((name) => `\`${name}\``)],
-    ...events.map((event) => [`\`${event}\``].concat(measured.map((name) => cellOf(name, event)))),
-  ]);
 }
 
 type Sample = CostRecord['samples'][number];

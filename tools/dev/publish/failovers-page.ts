@@ -11,9 +11,9 @@ import {
   recordedFailovers,
   wantedEvents,
 } from '../../model/known-issues/failovers.ts';
-import { causeLink } from './cause-link.ts';
+import { issueLink } from './known-issues-page.ts';
 import { lineTable, totalsTable } from '../../suite/published/failover-tables.ts';
-import { presentBuilds, shownName } from './shown-builds.ts';
+import { presentBuilds } from './shown-builds.ts';
 
 export const failoversPageFile = path.join(projectRoot, failoversPagePath);
 
@@ -26,9 +26,9 @@ export function failoversPage(all = recordedFailovers()): string {
   );
   return `# Measured failovers
 
-*Generated from \`matrix/failovers.ndjson\`, which also has the records of the earlier patch series that are not shown.*
+*Generated from \`matrix/failovers.ndjson\`, which also has the records of withdrawn patch series.*
 
-These are failovers of real processes in controller mode. The [analysis](../analysis.md) draws the conclusions. A configuration is one build
+These are failovers of real processes in controller mode. [Measurements](../measurements.md#failovers) has the summary. A configuration is one build
 with one layout and one kind of topic. The layout "pair" has ${layouts.pair}, and "three" has ${layouts.three}. A typed topic has a \`message.type\`.
 
 | Column | Meaning |
@@ -54,23 +54,23 @@ ${notesOn(shown).join('\n\n')}
 
 ## By event
 
-[Your own cluster](../own-cluster.md#reading-the-table) describes the events. A rolling restart restarts the slaves, elects one, and restarts the former master.
+[The failures of a cluster](cluster-failures.md#reading-the-table) describes the events. A rolling restart restarts the slaves, elects one, and restarts the former master.
 
 ${sections.join('\n\n')}
 
 ## Method
 
 A cluster has three sites, one controller that does not fail, \`allAckInSyncStateSet=true\`, \`timerEnableRetryUntilSuccess=true\` and RocketMQ's default
-timeouts. It runs the [production workload](../campaigns.md#the-workload), and gets one event after another. A fault lasts until writes have resumed and every timeout has
+timeouts. It runs the [production workload](campaigns.md#the-workload), and gets one event after another. A fault lasts until writes have resumed and every timeout has
 passed, which takes at least 20 s. A site stays cut off for up to a minute, or longer on a busy machine. The lab then clears the fault, and checks topics,
 messages and replicas. After a failed check, a new cluster takes over, and the earlier events keep their results.
 
 - After most events, the lab did not compare the queues that it uses to time the outage. A loss in those queues can therefore count for a later event than its cause.
-- Log files are small, which makes ${causeLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')} far likelier.
+- Log files are small, which makes ${issueLink('checkpoint-ahead-of-queues', 'incomplete queues after a power loss')} far likelier.
 - The tables omit the recorded power losses that were unrealistic. These closed the master's connections, and so caused an election at once. Some also discarded
   queue entries that Linux would have written back, and spared the epoch file.
 - The lab's network proxies accept connections during a partition, which prolongs the stall of three replicas.
-- The workload has open transactions, so a former master of a stock release ${causeLink('transaction-check-blocks-demotion', 'takes a minute to become a slave')}.
+- The workload has open transactions, so a former master of a stock release ${issueLink('transaction-check-blocks-demotion', 'takes a minute to become a slave')}.
 - On "new clusters", each event had a lightly loaded cluster of its own, without typed topics or the timer setting. These runs are listed by
   event only until long-lived clusters have timed every event.
 
@@ -99,7 +99,7 @@ function byLayout(ofBuild: readonly Failover[]): Failover[][] {
 function configurationName(one: Failover): string {
   const { layout, longLived } = one;
   const kind = longLived === undefined ? 'new clusters' : `${longLived.hasTypedTopics ? '' : 'no '}typed topics`;
-  return `${shownName(one)}, ${layout}, ${kind}`;
+  return `${buildName(one)}, ${layout}, ${kind}`;
 }
 
 function notesOn(events: readonly Failover[]): string[] {
@@ -107,7 +107,7 @@ function notesOn(events: readonly Failover[]): string[] {
     events.filter(({ note }) => note),
     (one) => `${buildName(one)}: ${one.note}`,
   );
-  const causes = Array.from(new Set(events.flatMap(({ issues = [] }) => issues)), (id) => causeLink(id, id));
+  const causes = Array.from(new Set(events.flatMap(({ issues = [] }) => issues)), (id) => issueLink(id));
   const hardware = [...new Set(events.map((one) => one.hardware))].join(' or ');
   const isMeasured = events.some((one) => isSameBuild(one, patchedBuild()));
   return [

@@ -14,7 +14,7 @@ import {
 } from '../../model/known-issues/failovers.ts';
 import type { RunReport } from '../../suite/report/types.ts';
 import { failoversPage } from './failovers-page.ts';
-import { findingsTable } from './analysis-tables.ts';
+import { findingsTable } from './loss-tables.ts';
 import { lineTable } from '../../suite/published/failover-tables.ts';
 import { publishableFailovers } from '../../suite/published/publishable.ts';
 

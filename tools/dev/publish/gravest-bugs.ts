@@ -1,4 +1,4 @@
-// The table of the gravest bugs, for the analysis and the README. Its facts come from the known issues.
+// The gravest bugs, for the analysis and the README. Their facts come from the known issues.
 import { gte, satisfies } from 'semver';
 import { t, translated } from '../../base/text/language.ts';
 import { markdownTable } from '../../base/text/table.ts';
@@ -15,6 +15,7 @@ import {
   workaroundBasis,
   workaroundText,
 } from '../../model/known-issues/known-issue.ts';
+import { issuePage } from './known-issues-page.ts';
 
 /** The oldest release that the analysis is about. */
 const oldestRelease = '5.3.3';
@@ -36,27 +37,33 @@ function gravestBugs(): KnownIssue[] {
 
 /** For a page in `docs`. */
 export function bugsTable(): string {
-  const rows = gravestBugs().map((issue) =>
-    summaryCells(issue, '../').concat(remedyCell(issue), reproductionCell(issue)),
-  );
-  return markdownTable([...summaryHeadings(), t`Remedy`, t`Reproduction`], rows).join('\n');
+  const rows = gravestBugs().map((issue) => [
+    `[${translated(issue.title)}](${issuePage(issue)})`,
+    triggerCell(issue),
+    rangeText(issue.affected),
+    remedyCell(issue),
+    reproductionCell(issue),
+  ]);
+  return markdownTable([t`Bug`, t`Trigger`, t`Releases`, t`Remedy`, t`Reproduction`], rows).join('\n');
 }
 
-/** The first columns of `bugsTable`, for a README. */
-export function bugsSummaryTable(): string {
-  const rows = gravestBugs().map((issue) => summaryCells(issue, ''));
-  return markdownTable(summaryHeadings(), rows).join('\n');
+const readmeBugs = [
+  'lone-master-acknowledges',
+  'topics-with-attributes-vanish-from-slaves',
+  'timer-messages-dropped-after-three-tries',
+  'dledger-crash-hides-messages',
+];
+
+/** Four of the gravest bugs, for a README. */
+export function bugsList(): string {
+  const items = readmeBugs.map((id) => {
+    const issue = gravestBugs().find((grave) => grave.id === id)!;
+    return `- **${rangeText(issue.affected)}** · [${translated(issue.title)}](docs/${issuePage(issue)})`;
+  });
+  return items.join('\n');
 }
 
-const summaryHeadings = () => [t`Bug`, t`Trigger`, t`Releases`];
-
-/** @param root the path from the page to the project's root */
-function summaryCells(issue: KnownIssue, root: string): string[] {
-  const { id, title, analysis, affected } = issue;
-  const file = analysis === undefined ? `matrix/known-issues/${id}.yaml` : `docs/causes/${id}.md`;
-  const link = (root + file).replace('../docs/', '');
-  return [`[${translated(title)}](${link})`, triggerCell(issue), rangeText(affected)];
-}
+const listed = (text: string, next: string) => t`${text}, ${next}`;
 
 function triggerCell({ trigger, hits }: KnownIssue): string {
   const modeNames: Record<Mode, string> = {
@@ -67,9 +74,9 @@ function triggerCell({ trigger, hits }: KnownIssue): string {
   };
   const event = trigger === undefined ? t`no failure is needed` : translated(trigger);
   const inModes =
-    hits.modes.length === modes.length ? t`any mode` : hits.modes.map((mode) => modeNames[mode]).join(', ');
+    hits.modes.length === modes.length ? t`any mode` : hits.modes.map((mode) => modeNames[mode]).reduce(listed);
   const settings = Object.entries(hits.settings).map(([key, value]) => `\`${key}=${value}\``);
-  return t`${event} (${[inModes, ...settings].join('; ')})`;
+  return t`${event} (${[inModes, ...settings].reduce((text, next) => t`${text}; ${next}`)})`;
 }
 
 function remedyCell(issue: KnownIssue): string {
@@ -86,7 +93,7 @@ function reproductionCell(issue: KnownIssue): string {
   const evidence = evidenceOf(issue);
   if (proof === undefined) return t`no scenario (${evidenceText(evidence)})`;
   const release =
-    evidence.releases.at(-1) ?? proof.on ?? listedReleases().find((listed) => satisfies(listed, affected));
+    evidence.releases.at(-1) ?? proof.on ?? listedReleases().find((candidate) => satisfies(candidate, affected));
   const command = `\`npm run conformance -- ${proof.scenario} --target ${release} --no-endings\``;
   return t`${command} (${evidenceText(evidence)})`;
 }

@@ -44,7 +44,7 @@ first, and then a loss through one ordinary failure, whatever its timing. \`--al
 that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` make the same comparison.
 
 "Releases" lists the releases whose code has the issue. Unless "Upstream" has a report or a fix, we know of none. Where the evidence is Apache's
-fix or the source code, we have not reproduced the issue. Its file has its cause and its location in the source. The
+fix or the source code, we have not reproduced the issue. The file of its name in \`matrix/known-issues\` has its cause and its location in the source. The
 [track record](track-record.md) lists the issues that you can reproduce with a command.
 
 ${sectionsOf(issues, 'What happens', (issue) => [['Evidence', evidenceCell(evidenceOf(issue))]])}
@@ -74,18 +74,22 @@ function sectionsOf(issues: readonly KnownIssue[], subject: string, moreCells: (
   const rankOf = ({ always, trigger, fixed }: KnownIssue) =>
     (always === true || trigger !== undefined ? 0 : 2) + (fixed === null ? 0 : 1);
   const sections = (Object.keys(harmLevels) as HarmLevel[]).flatMap((level) => {
-    const rows = issues
-      .filter(({ harm }) => harm === level)
-      .sort((a, b) => rankOf(a) - rankOf(b))
-      .map((issue) => cellsOf(issue, subject).concat(moreCells(issue)));
+    const ofLevel = issues.filter(({ harm }) => harm === level).sort((a, b) => rankOf(a) - rankOf(b));
+    const rows = ofLevel.map((issue) => cellsOf(issue, subject).concat(moreCells(issue)));
     if (rows.length === 0) return [];
     const table = markdownTable(
       rows[0]!.map(([heading]) => heading),
-      rows.map((cells) => cells.map(([, text]) => escaped(text))),
+      rows.map((cells, row) => withAnchor(ofLevel[row]!, cells)),
     );
     return [`## ${harmLevels[level][0]!.toUpperCase()}${harmLevels[level].slice(1)}\n\n${table.join('\n')}`];
   });
   return sections.join('\n\n');
+}
+
+/** Escapes the cells of an issue's row, and begins it with the anchor that `issuePage` names. */
+function withAnchor({ id }: KnownIssue, cells: Cells): string[] {
+  const [first, ...rest] = cells.map(([, text]) => escaped(text));
+  return [`<a id="${id}"></a>${first}`, ...rest];
 }
 
 function cellsOf(issue: KnownIssue, subject: string): Cells {
@@ -98,7 +102,7 @@ function cellsOf(issue: KnownIssue, subject: string): Cells {
   return [
     ['Releases', rangeText(affected)],
     ['Fixed in', fixed ?? ''],
-    [subject, `${title} ${issueLink(id)}`],
+    [subject, `${title} ${issue.analysis === undefined ? `\`${id}\`` : issueLink(id)}`],
     [
       'Modes and settings',
       [where, ...(hits.replicas === undefined ? [] : [`${hits.replicas} replicas or more`]), ...set].join('; '),
@@ -117,9 +121,16 @@ export function linkedWorkaround({ avoid }: KnownIssue): string | null {
   return [textWithBasis(avoid), ...steps].join(' ');
 }
 
-/** A link from a generated page to the issue's file. */
+/** The page that describes an issue, relative to `docs`: its own page if it has an analysis, and otherwise its row. */
+export function issuePage(issue: KnownIssue): string {
+  if (issue.analysis !== undefined) return `causes/${issue.id}.md`;
+  return `reference/${isSuspected(issue) ? 'suspected' : 'known'}-issues.md#${issue.id}`;
+}
+
+/** A link from a page in a folder of `docs`. An unconfirmed issue has no page, and gets no link. */
 export function issueLink(id: string, text = id): string {
-  return `[${text}](../../matrix/known-issues/${id}.yaml)`;
+  const issue = knownIssues().find((known) => known.id === id);
+  return issue === undefined ? text : `[${text}](../${issuePage(issue)})`;
 }
 
 function escaped(text: string): string {

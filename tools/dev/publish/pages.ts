@@ -4,7 +4,6 @@ import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { inLanguage } from '../../base/text/language.ts';
 import { comparisonPagePath } from '../../model/comparison/outcome-text.ts';
-import { recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from './known-issues-page.ts';
 import { allRecordedRuns, referenceRuns } from '../../model/known-issues/recorded-results.ts';
 import { recordedSearches } from '../../model/known-issues/searches.ts';
@@ -12,20 +11,24 @@ import { recordedSimulations } from '../../model/known-issues/simulations.ts';
 import { trackRecordFile, trackRecordPage } from './track-record-page.ts';
 import { proceduresFile, proceduresPage } from './procedures-page.ts';
 import { causePages } from './cause-pages.ts';
-import { comparisonPage, costsTable, outagesTable } from './comparison-page.ts';
+import { comparisonPage, costsTable } from './comparison-page.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
-import { bugsSummaryTable, bugsTable } from './gravest-bugs.ts';
-import { dledgerResults, dledgerTable, findingsTable, type PageLanguage } from './analysis-tables.ts';
+import { bugsList, bugsTable } from './gravest-bugs.ts';
+import type { PageLanguage } from './loss-tables.ts';
+import { measurementTables } from './measurements.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from '../../suite/published/standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
-import { conceptsFile, recommendedTables } from './recommended-configuration.ts';
+import { recommendedTables } from './recommended-configuration.ts';
 import { runsPage, runsPageFile } from './runs-page.ts';
 import { cautionsTable, seriesPage, seriesPageFile } from './series-page.ts';
 import { statementColumns } from './statement-columns.ts';
 import { statementsPage, statementsPageFile } from './statements-page.ts';
 import { violationsPage, violationsPageFile } from './violations-page.ts';
+
+/** The written pages that have generated tables in both languages. */
+const translatedPages = ['README', 'docs/analysis', 'docs/concepts', 'docs/measurements'];
 
 /** The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by file. */
 export function generatedPages(hashes: CurrentHashes): Map<string, string> {
@@ -46,23 +49,25 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [runsPageFile, runsPage(columns)],
     [violationsPageFile, violationsPage()],
     [featuresPageFile, featuresPage()],
-    ...writtenPages(['README.md', 'docs/analysis.md', 'docs/patches.md'], 'en', hashes),
-    ...writtenPages(['README.zh-CN.md', 'docs/analysis.zh-CN.md'], 'zh', hashes),
-    [conceptsFile, withTables(readFileSync(conceptsFile, 'utf8'), recommendedTables())],
+    ...writtenPages([...translatedPages.map((page) => `${page}.md`), 'docs/patches.md'], 'en', hashes),
+    ...writtenPages(
+      translatedPages.map((page) => `${page}.zh-CN.md`),
+      'zh',
+      hashes,
+    ),
   ]);
 }
 
 function writtenPages(pages: readonly string[], language: PageLanguage, hashes: CurrentHashes): [string, string][] {
   const tables = {
-    failovers: findingsTable(recordedFailovers(), language),
+    ...measurementTables(hashes.apache, language),
+    ...recommendedTables(language),
     ...inLanguage(language === 'en' ? 'en' : 'zh-CN', () => ({
       bugs: bugsTable(),
-      'bugs in short': bugsSummaryTable(),
-      outages: outagesTable(),
+      'bugs in short': bugsList(),
       costs: costsTable(),
     })),
     cautions: cautionsTable(),
-    dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes.apache), language),
   };
   return pages
     .map((page) => path.join(projectRoot, page))

@@ -1,12 +1,11 @@
-// The generated parts of "Recommended configuration" in docs/concepts.md.
+// The generated parts of "Recommended configuration" in docs/concepts.md and its translation.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { type SettingTrial, settingTrials } from '../../model/known-issues/advice-basis.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
-
-export const conceptsFile = path.join(projectRoot, 'docs/concepts.md');
+import type { PageLanguage } from './loss-tables.ts';
 
 /** The files that the page prints, in the order in which their servers start. */
 export const printedFiles = [
@@ -15,18 +14,30 @@ export const printedFiles = [
   { role: 'broker', file: 'configs/samples/broker-1.conf' },
 ] as const;
 
-export function recommendedTables(): Record<string, string> {
-  return { 'recommended-settings': settingsTable(), 'recommended-files': filesText() };
+export function recommendedTables(language: PageLanguage): Record<string, string> {
+  return { 'recommended-settings': settingsTable(language), 'recommended-files': filesText() };
 }
 
 /** Each recommended setting with its trial, and what happens without it. */
-export function recommendedSettings(): [trial: SettingTrial, harm: string][] {
+export function recommendedSettings(): [trial: SettingTrial, harm: Record<PageLanguage, string>][] {
   return [
-    [settingTrials()['all-ack']!, 'The master waits for no slave, so a failover can lose messages'],
-    [settingTrials()['sync-flush']!, "A power loss destroys the master's unflushed messages"],
+    [
+      settingTrials()['all-ack']!,
+      {
+        en: 'The master waits for no slave, so a failover can lose messages',
+        zh: 'Master 不等待 Slave，主备切换可能丢消息',
+      },
+    ],
+    [
+      settingTrials()['sync-flush']!,
+      { en: "A power loss destroys the master's unflushed messages", zh: '断电会丢失 Master 尚未刷盘的消息' },
+    ],
     [
       trialOfIssue('timer-messages-dropped-after-three-tries'),
-      'Due timer messages are dropped while the store refuses writes',
+      {
+        en: 'Due timer messages are dropped while the store refuses writes',
+        zh: '存储拒绝写入期间，到期的定时消息会被丢弃',
+      },
     ],
   ];
 }
@@ -36,12 +47,17 @@ function trialOfIssue(id: string): SettingTrial {
   return { settings: avoid!.settings!, without: proof!.scenario, with: avoid!.proof! };
 }
 
-function settingsTable(): string {
+const headings = {
+  en: ['Setting', 'Without it', 'Scenario without it', 'Scenario with it'],
+  zh: ['配置项', '不设置的后果', '不设置时的场景', '设置后的场景'],
+};
+
+function settingsTable(language: PageLanguage): string {
   const rows = recommendedSettings().map(([trial, harm]) => {
     const settings = Object.entries(trial.settings).map(([key, value]) => `\`${key}=${value}\``);
-    return [settings.join(', '), harm, `\`${trial.without}\``, `\`${trial.with}\``];
+    return [settings.join(', '), harm[language], `\`${trial.without}\``, `\`${trial.with}\``];
   });
-  return markdownTable(['Setting', 'Without it', 'Scenario without it', 'Scenario with it'], rows).join('\n');
+  return markdownTable(headings[language], rows).join('\n');
 }
 
 function filesText(): string {

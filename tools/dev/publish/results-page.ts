@@ -1,14 +1,14 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { buildName, fullyTestedSeries, isStock, isSuperseded, patchedBuild } from '../../model/known-issues/builds.ts';
+import { buildName, isStock, patchedBuild } from '../../model/known-issues/builds.ts';
 import { evidenceOf } from '../../model/known-issues/evidence.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import { isResultOf, type RecordedResult, type RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { Search } from '../../model/known-issues/searches.ts';
 import type { RecordedSimulation } from '../../model/known-issues/simulations.ts';
-import { causeLink } from './cause-link.ts';
+import { issueLink } from './known-issues-page.ts';
 import { amendmentsTable } from './amendments.ts';
 import { observedCauses, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
 import { searchesSection } from './searches-section.ts';
@@ -24,7 +24,6 @@ import {
   type ScenarioHashes,
 } from '../../suite/published/standing.ts';
 import { stockComparison } from './stock-comparison.ts';
-import { summaryTable } from './summary.ts';
 import { refersTo } from '../../model/known-issues/signature.ts';
 
 export const resultsPageFile = path.join(projectRoot, 'docs/reference/apache-results.md');
@@ -47,8 +46,7 @@ export function resultsPage(
   const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
   const stock = published.find(({ release, runs }) => release === fixedRelease && isStock(runs[0]!));
   const patched = published.filter(({ runs }) => !isStock(runs[0]!));
-  const isTested = patched.some(({ runs }) => !isSuperseded(runs[0]!));
-  const untested = isTested ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
+  const untested = patched.length > 0 ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
   const comparison = stock ? patched.map((one) => `${stockComparison(stock, one)}\n\n`).join('') : '';
   const observed = observedCauses();
   const causes = knownIssues()
@@ -67,16 +65,14 @@ export function resultsPage(
 
 *Generated from the records in \`matrix\`.*
 
-These tables count the [scenarios](../conformance.md) that failed on real processes. The [analysis](../analysis.md) draws the conclusions, and the
-[statements](statements.md) and [runs](runs.md) have the details.
-
-${summaryTable(published).join('\n')}${untested}
+These tables count the [scenarios](../conformance.md) that failed on real processes. [Measurements](../measurements.md#the-suite) has the totals, and
+[runs](runs.md) the hardware.${untested}
 
 Every build is counted by one rule. A result is current if the scenario's steps, files and profile have not changed since, and a scenario counts with
 its worst current result: a later pass hides neither a loss nor missing messages that may only have been late. A patched build is named by the digest of
-its patches. Of the earlier series, only ${fullyTestedSeries} is shown: the records of the others, which include losses, are in \`matrix/results\` and \`matrix/*.ndjson\`.
+its patches. Withdrawn series are not shown: their records, which include losses, are in \`matrix/results\` and \`matrix/*.ndjson\`.
 
-**A zero does not mean that a build is safe.** The [restarts at the end of a scenario](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
+**A zero does not mean that a build is safe.** The [restarts at the end of a scenario](scenarios.md#what-is-always-checked) avoid the triggers of known losses, and losses
 that [a scenario's settings allow](../results.md#lost-messages) are not counted.
 
 To reproduce a cause, run its scenario. Some causes depend on timing, and need several attempts:
@@ -89,7 +85,7 @@ npm run conformance -- <scenario> --target apache:<release>
 
 These can lose messages or the progress of consumers. [Known issues](known-issues.md) describes every cause, with its workaround and upstream report.
 The columns of the builds count failed scenarios, with or without a loss, and a
-scenario can have several causes. "Noted" means that only an audit shows the cause, "earlier" that only outdated results do, and "untested" that the named scenario has no current, conclusive result. "Not seen" refers to the published runs of the suite only.
+scenario can have several causes. "Noted" means that only an audit shows the cause, "earlier" that only outdated results do, and "not run" that the named scenario has no current, conclusive result. "Not seen" refers to the published runs of the suite only.
 
 ${table(losing)}
 ${unexplainedOf(published)}
@@ -135,7 +131,7 @@ function causeOf(issue: KnownIssue, published: readonly PublishedBuild[]): Cause
   };
 }
 
-const linkTo = ({ id }: KnownIssue) => causeLink(id, id);
+const linkTo = ({ id }: KnownIssue) => issueLink(id);
 
 const losesData = ({ issue }: Cause) => issue.harm === 'lost';
 
@@ -148,7 +144,7 @@ function countsOf(cause: Cause, published: readonly PublishedBuild[]): string[] 
     if (current.some((one) => isResultOf(release, one) && one.noted?.includes(issue.id))) return 'noted';
     if (earlier[index]!.length > 0) return 'earlier';
     if (!releaseMayHaveIssue(release, issue)) return 'unaffected';
-    if (!standings.get(scenarioOf(cause))?.results.some(isDecided)) return 'untested';
+    if (!standings.get(scenarioOf(cause))?.results.some(isDecided)) return 'not run';
     return runs.some(({ patches }) => patches?.includes(issue.id)) ? 'patched' : 'not seen';
   });
 }

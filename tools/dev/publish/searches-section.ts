@@ -1,14 +1,15 @@
 // The part of the results page that shows `matrix/searches.ndjson`.
 import { markdownTable } from '../../base/text/table.ts';
+import { buildName } from '../../model/known-issues/builds.ts';
 import { type Search, totalsOf } from '../../model/known-issues/searches.ts';
 import { markdownText } from '../../suite/report/text/markdown.ts';
-import { causeLink } from './cause-link.ts';
-import { presentBuilds, shownName } from './shown-builds.ts';
+import { issueLink } from './known-issues-page.ts';
+import { presentBuilds } from './shown-builds.ts';
 
 export function searchesSection(searches: readonly Search[]): string {
   const builds = presentBuilds(searches).map((own) => ({
     own,
-    name: shownName(own[0]!),
+    name: buildName(own[0]!),
     totals: totalsOf(own),
   }));
   if (builds.length === 0) return 'No [search](../campaigns.md) is recorded.';
@@ -29,7 +30,7 @@ export function searchesSection(searches: readonly Search[]): string {
   const details = builds.map(({ own, name, totals: { kinds, losses, settings } }) => {
     const causes = Map.groupBy(losses, ({ issues, unexplained }) =>
       issues
-        .map((id) => causeLink(id, id))
+        .map((id) => issueLink(id))
         .concat(
           unexplained === undefined ? [] : `**unexplained** (${markdownText(unexplained.replaceAll('…', 'some'))})`,
         )
@@ -59,7 +60,7 @@ ${details.join('\n\n')}`;
 function otherFailures({ failures = [], note }: Search): string[] {
   const checks = failures.map(
     ({ failed, issues }) =>
-      `failed: ${failed.join(', ')} (${issues.map((id) => causeLink(id, id)).join(', ') || '**unexplained**'})`,
+      `failed: ${failed.join(', ')} (${issues.map((id) => issueLink(id)).join(', ') || '**unexplained**'})`,
   );
   return [...new Set(checks), ...(note === undefined ? [] : [markdownText(note)])];
 }

@@ -6,7 +6,7 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { fixedRelease, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
-import { causeLink } from './cause-link.ts';
+import { issueLink } from './known-issues-page.ts';
 
 export const seriesPageFile = path.join(projectRoot, 'docs/reference/patch-series.md');
 
@@ -17,7 +17,7 @@ export function seriesPage(): string {
     return [
       `[${number}](../../${file})`,
       subject,
-      fixes.map((id) => causeLink(id, id)).join(', '),
+      fixes.map((id) => issueLink(id)).join(', '),
       `${caution === undefined ? '' : '[**Caution.**](../patches.md#known-limits)'} ${limits}`.trim(),
       otherModes,
     ];
@@ -26,8 +26,8 @@ export function seriesPage(): string {
 
 *Generated from \`matrix/fixes\`.*
 
-These ${rows.length} [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. Causes that link to
-\`matrix/known-issues/unconfirmed\` are unconfirmed in a real cluster.
+These ${rows.length} [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. Causes without a link
+are unconfirmed in a real cluster, and described in \`matrix/known-issues/unconfirmed\`.
 
 A patch changes a broker outside controller mode only if its cause exists there. "Other modes" says how it arises, and is empty for a patch that acts only in
 controller mode. That column is model-labelled, from the source.

@@ -1,7 +1,8 @@
 // The part of the results page that shows `matrix/simulations.ndjson`.
 import { markdownTable } from '../../base/text/table.ts';
+import { buildName } from '../../model/known-issues/builds.ts';
 import { countClusters, type RecordedSimulation } from '../../model/known-issues/simulations.ts';
-import { omittedRecords, presentBuilds, shownName } from './shown-builds.ts';
+import { presentBuilds, withdrawnRecords } from './shown-builds.ts';
 
 const outcomes = {
   lost: 'Protected loss',
@@ -16,7 +17,7 @@ export function simulationsSection(all: readonly RecordedSimulation[]): string {
     .flat()
     .map((one) =>
       [
-        shownName(one),
+        buildName(one),
         `${one.mode === undefined ? 'ordinary' : `single, ${one.mode}`}${one.hasTypedTopics ? ', typed topics' : ''}`,
         one.seeds.join(),
         one.checks,
@@ -40,17 +41,17 @@ export function simulationsSection(all: readonly RecordedSimulation[]): string {
   ];
   return `## Simulations
 
-A cluster counts under each outcome that it had. [Campaigns](../campaigns.md#sets-of-faults) has the commands, and \`matrix/simulations.ndjson\` the commits, the
+A cluster counts under each outcome that it had. [Campaigns](campaigns.md#sets-of-faults) has the commands, and \`matrix/simulations.ndjson\` the commits, the
 stops of writes, and the seed and likely causes of each failure.
 
-${markdownTable(headings, rows).join('\n')}${omittedLosses(all)}`;
+${markdownTable(headings, rows).join('\n')}${withdrawnLosses(all)}`;
 }
 
-/** A later series may still have the causes of these losses, so they stay on the page. */
-function omittedLosses(all: readonly RecordedSimulation[]): string {
-  const losses = omittedRecords(all).flatMap((one) => {
-    const count = countClusters(one, (failure) => failure.outcomes.includes('lost'));
-    return count === 0 ? [] : `${count} of ${one.clusters} clusters of ${one.series} (seed ${one.seeds.join()})`;
-  });
-  return losses.length === 0 ? '' : `\n\n**Earlier patch series lost protected messages** in ${losses.join(', ')}.`;
+/** Today's series may still have the causes of these losses, so the page mentions them. */
+function withdrawnLosses(all: readonly RecordedSimulation[]): string {
+  const hasLoss = (simulation: RecordedSimulation) =>
+    countClusters(simulation, (failure) => failure.outcomes.includes('lost')) > 0;
+  return withdrawnRecords(all).some(hasLoss)
+    ? '\n\n**Withdrawn patch series lost protected messages** in simulations, and the present series may have the same causes.'
+    : '';
 }

@@ -1,6 +1,6 @@
 // The verdicts of the statements on each build with published results.
 import { compare } from 'semver';
-import { fullyTestedSeries, hasRules, isSameBuild, isStock } from '../../model/known-issues/builds.ts';
+import { hasRules, isSameBuild, isStock } from '../../model/known-issues/builds.ts';
 import { issuesDespite, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import {
   allRecordedRuns,
@@ -23,15 +23,13 @@ export interface Column {
 }
 
 /**
- * The reference, the stock releases from the oldest, and the last patched build that ran the whole suite.
+ * The reference, the stock releases from the oldest, and today's patched build.
  * @param recorded its `proof` runs can reproduce an issue that the runs of the suite missed
  */
 export function statementColumns(published: readonly PublishedRelease[], recorded = allRecordedRuns()): Column[] {
   const rank = ({ release, runs }: PublishedRelease) => (release === referenceRelease ? 0 : isStock(runs[0]!) ? 1 : 2);
-  const patched = published.filter(({ runs }) => !isStock(runs[0]!) && !hasRules(runs[0]!));
-  const shown = patched.find(({ runs }) => runs[0]!.series === fullyTestedSeries) ?? patched[0];
   return published
-    .filter((build) => isStock(build.runs[0]!) || build === shown)
+    .filter((build) => !hasRules(build.runs[0]!))
     .sort((a, b) => rank(a) - rank(b) || compare(a.release, b.release))
     .map((build) => columnOf(build, recorded));
 }

@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { fullyTestedSeries } from '../../model/known-issues/builds.ts';
 import { fixedRelease, seriesDigest } from '../../model/known-issues/patches.ts';
 import { issueLink } from './known-issues-page.ts';
 import { pageUrl } from '../../model/known-issues/upstream.ts';
@@ -44,7 +43,7 @@ Apache's guide to deploying controller mode (主备自动切换模式部署) mak
 
 ${totals.join('\n')}
 
-"Reference" is Switchlab's own server, and ${fullyTestedSeries} is the last build of [our patches for ${fixedRelease}](../patches.md) that ran the whole suite. \`--fixes patches\` makes ${seriesDigest()}. A verdict that names no build applies to all of them.
+"Reference" is Switchlab's own server, and ${seriesDigest()} is the build of [our patches for ${fixedRelease}](../patches.md). A verdict that names no build applies to all of them.
 Most scenarios shorten the timeouts, and make masters
 wait for their slaves. To get these [verdicts](../results.md#statements)
 yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.

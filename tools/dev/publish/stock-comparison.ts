@@ -1,8 +1,8 @@
 // Lists where the patched build did worse than its stock release. It counts no improvements, because a pass can be luck.
 import { markdownTable } from '../../base/text/table.ts';
 import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
-import { causeLink } from './cause-link.ts';
-import { shownName } from './shown-builds.ts';
+import { issueLink } from './known-issues-page.ts';
+import { buildName } from '../../model/known-issues/builds.ts';
 import { hasFailed, isDecided, missedMessages, type PublishedRelease } from '../../suite/published/standing.ts';
 import { scenariosFor } from './summary.ts';
 
@@ -21,7 +21,7 @@ function harmsOf(result: RecordedResult): Harm[] {
   };
   const names = [
     ...Object.entries(states).flatMap(([name, applies]) => (applies ? name : [])),
-    ...issues.map((id) => causeLink(id, id)),
+    ...issues.map((id) => issueLink(id)),
     ...findings.map((finding) => `\`${finding}\``),
   ];
   const fate = loss === 'yes' ? 'lost' : 'missing';
@@ -65,7 +65,7 @@ export function stockComparison(stock: PublishedRelease, patched: PublishedRelea
         cellOf(extent),
       ]);
   });
-  const scope = `${decided.length} of ${pairs.length} scenarios have a conclusive result on both stock ${stock.release} and ${shownName(patched.runs[0]!)}. The final restarts differ between runs, and
+  const scope = `${decided.length} of ${pairs.length} scenarios have a conclusive result on both stock ${stock.release} and ${buildName(patched.runs[0]!)}. The final restarts differ between runs, and
 disconnect a master only on the patched build. Issues that the audit notes without failing a scenario are not compared.`;
   return rows.length === 0
     ? `${scope} No failure or loss exceeds the worst on stock.`

@@ -3,7 +3,7 @@ import { parseTargets } from '../../lab/targets/targets.ts';
 import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios, type DefinedScenario } from '../../suite/report/scenarios/scenario-ids.ts';
 import { excludedTagsOf } from '../../suite/report/scenarios/excluded-scenarios.ts';
-import { shownName } from './shown-builds.ts';
+import { buildName } from '../../model/known-issues/builds.ts';
 import { missedMessages, type PublishedRelease, type Standing } from '../../suite/published/standing.ts';
 
 /** The scenarios that a run of the whole suite on a release selects. */
@@ -49,7 +49,7 @@ export function summaryTable(published: readonly PublishedRelease[]): string[] {
     const counts = verdicts.map((verdict) => results.filter((result) => result.verdict === verdict).length);
     const losing = results.filter(({ loss }) => loss === 'yes').length;
     const missing = results.filter((one) => one.results.some(missedMessages)).length;
-    return [shownName(build.runs[0]!), own.length, results.length, ...counts, losing, missing].map(String);
+    return [buildName(build.runs[0]!), own.length, results.length, ...counts, losing, missing].map(String);
   });
   return markdownTable(headings, rows);
 }

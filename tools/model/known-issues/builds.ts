@@ -25,21 +25,15 @@ export const hasRules = ({ fixes = [], patches = [] }: Build): boolean => fixes.
 /** Whether a build has other patches than today's series, so that its results say nothing about that series. */
 export const isSuperseded = ({ patches, series }: Build): boolean => patches !== undefined && series !== seriesDigest();
 
-/** The last series on which the whole suite ran. Its results stay on the pages, under its own name, until a later one has as many. */
-export const fullyTestedSeries = '25d88321';
-
-/** Whether the pages have rows for a build. */
-export const isShownInDetail = (build: Build): boolean => !isSuperseded(build) || build.series === fullyTestedSeries;
-
 /** The build that `patch.sh` writes today. Byteman rules on top of it could hide its losses. */
 export const patchedBuild = (): Build => ({ release: fixedRelease, patches: [], series: seriesDigest() });
 
 export const isSameBuild = (a: Build, b: Build): boolean =>
   a.release === b.release && a.series === b.series && isStock(a) === isStock(b) && hasRules(a) === hasRules(b);
 
-/** The records of each build that is shown in detail: stock releases, the newest first, then patches, then rules. */
+/** The records of each build that is not superseded: stock releases, the newest first, then patches, then rules. */
 export function byBuild<T extends Build>(records: readonly T[]): T[][] {
-  const current = records.filter(isShownInDetail);
+  const current = records.filter((record) => !isSuperseded(record));
   const rank = (one: Build) => (isStock(one) ? 0 : hasRules(one) ? 2 : 1);
   return current
     .filter((one, i) => current.findIndex((other) => isSameBuild(one, other)) === i)

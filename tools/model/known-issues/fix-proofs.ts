@@ -1,5 +1,4 @@
 // A cause is proven if its scenario always fails without its fix, and always passes with it.
-import { fullyTestedSeries } from './builds.ts';
 import type { KnownIssue } from './known-issue.ts';
 import { fixedRelease, selectPatches, seriesDigest } from './patches.ts';
 import { allRecordedRuns, type RecordedRun } from './recorded-results.ts';
@@ -38,9 +37,9 @@ export function hasCurrentPatch({ patches = [], series }: RecordedRun, issue: st
   return patches.includes(issue) && series === seriesDigest(selectPatches(patches));
 }
 
-/** The runs of the issue's scenario with its present source patches or in the last fully tested series, by the digest of each build. */
+/** The runs of the issue's scenario with its present source patches, by the digest of each build. */
 export function patchOutcomes(issue: KnownIssue, runs = allRecordedRuns()): Map<string, readonly ProofOutcome[]> {
-  const own = runs.filter((run) => hasCurrentPatch(run, issue.id) || run.series === fullyTestedSeries);
+  const own = runs.filter((run) => hasCurrentPatch(run, issue.id));
   const builds = Array.from(
     Map.groupBy(own, ({ series }) => series!),
     ([series, ofBuild]) => [series, proofsOf(issue, ofBuild).map(({ outcome }) => outcome)] as const,

@@ -148,7 +148,7 @@ export function changeTexts(release: ReleaseHits): string[] {
     accounts:
       openAccessOf(current) === undefined
         ? t`Move the accounts to users and rules in the upgrade, which disables aclEnable.`
-        : t`Every client has access today, despite aclEnable: move the accounts now (docs/rehearse.md).`,
+        : t`Every client has access today, despite aclEnable: move the accounts now (docs/reference/rehearse.md).`,
     'synchronous-master': t`Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.`,
   };
   return [...migrations.map((name) => texts[name]), ...settingTexts(release)];

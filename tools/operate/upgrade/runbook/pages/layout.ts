@@ -90,7 +90,7 @@ function verdict(runbook: Runbook): RunbookBlock[] {
           { kind: 'code', language: 'sh', lines: [displayText(ownServer.command)] } as const,
         ]),
     paragraph(
-      t`Paths are those of the files that you rehearsed with: edit the ones that your servers use. follow (docs/follow.md) gives each exact command, and checks each step.`,
+      t`Paths are those of the files that you rehearsed with: edit the ones that your servers use. follow (docs/upgrade.md) gives each exact command, and checks each step.`,
       { tone: 'aside' },
     ),
   ];

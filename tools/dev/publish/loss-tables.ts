@@ -1,6 +1,6 @@
-// The tables of the analysis, in both languages.
+// The tables of failovers and of DLedger mode on the page of measurements, in both languages.
 import { markdownTable } from '../../base/text/table.ts';
-import { isStock, isSuperseded } from '../../model/known-issues/builds.ts';
+import { isStock } from '../../model/known-issues/builds.ts';
 import {
   countFailovers,
   dropsTypedTopics,
@@ -19,16 +19,14 @@ const words = {
   en: {
     failovers: ['Two replicas', 'Failovers', 'Lost messages or topics', 'Replicas diverged', 'Outcome unknown'],
     patched: (series?: string) => ` with our patches ${series}`,
-    earlier: (series?: string) => ` with our earlier patches ${series}`,
-    unmeasured: 'not measured',
+    unmeasured: 'not run',
     typed: ', if a topic has a `message.type`',
     dledger: [`DLedger mode on ${dledgerRelease}`, 'Runs', 'With loss', 'Of those, unexplained', 'Inconclusive'],
   },
   zh: {
-    failovers: ['两个副本', '主备切换次数', '丢失消息或 Topic', '副本不一致', '结果未知'],
+    failovers: ['双副本', '主备切换次数', '丢失消息或 Topic', '副本不一致', '结果未知'],
     patched: (series?: string) => `（打上我们的补丁 ${series}）`,
-    earlier: (series?: string) => `（打上较早的补丁 ${series}）`,
-    unmeasured: '未实测',
+    unmeasured: '未运行',
     typed: '（有 Topic 设置了 `message.type`）',
     dledger: [`${dledgerRelease} 的 DLedger 模式`, '运行次数', '丢消息的次数', '其中原因不明', '无结论'],
   },
@@ -82,7 +80,7 @@ export function dledgerTable(results: readonly RecordedResult[], language: PageL
 
 /** Typed topics get a name of their own where they trigger a known issue. */
 function byName(events: readonly Failover[], language: PageLanguage): Map<string, Failover[]> {
-  const { patched, earlier, typed } = words[language];
-  const changesOf = (one: Failover) => (isStock(one) ? '' : (isSuperseded(one) ? earlier : patched)(one.series));
+  const { patched, typed } = words[language];
+  const changesOf = (one: Failover) => (isStock(one) ? '' : patched(one.series));
   return Map.groupBy(events, (one) => one.release + changesOf(one) + (losesTopics(one) ? typed : ''));
 }

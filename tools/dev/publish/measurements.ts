@@ -1,0 +1,53 @@
+// The generated parts of the page of measurements. Its prose has no figure, so publishing new results outdates no sentence.
+import { isStock } from '../../model/known-issues/builds.ts';
+import { countFailovers, type Failover, recordedFailovers } from '../../model/known-issues/failovers.ts';
+import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
+import { publishedBuild, type ScenarioHashes } from '../../suite/published/standing.ts';
+import { dledgerResults, dledgerTable, findingsTable, type PageLanguage } from './loss-tables.ts';
+import { outagesHardware, outagesTable } from './outages-table.ts';
+import { presentBuilds } from './shown-builds.ts';
+import { summaryTable } from './summary.ts';
+
+export function measurementTables(hashes: ScenarioHashes, language: PageLanguage): Record<string, string> {
+  const withHardware = (table: string, hardware: readonly (string | undefined)[]) => {
+    const machines = [...new Set(hardware)].filter((machine) => machine !== undefined).join('; ');
+    return `${table}\n\n${language === 'en' ? `Hardware: ${machines}.` : `硬件：${machines}。`}`;
+  };
+  const suiteRuns = presentBuilds(allRecordedRuns().filter(({ purpose }) => purpose === 'suite'));
+  const failovers = presentBuilds(recordedFailovers()).flat();
+  return {
+    suite: withHardware(
+      summaryTable(suiteRuns.map((runs) => publishedBuild(hashes, runs))).join('\n'),
+      suiteRuns.flat().map(({ hardware }) => hardware),
+    ),
+    failovers: withHardware(
+      `${findingsTable(failovers, language)}\n\n${partitionsList(failovers, language)}`,
+      failovers.map(({ hardware }) => hardware),
+    ),
+    outages: withHardware(outagesTable(language), outagesHardware()),
+    dledger: dledgerTable(dledgerResults(allRecordedRuns(), hashes), language),
+  };
+}
+
+/** The losses of stock pairs in partitions. On 5.3.3, typed topics are left out, because any failover loses them. */
+function partitionsList(all: readonly Failover[], language: PageLanguage): string {
+  const partitions = all
+    .filter((failover) => isStock(failover) && failover.layout === 'pair' && failover.longLived !== undefined)
+    .filter(({ failure }) => /disconnected|isolated/.test(failure))
+    .filter(({ release, longLived }) => !(release === '5.3.3' && longLived!.hasTypedTopics));
+  const items = Array.from(
+    Map.groupBy(partitions, ({ release }) => release),
+    ([release, ofRelease]) => {
+      const { losing, total } = countFailovers(ofRelease);
+      const lost = ofRelease.reduce((sum, failover) => sum + Number(failover.lost), 0).toLocaleString('en');
+      if (language === 'zh')
+        return losing === 0
+          ? `- ${release}：${total} 次网络分区均未发现丢消息。`
+          : `- ${release}：${total} 次网络分区中有 ${losing} 次丢消息，共 ${lost} 条。`;
+      return losing === 0
+        ? `- ${release} had no proven loss in ${total} partitions.`
+        : `- ${release} lost messages in ${losing} of ${total} partitions, ${lost} in all.`;
+    },
+  );
+  return items.join('\n');
+}
