@@ -145,8 +145,6 @@
   "没有用这些配置实测过 {0} 的主备切换。"
 "{0} See {1}.":
   "{0}见 {1}。"
-"Outage not measured.":
-  "停写时间未实测。"
 "{0} with SYNC_FLUSH and {1}: {2}":
   "{0} 采用 SYNC_FLUSH 和{1}：{2}"
 "{0} (only {1} topics)":
@@ -157,6 +155,10 @@
   "{1} 次模拟故障中有 {0} 次"
 "{0} of {1} real":
   "{1} 次真实故障中有 {0} 次"
+"{0} of {1} simulated and {2} of {3} real":
+  "{1} 次模拟故障中有 {0} 次、{3} 次真实故障中有 {2} 次"
+"Losses in 0 of {0} simulated and 0 of {1} real events.":
+  "{0} 次模拟故障和 {1} 次真实故障均未丢消息。"
 "Losses in {0} events.":
   "{0}丢消息。"
 "Losses in {0} events, {1} with ordinary messages{2}.":
@@ -165,10 +167,10 @@
   "（单次最多 {0} 条）"
 "No recovery in {0}.":
   "{0} 次未能恢复。"
-"not measured":
-  "未实测"
-"Seconds without writes (events)":
-  "停写秒数（事件次数）"
+"{0}, {1}":
+  "{0}、{1}"
+"{0}; {1}":
+  "{0}；{1}"
 "Costs not measured.":
   "代价未实测。"
 "Rate, as a ratio":
@@ -3125,8 +3127,8 @@
   "{0} 没有 Master：{1} 正在与之前不同的存储目录上运行。它现在的 Broker id 是 {2}，而 SyncStateSet 中是它原来的 id {3}"
 "Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. Otherwise never start the former store again.":
   "请检查两个存储目录中哪一个的 commitlog 目录有你的消息。停止该 Broker，不要删除任何东西，也不要执行 cleanBrokerMetadata。如果是先前的存储目录，请用它启动 Broker；否则绝不要再用先前的存储目录启动。"
-"With three replicas, that setting can stop writes for over a minute after a failover: see docs/analysis.md.":
-  "三副本时，该设置可能使主备切换后的写入中断超过一分钟，见 docs/analysis.zh-CN.md。"
+"With three replicas, that setting can stop writes for over a minute after a failover: see docs/concepts.md.":
+  "三副本时，该设置可能使主备切换后的写入中断超过一分钟，见 docs/concepts.zh-CN.md。"
 "a group of two brokers then refuses writes after a failover until its second replica is back":
   "两副本的副本组在主备切换后会拒绝写入，直到第二个副本恢复"
 "message":

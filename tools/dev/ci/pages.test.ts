@@ -78,6 +78,10 @@ for (const page of pages) {
     );
   });
 
+  test(`${page} links to no YAML file`, () => {
+    assert.equal(text.match(/\]\((?!https?:)[^)]*\.ya?ml\)/g), null);
+  });
+
   test(`${page} names files that exist`, () => {
     const missing = codeIn(text).filter((code) => {
       const name = pathIn(code);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
@@ -37,16 +37,27 @@ test('both READMEs link to the same pages, and to each other', () => {
   assert.ok(chinese.includes('](README.md)'));
 });
 
-test('the Chinese upgrade guide has the commands and links of the English one, in the same order', () => {
-  const [guide, translation] = [read('docs/upgrade.md'), read('docs/upgrade.zh-CN.md')];
-  assert.ok(commandsIn(guide).includes('npm run rehearse -- conf/ --from 4.9.7 --to 5.5.1 --name upgrade'));
-  assert.deepEqual(commandsIn(translation), commandsIn(guide));
-  assert.deepEqual(pagesIn(translation), pagesIn(guide.replaceAll('.zh-CN.md', '.md')));
+const linksOf = (page: string) => pagesIn(read(page).replaceAll('.zh-CN.md', '.md'));
+
+for (const name of ['analysis', 'concepts', 'leave-dledger', 'tutorial', 'upgrade'])
+  test(`the Chinese ${name}.md has the commands and links of the English one, in the same order`, () => {
+    const commandsOf = (page: string) => commandsIn(read(page).replaceAll(/^```mermaid\n[^]*?^```$/gm, ''));
+    assert.deepEqual(commandsOf(`docs/${name}.zh-CN.md`), commandsOf(`docs/${name}.md`));
+    assert.deepEqual(linksOf(`docs/${name}.zh-CN.md`), linksOf(`docs/${name}.md`));
+  });
+
+test('the upgrade guide has the command that rehearses on Apache RocketMQ', () => {
+  const command = 'npm run rehearse -- conf/ --from 4.9.7 --to 5.5.1 --name upgrade';
+  assert.ok(commandsIn(read('docs/upgrade.md')).includes(command));
 });
 
-test('the Chinese analysis has the links of the English one, in the same order', () => {
-  const linksOf = (page: string) => pagesIn(read(page).replaceAll('.zh-CN.md', '.md'));
-  assert.deepEqual(linksOf('docs/analysis.zh-CN.md'), linksOf('docs/analysis.md'));
+test('each index links to every page of its language in docs', () => {
+  const pages = globSync('*.md', { cwd: path.join(projectRoot, 'docs') }).filter((page) => !page.startsWith('README'));
+  const indexOf = (page: string) => read(page.includes('.zh-CN') ? 'docs/README.zh-CN.md' : 'docs/README.md');
+  assert.deepEqual(
+    pages.filter((page) => !indexOf(page).includes(`](${page})`)),
+    [],
+  );
 });
 
 test('the page about plans shows the file that its command runs', () => {
@@ -54,6 +65,7 @@ test('the page about plans shows the file that its command runs', () => {
 });
 
 test('the tutorial shows the files that its commands run', () => {
-  for (const file of ['topology.yaml', 'failover.feature', 'plan.yaml'])
-    assert.ok(read('docs/tutorial.md').includes(read(`examples/tutorial/${file}`)), file);
+  for (const page of ['docs/tutorial.md', 'docs/tutorial.zh-CN.md'])
+    for (const file of ['topology.yaml', 'failover.feature', 'plan.yaml'])
+      assert.ok(read(page).includes(read(`examples/tutorial/${file}`)), `${page}: ${file}`);
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fixIds } from '../../lab/targets/fixes.ts';
-import { buildName, fullyTestedSeries } from '../../model/known-issues/builds.ts';
+import { buildName } from '../../model/known-issues/builds.ts';
 import { patchOutcomes } from '../../model/known-issues/fix-proofs.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
@@ -206,9 +206,9 @@ test("a patch's runs count only if the build had today's code of its patches", (
   assert.deepEqual([patched, alone, { patches }, { patches, series: 'older' }, {}].map(countOn), [1, 1, 0, 0, 0]);
 });
 
-test('a few passes of the present series hide no loss of the last fully tested one', () => {
-  const page = pageOf([runOf({}, {}), runOf({ patches, series: fullyTestedSeries }, lost), runOf(patched, {})]);
-  assert.match(page, new RegExp(`and 5.5.1 with patches ${fullyTestedSeries}.*\\n.*These exceed the worst on stock`));
+test('only the present series is compared with the stock release', () => {
+  const page = pageOf([runOf({}, {}), runOf({ patches, series: 'withdrawn' }, lost), runOf(patched, {})]);
+  assert.doesNotMatch(page, /patches withdrawn|These exceed the worst on stock/);
   assert.match(page, new RegExp(`and 5.5.1 with patches ${seriesDigest()}.*\\n.*No failure or loss exceeds`));
 });
 
@@ -218,10 +218,10 @@ test('the digest covers the code of a patch, and not its message', () => {
   assert.notEqual(seriesDigest([{ ...first, code: `${first.code}x` }]), seriesDigest([first]));
 });
 
-test('the simulated losses of a superseded series stay on the page without its rows', () => {
+test('the simulated losses of a superseded series are mentioned without its name', () => {
   const page = resultsPage(hashes, [runOf({}, {})], [], recordedSimulations());
-  assert.match(page, /lost protected messages.* 3 of 1195 clusters of 46c522e8/);
-  assert.doesNotMatch(page, /^\|.*46c522e8/m);
+  assert.match(page, /Withdrawn patch series lost protected messages/);
+  assert.doesNotMatch(page, /46c522e8/);
 });
 
 test('the runs and searches of a superseded series or with Byteman rules are not shown', () => {
@@ -236,7 +236,7 @@ test('the runs and searches of a superseded series or with Byteman rules are not
 
 test('a part of the suite says nothing about a cause whose scenario it did not decide', () => {
   const cellAfter = (result: object) =>
-    /lone-master-acknowledges\S* \| 1 \| (\w+)/.exec(pageOf([runOf({}, lost), runOf(patched, result)]))![1];
+    /lone-master-acknowledges\S* \| 1 \| ([\w ]+) \|/.exec(pageOf([runOf({}, lost), runOf(patched, result)]))![1];
   const results = [{ scenario: 'unclean-election' }, { verdict: 'inconclusive' }, {}];
-  assert.deepEqual(results.map(cellAfter), ['untested', 'untested', 'patched']);
+  assert.deepEqual(results.map(cellAfter), ['not run', 'not run', 'patched']);
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { fullyTestedSeries, patchedBuild } from '../../model/known-issues/builds.ts';
+import { patchedBuild } from '../../model/known-issues/builds.ts';
 import {
   eventNames,
   type Failover,
@@ -123,17 +123,16 @@ test('tables and summaries omit the power losses of a superseded disk model', ()
 
 test('the failovers of an earlier series never pass for those of the present one', () => {
   const earlier = [
-    ...events('5.5.1', 2, { ...patched, series: fullyTestedSeries, started: '2028-02-01T00:00:00Z' }),
+    ...events('5.5.1', 2, { ...patched, series: 'second', started: '2028-02-01T00:00:00Z' }),
     ...events('5.5.1', 1, { ...patched, series: 'first' }),
   ];
   assert.deepEqual(findingsTable(earlier).split('\n').slice(2), [
-    `| 5.5.1 with our earlier patches ${fullyTestedSeries} | 14 | 0 | 0 | 0 |`,
-    `| 5.5.1 with our patches ${patchedBuild().series} | not measured | - | - | - |`,
+    `| 5.5.1 with our patches ${patchedBuild().series} | not run | - | - | - |`,
   ]);
-  assert.doesNotMatch(failoversPage(earlier), /patches first/);
-  assert.match(failoversPage(earlier), /\(an earlier series\)[^#]*has no measured failover/);
+  assert.doesNotMatch(failoversPage(earlier), /patches (?:first|second)/);
+  assert.match(failoversPage(earlier), /has no measured failover/);
   const all = [...earlier, ...events('5.5.1', 1, patched)];
-  assert.deepEqual(findingsTable(all).split('\n').slice(3), [
+  assert.deepEqual(findingsTable(all).split('\n').slice(2), [
     `| 5.5.1 with our patches ${patchedBuild().series} | 7 | 0 | 0 | 0 |`,
   ]);
   assert.doesNotMatch(failoversPage(all), /has no measured failover/);

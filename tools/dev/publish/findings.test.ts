@@ -20,7 +20,7 @@ test('the READMEs and the analysis name no winner, give the hazards, and cite th
     for (const part of ['topics-with-attributes-vanish', 'slaves-recreate-all-topics', 'lone-master', 'SYNC_FLUSH'])
       assert.ok(text.includes(part), part);
     assert.match(text, /experimental|实验性/);
-    assert.ok(text.includes('reference/failovers.md)'));
+    assert.match(text, /measurements(?:\.zh-CN)?\.md\)/);
   }
 });
 
@@ -28,7 +28,7 @@ test('the table of the gravest bugs gives the trigger, releases, remedy and repr
   const rowOf = (id: string) =>
     bugsTable()
       .split('\n')
-      .find((row) => row.includes(`/${id}.`)) ?? '';
+      .find((row) => row.includes(`/${id}.md)`) || row.includes(`#${id})`)) ?? '';
   assert.match(
     rowOf('dledger-crash-hides-messages'),
     /\| a broker is killed \(DLedger mode\) \| 5\.3\.0 to 5\.5\.1 \|.*-- dledger-crash-hides-messages --target 5\.5\.1 /,
@@ -43,8 +43,10 @@ test('the table of the gravest bugs gives the trigger, releases, remedy and repr
 
 test("the README's scenario has all steps of its feature, including the background", () => {
   const stepsIn = (text: string) => text.match(/(?<=^ *)(?:Given|When|Then|And) .*/gm);
-  const [outline] = read('features/election/losing-a-master.feature').split('Examples:');
-  assert.deepEqual(stepsIn(/```gherkin[^`]*/.exec(english)![0]), stepsIn(outline!.replaceAll('<fault>', 'is killed')));
+  const feature = read('features/election/losing-a-master.feature');
+  const [background] = feature.split('Rule:');
+  const [scenario] = /@id:disconnected-master-acknowledges-nothing[^]*?\n\n/.exec(feature)!;
+  assert.deepEqual(stepsIn(/```gherkin[^`]*/.exec(english)![0]), stepsIn(background + scenario));
 });
 
 test('the page of a cause credits those who reported it', () => {

@@ -76,7 +76,8 @@ function triggerCell({ trigger, hits }: KnownIssue): string {
   const inModes =
     hits.modes.length === modes.length ? t`any mode` : hits.modes.map((mode) => modeNames[mode]).reduce(listed);
   const settings = Object.entries(hits.settings).map(([key, value]) => `\`${key}=${value}\``);
-  return t`${event} (${[inModes, ...settings].reduce((text, next) => t`${text}; ${next}`)})`;
+  const conditions = [inModes, ...settings].reduce((text, next) => t`${text}; ${next}`);
+  return t`${event} (${conditions})`;
 }
 
 function remedyCell(issue: KnownIssue): string {

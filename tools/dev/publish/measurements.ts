@@ -1,4 +1,4 @@
-// The generated parts of the page of measurements. Its prose has no figure, so publishing new results outdates no sentence.
+// The parts of the page of measurements that are generated from the records in `matrix`.
 import { isStock } from '../../model/known-issues/builds.ts';
 import { countFailovers, type Failover, recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';

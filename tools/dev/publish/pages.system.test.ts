@@ -1,17 +1,27 @@
 // Checks the generated parts of the README and the manual. It loads every step definition, and so needs a process of its own.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { isSuperseded } from '../../model/known-issues/builds.ts';
+import { recordedFailovers } from '../../model/known-issues/failovers.ts';
+import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
+import { recordedSimulations } from '../../model/known-issues/simulations.ts';
 import { currentHashes } from '../../suite/conformance/selection/current-hashes.ts';
+import { schemaFile } from '../../suite/report/json-schema.ts';
+import { recordingsFolder } from '../outputs/recording.ts';
+import { editorStepsPath } from '../schemas/editor-steps.ts';
+import { inputKinds, schemaPath } from '../schemas/input-schemas.ts';
 import { generatedPages } from './pages.ts';
-import { provenPhrases } from './phrases.fixture.ts';
+import { verbsPageFile } from '../verbs/verbs-page.ts';
+import { rulesPageFile } from './rules-page.ts';
 
-const hashes = await currentHashes();
+const pages = generatedPages(await currentHashes());
 
 test('the generated pages are up to date', () => {
-  for (const [file, text] of generatedPages(hashes))
+  for (const [file, text] of pages)
     assert.equal(readFileSync(file, 'utf8'), text, 'run node tools/dev/publish/write-pages.ts');
 });
 
@@ -23,19 +33,35 @@ const proseOf = (text: string) =>
     .replaceAll(/<!-- generated[^]*?<!-- end -->|^\|.*|```[^]*?```|`[^`]*`|\]\([^)]*\)|\[|\d+\.\d+\.\d+/gm, '')
     .replaceAll(/\s+/g, ' ');
 
-for (const [language, suffix] of [
-  ['en', '.md'],
-  ['zh', '.zh-CN.md'],
-] as const)
-  test(`every number in the prose of analysis${suffix}, and in the findings of README${suffix}, is that of the records`, () => {
-    const phrases = provenPhrases(hashes).map((one) => new RegExp(`(?<!\\d)${one[language]}`, 'g'));
-    const analysis = proseOf(read(`docs/analysis${suffix}`));
-    assert.deepEqual(
-      phrases.filter((phrase) => analysis.search(phrase) < 0),
-      [],
-    );
-    const prose =
-      analysis + proseOf(/\n## (?:What it has found|发现的问题)[^]*?\n## /.exec(read(`README${suffix}`))![0]);
-    const unproven = phrases.reduce((rest, phrase) => rest.replaceAll(phrase, ''), prose);
-    assert.deepEqual(unproven.match(/\d.{0,30}/g), null);
+for (const suffix of ['.md', '.zh-CN.md'])
+  test(`the prose of analysis${suffix} and the findings of README${suffix} leave all figures to the measurements`, () => {
+    const [findings] = /\n## (?:What it has found|发现的问题)[^]*?\n## /.exec(read(`README${suffix}`))!;
+    const prose = proseOf(read(`docs/analysis${suffix}`) + findings);
+    assert.deepEqual(prose.match(/\d.{0,30}/g), null);
   });
+
+test('no page names a withdrawn patch series', () => {
+  const records = [...allRecordedRuns(), ...recordedFailovers(), ...recordedSimulations()];
+  const withdrawn = new Set(records.filter(isSuperseded).flatMap(({ series }) => series ?? []));
+  assert.ok(withdrawn.size > 0);
+  const named = globSync(['*.md', 'docs/**/*.md'], { cwd: projectRoot }).flatMap((page) =>
+    [...withdrawn].filter((series) => read(page).includes(series)).map((series) => `${page}: ${series}`),
+  );
+  assert.deepEqual(named, []);
+});
+
+test('.gitattributes marks exactly the files that scripts write whole', () => {
+  const wholePages = [...pages].filter(([, text]) => !text.includes('<!-- generated: ')).map(([file]) => file);
+  const written = [
+    ...wholePages,
+    rulesPageFile,
+    verbsPageFile,
+    schemaFile,
+    editorStepsPath,
+    ...inputKinds.map(schemaPath),
+    ...globSync(path.join(recordingsFolder, '*.{json,br}')),
+  ].map((file) => path.relative(projectRoot, path.resolve(projectRoot, file)));
+  const listing = ['ls-files', '--cached', '--others', '--exclude-standard', ':(attr:linguist-generated)'];
+  const marked = execFileSync('git', listing, { cwd: projectRoot, encoding: 'utf8' }).trim().split('\n');
+  assert.deepEqual(marked.toSorted(), written.toSorted());
+});

@@ -24,7 +24,7 @@ import { recommendedTables } from './recommended-configuration.ts';
 import { runsPage, runsPageFile } from './runs-page.ts';
 import { cautionsTable, seriesPage, seriesPageFile } from './series-page.ts';
 import { statementColumns } from './statement-columns.ts';
-import { statementsPage, statementsPageFile } from './statements-page.ts';
+import { hasColumn, statementsPage, statementsPageFile } from './statements-page.ts';
 import { violationsPage, violationsPageFile } from './violations-page.ts';
 
 /** The written pages that have generated tables in both languages. */
@@ -45,7 +45,7 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [path.join(projectRoot, comparisonPagePath), comparisonPage()],
     ...causePages(),
     [seriesPageFile, seriesPage()],
-    [statementsPageFile, statementsPage(columns)],
+    [statementsPageFile, statementsPage(columns.filter(hasColumn))],
     [runsPageFile, runsPage(columns)],
     [violationsPageFile, violationsPage()],
     [featuresPageFile, featuresPage()],

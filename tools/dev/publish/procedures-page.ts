@@ -24,7 +24,7 @@ export function proceduresPage(): string {
 
 *Generated from \`matrix/procedures.yaml\`.*
 
-[\`explain\`](../explain.md), the [doctor](../doctor.md), [\`follow\`](../follow.md) and the [known issues](known-issues.md) refer to these procedures
+[\`explain\`](../explain.md), the [doctor](../doctor.md), [\`follow\`](follow.md) and the [known issues](known-issues.md) refer to these procedures
 whenever files of a broker or controller must change. The commands of each one first copy the data, and stop at the first error. Keep the
 backup until consumers have read what you need.
 

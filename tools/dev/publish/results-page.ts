@@ -46,7 +46,8 @@ export function resultsPage(
   const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
   const stock = published.find(({ release, runs }) => release === fixedRelease && isStock(runs[0]!));
   const patched = published.filter(({ runs }) => !isStock(runs[0]!));
-  const untested = patched.length > 0 ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
+  const untested =
+    patched.length > 0 ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
   const comparison = stock ? patched.map((one) => `${stockComparison(stock, one)}\n\n`).join('') : '';
   const observed = observedCauses();
   const causes = knownIssues()

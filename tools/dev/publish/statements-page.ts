@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
+import { isStock } from '../../model/known-issues/builds.ts';
 import { fixedRelease, seriesDigest } from '../../model/known-issues/patches.ts';
 import { issueLink } from './known-issues-page.ts';
 import { pageUrl } from '../../model/known-issues/upstream.ts';
@@ -28,7 +29,18 @@ const table = (heading: readonly string[], rows: readonly string[][]) => markdow
 const namesOf = (columns: Columns) => columns.map(({ name }) => name);
 const statementsIn = (sections: readonly Section[]) => sections.flatMap(({ statements }) => statements);
 
+/** A patched build that has tested less than half of the guide would add "not tested" to most rows. */
+export function hasColumn({ build, verdicts }: Column): boolean {
+  const guide = statementsIn(statementSections().filter(isOfGuide));
+  const tested = guide.filter(({ id }) => verdicts.get(id)!.verdict !== 'not tested');
+  return isStock(build.runs[0]!) || tested.length >= guide.length / 2;
+}
+
 export function statementsPage(columns: Columns): string {
+  const patches = `[our patches for ${fixedRelease}](../patches.md)`;
+  const aboutPatches = columns.every(({ build }) => isStock(build.runs[0]!))
+    ? `The guide's scenarios were not run on ${patches}, which have [failures of their own](apache-results.md).`
+    : `Build ${seriesDigest()} has ${patches}.`;
   const guide = statementSections().filter(isOfGuide);
   const others = statementSections().filter((one) => !isOfGuide(one));
   const totals = columns.map(
@@ -43,7 +55,8 @@ Apache's guide to deploying controller mode (主备自动切换模式部署) mak
 
 ${totals.join('\n')}
 
-"Reference" is Switchlab's own server, and ${seriesDigest()} is the build of [our patches for ${fixedRelease}](../patches.md). A verdict that names no build applies to all of them.
+"Reference" is Switchlab's own server. ${aboutPatches}
+A verdict that names no build applies to all of them.
 Most scenarios shorten the timeouts, and make masters
 wait for their slaves. To get these [verdicts](../results.md#statements)
 yourself, run \`npm run conformance -- --target 5.5.1 --tags ${guideTag}\`.

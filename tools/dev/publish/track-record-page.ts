@@ -24,7 +24,7 @@ interface HeadlineFigures {
   readonly unfixed: number;
 }
 
-export function headlineFigures(): HeadlineFigures {
+function headlineFigures(): HeadlineFigures {
   const reproduced = upstreamBugs().filter(isReproduced);
   return {
     selected: upstreamBugs().length,

@@ -50,7 +50,7 @@ export function verbsPage(): string {
     '## Selectors',
     `The servers of a step: ${stepSelectors.map(code).join(', ')}.`,
     `After \`for\`: ${stageSelectors.map(code).join(', ')}.`,
-    'Both also take [the names of servers, groups and hosts](../plans.md#servers).',
+    'Both also take [the names of servers, groups and hosts](plans.md#servers).',
     '## Rules about order',
     table(
       ['Rule', 'Checked at', 'Mistake'],

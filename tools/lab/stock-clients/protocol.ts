@@ -1,4 +1,4 @@
-// Version 1 of the protocol between the lab and a client program, a user's or a stock one. `docs/programs.md` specifies it.
+// Version 1 of the protocol between the lab and a client program, a user's or a stock one. `docs/reference/programs.md` specifies it.
 //
 //   {"protocol":1}
 //   {"event":"sent","id":"order-1"}            also: acknowledged, failed, processed

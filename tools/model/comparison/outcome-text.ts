@@ -41,18 +41,30 @@ export function adviceAfterDledger(release: string | undefined): string {
 function lossText(simulated: readonly Outcome[], real: readonly Outcome[]): string {
   const [ofSimulated, ofReal, both] = [tallyOf(simulated), tallyOf(real), tallyOf([...simulated, ...real])];
   if (both.events === 0) return t`Losses not measured.`;
-  const counts = [
-    ...(ofSimulated.events === 0 ? [] : [t`${ofSimulated.losing} of ${ofSimulated.events} simulated`]),
-    ...(ofReal.events === 0 ? [] : [t`${ofReal.losing} of ${ofReal.events} real`]),
-  ].join(t` and `);
+  const counts = countsText(ofSimulated, ofReal);
   const largest = Math.max(...[...simulated, ...real].map(ordinaryLost));
   const size = largest === 0 ? '' : t` (up to ${largest.toLocaleString('en')})`;
   return sentences([
     both.losing === 0
-      ? t`Losses in ${counts} events.`
+      ? noLossText(ofSimulated, ofReal)
       : t`Losses in ${counts} events, ${both.losingOrdinary} with ordinary messages${size}.`,
     ...(both.unrecovered === 0 ? [] : [t`No recovery in ${both.unrecovered}.`]),
   ]);
+}
+
+type Tally = ReturnType<typeof tallyOf>;
+
+function countsText(simulated: Tally, real: Tally): string {
+  if (real.events === 0) return t`${simulated.losing} of ${simulated.events} simulated`;
+  if (simulated.events === 0) return t`${real.losing} of ${real.events} real`;
+  return t`${simulated.losing} of ${simulated.events} simulated and ${real.losing} of ${real.events} real`;
+}
+
+/** Chinese says "none of either" instead of two zeros, so that case is a sentence of its own. */
+function noLossText(simulated: Tally, real: Tally): string {
+  return simulated.events > 0 && real.events > 0
+    ? t`Losses in 0 of ${simulated.events} simulated and 0 of ${real.events} real events.`
+    : t`Losses in ${countsText(simulated, real)} events.`;
 }
 
 const sentences = (all: readonly string[]) => all.reduce((text, next) => t`${text} ${next}`);

@@ -270,7 +270,7 @@ export function workaroundBasis({ proof, fromSource }: Workaround): AdviceBasis 
 export function textWithBasis(avoid: Workaround): string {
   const basis = workaroundBasis(avoid);
   const advice = translated(avoid.text);
-  return basis === null ? advice : `${advice} ${basisSentence(basis)}`;
+  return basis === null ? advice : t`${advice} ${basisSentence(basis)}`;
 }
 
 /** The workaround with its basis and the procedures that it refers to; null if there is none. */

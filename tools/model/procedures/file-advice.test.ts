@@ -25,7 +25,6 @@ const patterns = [
 const harmless = new Set([
   'tools/operate/convert/room.ts: or replace the old store',
   'tools/operate/doctor/rules/D95-tables/rule.ts: or empty table without a .bak',
-  'docs/upgrade.md: . Copy that folder',
 ]);
 
 function fileAdviceIn(text: string): string[] {
@@ -66,7 +65,11 @@ function codeProse(): Prose[] {
  * already.
  */
 function pageProse(): Prose[] {
-  const pages = filesOf('docs/{concepts,doctor,errors,explain,follow,limits,upgrade,watch}.md', 'README.md');
+  const pages = filesOf(
+    'docs/{concepts,doctor,doctor-rules,errors,explain,limits,upgrade,watch}.md',
+    'docs/reference/{diagnosis,follow}.md',
+    'README.md',
+  );
   return pages.flatMap((file) =>
     textOf(file)
       .split(/\n\n|\n(?=[|-])/)

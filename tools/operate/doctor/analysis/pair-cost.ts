@@ -4,4 +4,4 @@ export const twoReplicaCaveat =
 
 /** What minInSyncReplicas=2 costs a larger group, because of the known issue `slave-stays-with-former-master`. */
 export const threeReplicaCaveat =
-  'With three replicas, that setting can stop writes for over a minute after a failover: see docs/analysis.md.';
+  'With three replicas, that setting can stop writes for over a minute after a failover: see docs/concepts.md.';
