@@ -86,7 +86,7 @@
 "Move the accounts to users and rules in the upgrade, which disables aclEnable.":
   "升级后 aclEnable 不再生效，请在升级时把账号迁移为用户和规则。"
 "Every client has access today, despite aclEnable: move the accounts now (docs/reference/rehearse.md).":
-  "虽然设置了 aclEnable，目前任何客户端都能访问：请立即迁移账号（docs/upgrade.zh-CN.md）。"
+  "虽然设置了 aclEnable，目前任何客户端都能访问：请立即迁移账号（docs/reference/rehearse.md）。"
 "Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.":
   "请设置 inSyncReplicas = 2 和 totalReplicas，否则 SYNC_MASTER 不再等待 Slave。"
 "Set {0}.":

@@ -24,7 +24,7 @@ test('an issue that was only read in the source is listed as suspected, and ever
   const pages = { known: knownIssuesPage(), suspected: suspectedIssuesPage() };
   for (const issue of knownIssues()) {
     const listedOn = Object.entries(pages).flatMap(([name, page]) =>
-      page.includes(`/${issue.id}.yaml`) ? [name] : [],
+      page.includes(`<a id="${issue.id}">`) ? [name] : [],
     );
     const isConfirmed =
       issue.upstream !== undefined || issue.id.startsWith('advisory-') || evidenceOf(issue).isFixedUpstream;
