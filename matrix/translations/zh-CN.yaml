@@ -1225,8 +1225,8 @@
   "禁止写入已满 30 秒。"
 "{0} (if you have started step {1})":
   "{0}（如果已开始第 {1} 步）"
-"This must print nothing. If it names a file, the broker has been in controller mode before, and the upgrade could erase its commit log. In that case, first rename the files, as the rollback does under \"Set aside the files of controller mode\":":
-  "这条命令不应有任何输出。如果列出了文件，说明该 Broker 曾以 Controller 模式运行，升级可能清空它的 CommitLog。此时请先按回滚中“移走 Controller 模式的文件”一项重命名这些文件："
+"This must print PASS. If it names a file, the broker has been in controller mode before, and the upgrade could erase its commit log. In that case, first rename the files, as the rollback does under \"Set aside the files of controller mode\":":
+  "这条命令必须输出 PASS。如果列出了文件，说明该 Broker 曾以 Controller 模式运行，升级可能清空它的 CommitLog。此时请先按回滚中“移走 Controller 模式的文件”一项重命名这些文件："
 "The rollback makes {0} the master of {1} again. Messages that it has not copied from a later master are lost, so stop no broker before the entry \"{2}\".":
   "回滚会让 {0} 重新成为 {1} 的 Master。它尚未从后来的 Master 复制的消息会丢失，因此在完成“{2}”一项之前，不要停止任何 Broker。"
 "Set aside the backup of":
@@ -1985,8 +1985,8 @@
   "用哪个镜像取代 {1} 中的 {0}？各步骤需要一个 {2} 的镜像，其用户须能写入存储目录，而你的文件没有表明存在这样的镜像。请加上 --image {3}=IMAGE 重新演练。"
 "Where is mqshutdown in the containers of {0}? The steps need it to stop a {1} cleanly. Make the command in {2} run mq{3} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.":
   "{0} 的容器中 mqshutdown 在哪里？各步骤需要它来正常停止 {1}。请让 {2} 中的命令从新旧镜像中相同的目录（如 $ROCKETMQ_HOME/bin）运行 mq{3}，然后重新演练。"
-"Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. Read them from kubectl get pods -o wide before each step.":
-  "NameServer 和 Broker 的 Pod 地址是什么？Operator 不给它们分配 DNS 名称，重启后地址可能变化。请在每一步之前用 kubectl get pods -o wide 查看。"
+"Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. The commands look them up. For anything else, read them from kubectl get pods -o wide.":
+  "NameServer 和 Broker 的 Pod 地址是什么？Operator 不给它们分配 DNS 名称，重启后地址可能变化。命令会自行查询这些地址。其他场合请用 kubectl get pods -o wide 查看。"
 "Which host runs {0}? No file names it, so the steps say \"On {1}\". Rehearse again with --host {2}=HOST.":
   "{0} 在哪台主机上运行？没有文件写明，因此步骤中写作“在 {1} 上”。请加上 --host {2}=HOST 重新演练。"
 "What is the brokerName of {0}? {1} does not set it. Add the name that mqadmin clusterList shows, and rehearse again.":
@@ -2303,8 +2303,6 @@
   "{0} 的每个副本都输出 \"Diff Total: 0\"。该总数不包括广播消费者，也不包括消费者组从未在此 Broker 上读取过或已不再订阅的 Topic。"
 "Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.":
   "只要堆积在减少就继续等待。否则请启动缺少的消费者。"
-"All replicas of {0} had the same commitLogMaxOffset when they were stopped, and nothing was sent after you checked that.":
-  "{0} 的所有副本在停止时 commitLogMaxOffset 相同，且你核对之后没有再发送过消息。"
 "All replicas of {0} have the same commitLogMaxOffset.":
   "{0} 的所有副本的 commitLogMaxOffset 相同。"
 "MasterAddr is {0}.":
@@ -2321,8 +2319,6 @@
   "该 Broker 读到的是过时的文件。请把当前的账号文件复制到新版本的 conf 目录，然后重启它。在此之前不要升级其他 Broker。"
 "The configuration of {0} does not have asyncLearner=true.":
   "{0} 的配置中没有 asyncLearner=true。"
-"{0} has exited, or its log ends with an error.":
-  "{0} 已退出，或其日志以错误结尾。"
 "config/topics.json and config/subscriptionGroup.json in the store of {0} have all topics and consumer groups.":
   "{0} 的存储目录中，config/topics.json 和 config/subscriptionGroup.json 包含所有 Topic 和消费者组。"
 "The folder commitlog in the store of {0} is empty.":
@@ -3819,3 +3815,23 @@
   "请先禁止写入，等 Slave 追上，再使用 \"stop\"。如果只想在演练中试验崩溃，请用 \"mend\" 结束它。"
 "{0} loses its log, and no step has shown that {1} has all of it. An empty master does not get its messages back from a slave.":
   "{0} 会失去它的日志，而没有步骤证明 {1} 拥有完整的日志。空的 Master 不会从 Slave 取回消息。"
+"The leader of the controllers is {0}.":
+  "Controller 的 Leader 是 {0}。"
+"{0} refuses connections a minute after its start.":
+  "{0} 在启动一分钟后拒绝连接。"
+"No NameServer lists a broker of {0}.":
+  "没有任何 NameServer 列出 {0} 的 Broker。"
+" First export OLD_HOME as the folder of the old release.":
+  "请先把 OLD_HOME 导出为旧版本的目录。"
+"Copy both files from the backup of the store. The list to compare with is the one that this check saved on the same host while the group ran.":
+  "请从存储目录的备份中复制这两个文件。用于比较的列表，是该组运行期间本检查在同一主机上保存的那一份。"
+"The commit logs of {0} end at different offsets.":
+  "{0} 各副本的 CommitLog 结束于不同的位点。"
+"This check cannot pass while no producer is sending.":
+  "没有生产者在发送时，本检查无法通过。"
+"The check \"still aligned\" passed before the last replica of {0} stopped.":
+  "在 {0} 的最后一个副本停止之前，检查 \"still aligned\" 已通过。"
+"Start the replicas again, and repeat the steps from the check \"aligned\".":
+  "请重新启动各副本，并从检查 \"aligned\" 起重复这些步骤。"
+"The commit logs of all replicas of {0} end with the same file.":
+  "{0} 所有副本的 CommitLog 以相同的文件结尾。"

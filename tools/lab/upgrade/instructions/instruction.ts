@@ -28,6 +28,8 @@ const commandPart = z.strictObject({
   output: z.string().optional(),
   /** One more argument, which is known only on the cluster: what `filter` prints for the output of `query`. */
   lastArgument: z.strictObject({ query: argv, filter: argv }).optional(),
+  /** Parts of arguments that are known only on the cluster: each `placeholder` stands for what its `query` prints. */
+  lookups: z.array(z.strictObject({ placeholder: z.string(), query: argv })).optional(),
   /** Commands that must run immediately afterwards, regardless of the exit code. */
   followedBy: z.array(argv).optional(),
   readOnly: z.boolean().optional(),

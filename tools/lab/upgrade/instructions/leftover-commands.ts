@@ -7,28 +7,34 @@ import { operationsOf, type SiteMember } from '../site.ts';
 import { leftoverFilesOf, setAsideSuffix } from '../stores/leftovers.ts';
 import { command, type InstructionPart, manualWork, textPart } from './instruction.ts';
 
-/** Prints the first file of controller mode that a broker has, and then fails. */
+/** Prints PASS, or the first file of controller mode that a broker has and FAIL. */
 export function findLeftovers(member: SiteMember): InstructionPart[] {
-  return forEachLeftover(member, '! ls -d "$f"').map((part) =>
+  const verdict = 'echo "PASS: no leftovers" || { echo "FAIL: no leftovers"; exit 1; }';
+  return whereStoreIs(member, `(${forEachLeftover(member, '! ls -d "$f"')}) && ${verdict}`).map((part) =>
     part.kind === 'command' ? Object.assign(part, { readOnly: true }) : part,
   );
 }
 
 export function renameLeftovers(member: SiteMember): InstructionPart[] {
-  return forEachLeftover(member, `mv "$f" "$f${setAsideSuffix}"`);
+  return whereStoreIs(member, forEachLeftover(member, `mv "$f" "$f${setAsideSuffix}"`));
 }
 
-function forEachLeftover(member: SiteMember, action: string): InstructionPart[] {
-  const operations = operationsOf(member);
-  const store = member.labels.store ?? member.storeFolder!;
-  const files = leftoverFilesOf(member.settings ?? member.prepared.config);
-  const relative = files.filter(({ isConfigured, file }) => isConfigured && !path.isAbsolute(file));
-  const words = files.map((file) => (relative.includes(file) ? '"$OLDPWD"/' : '') + shellQuoted(file.file));
+const storeOf = (member: SiteMember) => member.labels.store ?? member.storeFolder!;
+const filesOf = (member: SiteMember) => leftoverFilesOf(member.settings ?? member.prepared.config);
+const isInWorkingFolder = ({ isConfigured, file }: ReturnType<typeof filesOf>[number]) =>
+  isConfigured && !path.isAbsolute(file);
+
+function forEachLeftover(member: SiteMember, action: string): string {
+  const words = filesOf(member).map((file) => (isInWorkingFolder(file) ? '"$OLDPWD"/' : '') + shellQuoted(file.file));
   // Every store has a lock file. Without that test, a wrong folder would pass for a clean store.
-  const script = `cd ${shellQuotedPath(store)} && ls lock >/dev/null && for f in ${words.join(' ')}; do [ ! -e "$f" ] || ${action} || exit; done`;
+  return `cd ${shellQuotedPath(storeOf(member))} && ls lock >/dev/null && for f in ${words.join(' ')}; do [ ! -e "$f" ] || ${action} || exit; done`;
+}
+
+function whereStoreIs(member: SiteMember, script: string): InstructionPart[] {
+  const operations = operationsOf(member);
   if (operations.inContainer !== undefined) return operations.inContainer(['sh', '-c', script]);
   if (operations.hostPath !== undefined) return [manualWork('edit', t`Run in the broker's container: ${script}`)];
-  const isAbsolute = path.isAbsolute(store) && relative.length === 0;
+  const isAbsolute = path.isAbsolute(storeOf(member)) && !filesOf(member).some(isInWorkingFolder);
   return [
     ...(isAbsolute ? [] : [textPart(t`Run this as the broker's user, in its working folder:`)]),
     command(operations.host, ['sh', '-c', script]),

@@ -263,6 +263,10 @@ export interface Mount extends FileLocation {
   readonly isReadOnly?: boolean;
   /** True for a claim from `volumeClaimTemplates`. */
   readonly isClaimOfSet?: boolean;
+  /** The name of the entry of `volumeClaimTemplates`, with which the name of each pod's claim begins. */
+  readonly claimTemplate?: string;
+  /** The name of a claim that the pod template names itself. */
+  readonly claimName?: string;
   /** True if a recreated pod may get different storage: an inline CSI volume, or a folder named after the pod. */
   readonly isPerPod?: boolean;
   readonly isShared?: boolean;

@@ -2,7 +2,16 @@ import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
 import type { OpenPoint } from '../guarantees/acceptance.ts';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
-import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { shellQuotedPath } from '../../../base/text/own-command.ts';
+import { mountAbove } from '../../../model/deployment/place-on-machine.ts';
+import { hostPathOf } from './host-paths.ts';
+import {
+  command,
+  type CommandPart,
+  manualWork,
+  type InstructionPart,
+  textPart,
+} from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask, type RemainsQuery } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { containerRelease } from './release-edits.ts';
@@ -34,6 +43,8 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
     host,
     stop: commands.stop,
     inContainer: commands.inContainer,
+    inStoppedStore: (store, script) =>
+      commands.onVolumes?.(`cd ${shellQuotedPath(store)} && ${script}`) ?? onMountedStore(server, store, script),
     remains: () => commands.remains,
     start: () => commands.start,
     switchTo: (to) => release.switchTo(to),
@@ -98,6 +109,8 @@ function shutdownOf(server: DeployedServer, state: ServerState): string[] | null
 interface Commands extends Pick<Platform, 'inContainer'> {
   readonly stop: (state: ServerState) => InstructionPart[];
   readonly start: InstructionPart[];
+  /** Runs a script in a temporary container that has the volumes of the stopped one. */
+  readonly onVolumes?: ((script: string) => CommandPart) | undefined;
   readonly remains?: RemainsQuery;
   readonly verify: readonly PlatformTask[];
   readonly questions: readonly OpenPoint[];
@@ -176,6 +189,7 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
     ],
     start: [...exportFirst, compose(['up', '-d', '--no-deps', service])],
     inContainer: (argv) => [...exportFirst, ...indexes.map((index) => compose(['exec'].concat(index, service, argv)))],
+    onVolumes: (script) => compose(['run', '--rm', '--no-deps', '-T', '--entrypoint', 'sh', service, '-c', script]),
     // Without the filter, version 1 of Compose also lists stopped services.
     remains: { listing: compose(['ps', '--services', '--filter', 'status=running']), line: service },
     verify: [{ kind: 'verify', parts: verify }],
@@ -196,10 +210,31 @@ function runCommands(server: DeployedServer, { joins }: PlatformContext): Comman
     stop: (state) => [stop(shutdownOf(server, state)), ...(joins ? remove : [])],
     start: joins ? parts : [...remove, ...parts],
     inContainer: (argv) => [docker(['exec', name, ...argv])],
+    onVolumes:
+      joins || workload.docker!.isRemovedOnStop
+        ? undefined
+        : (script) => inTemporaryContainer(server, ['--volumes-from', `${name}:ro`], script),
     remains: { listing: docker(['ps', '-q', '--filter', `name=^/?${name}$`]) },
     verify: [],
     questions,
   };
+}
+
+function inTemporaryContainer(server: DeployedServer, volumes: readonly string[], script: string): CommandPart {
+  const { image } = server.container!.workload.docker!;
+  const run = [engineOf(server), 'run', '--rm', ...volumes, '--entrypoint', 'sh', image, '-c', script];
+  return command(server.machine, run);
+}
+
+/** For a container that does not exist while it is stopped. */
+function onMountedStore(server: DeployedServer, store: string, script: string): CommandPart | undefined {
+  const { mounts, docker } = server.container!.workload;
+  const mount = mountAbove(store, mounts);
+  const isNamedVolume = mount?.kind === 'volume' && mount.source !== '' && docker!.compose === undefined;
+  const source = isNamedVolume ? mount.source : mount && hostPathOf(mount.target, server).path;
+  if (mount === undefined || source == null || source.startsWith('.')) return undefined;
+  const volume = ['-v', `${source}:${mount.target}:ro`];
+  return inTemporaryContainer(server, volume, `cd ${shellQuotedPath(store)} && ${script}`);
 }
 
 /**

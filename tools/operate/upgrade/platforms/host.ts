@@ -110,6 +110,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
   return {
     host,
     home,
+    oldHome: old.home,
     releaseEdits: edits && [...edits, ...(inUnit === null ? [] : environmentEdits(launch, moved!))],
     sharing: context.joins
       ? []

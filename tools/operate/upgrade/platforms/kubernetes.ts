@@ -12,6 +12,7 @@ import { inContainerShutdownCommand } from './shutdown-in-container.ts';
 import { adminImage, isScalable, stopsOtherGroups } from './unread-inputs.ts';
 import { onDeleteStrategy } from './update-strategy.ts';
 import { kubectl, kubectlOnManifests } from './kubectl.ts';
+import { inStoppedPodStore } from './stopped-pod.ts';
 import { containerRelease } from './release-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 import { mountSourceOf } from '../../../model/deployment/platforms/docker/container-conf.ts';
@@ -233,6 +234,7 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
         ? [kubectl(server, 'scale', workloadName, '--replicas=0'), ...ending(state)]
         : ((single(state) && recreate(state)) ?? [...resized(server, running, stopped), apply, ...ending(state)]),
     inContainer: (argv) => [inPod(server, pod, container, argv)],
+    inStoppedStore: (store, script) => inStoppedPodStore(server, pod, store, script),
     restartsAtOnce: (state) => single(state) !== null,
     start: (state) =>
       context.joins ? [apply] : (single(state)?.start(state) ?? [...resized(server, stopped, running), apply]),

@@ -24,13 +24,11 @@ test('each operator-managed broker is upgraded by changing the size, image and N
     'kubectl -n mq exec orders-1-replica-1-0 -c broker -- sh mqshutdown broker',
     'kubectl -n mq wait --for=delete --timeout=10m pod orders-1-replica-1-0',
   ]);
+  const lookup = (i: number) => `host${i}=$(kubectl -n mq get pod name-service-${i} -o 'jsonpath={.status.podIP}')`;
   assert.deepEqual(commandsAmong(partsOf('upgrade', 'orders-1-1')), [
     'kubectl -n mq set image statefulset/orders-1-replica-1 broker=example.com/broker:5.3.3',
+    `${lookup(0)} && ${lookup(1)} && kubectl -n mq set env statefulset/orders-1-replica-1 'NAMESRV_ADDR='"\${host0:?}"':9876;'"\${host1:?}"':9876'`,
   ]);
-  assert.match(
-    JSON.stringify(partsOf('upgrade', 'orders-1-1')),
-    /"manual".* set env .*NAMESRV_ADDR=<host of name-service-0>:9876;<host of name-service-1>:9876/,
-  );
   assert.match(runbook.decisions.join('\n'), /^Which addresses do the pods/m);
 });
 

@@ -18,7 +18,8 @@ import { containerRelease } from './release-edits.ts';
 import { imageIn } from './images.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { editPartsFor } from './file-edits.ts';
-import { inControllerMode } from '../../../model/deployment/deployment.ts';
+import { setAndPod } from './operator-pods.ts';
+import { inStoppedPodStore } from './stopped-pod.ts';
 
 /** Names that the RocketMQ operator gives the containers of its pods. */
 const containerNames = { namesrv: 'name-service', controller: 'controller', broker: 'broker' } as const;
@@ -70,6 +71,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
     start: commands.start,
     switchTo: commands.switchTo,
     inContainer: (argv) => [inPod(server, pod, container, argv)],
+    inStoppedStore: (store, script) => inStoppedPodStore(server, pod, store, script),
     restartsAtOnce: () => role !== 'broker',
     tasks: (isUpgraded) =>
       isUpgraded
@@ -82,16 +84,6 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
         : [],
     questions,
   };
-}
-
-function setAndPod({ role, container, file }: DeployedServer): [set: string, pod: string] {
-  const { workload, index } = container!;
-  const { owner } = workload.pods!;
-  if (role !== 'broker') return [owner, `${owner}-${index}`];
-  const [, group, id] = /-(\d+)-(\d+)$/.exec(workload.name)!;
-  const replica = id === '0' ? 'master' : `replica-${id}`;
-  const set = `${owner}-${group}-${inControllerMode(file) ? index : replica}`;
-  return [set, `${set}-0`];
 }
 
 /**

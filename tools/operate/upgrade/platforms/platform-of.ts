@@ -12,7 +12,7 @@ import { hostServer, unknownPlatform } from './host.ts';
 import { withSharedConf } from './shared-conf.ts';
 import { unreadInputsOf } from './unread-inputs.ts';
 import { unseenContainerPlatform } from './unseen-container.ts';
-import { withholdingGuesses } from './withhold-guesses.ts';
+import { outlining, withholdingGuesses } from './withhold-guesses.ts';
 
 /** Returns the platform of every server. All of them withhold the commands that depend on an unread input. */
 export function platformsOf(
@@ -23,14 +23,15 @@ export function platformsOf(
     const context = contextOf(server);
     return { server, context, unread: unreadInputsOf(server, context) };
   });
-  const withholdGuesses = withholdingGuesses(serverPlatforms.flatMap(({ unread }) => unread));
+  const outlineOf = outlining(serverPlatforms.flatMap(({ unread }) => unread));
+  const withholdGuesses = withholdingGuesses(outlineOf);
   const contained = serverPlatforms.find(({ server, context }) => server.container !== null && !context.joins);
   const neighbour = contained === undefined ? null : byStartFiles(contained.server, contained.context);
   return new Map(
     serverPlatforms.map(({ server, context, unread }) => {
       const base = server.mayBeContainer ? unseenContainerPlatform(server, neighbour) : byStartFiles(server, context);
       const platform = withSharedConf(base, server, servers);
-      return [server, { ...platform, withholdGuesses, unread }];
+      return [server, { ...platform, withholdGuesses, outlineOf, unread }];
     }),
   );
 }

@@ -42,6 +42,15 @@ export interface UnreadInput {
   readonly placeholder?: string;
   /** The value that the rehearsal uses instead; absent if platforms write the placeholder themselves. */
   readonly guess?: string;
+  /** How a command finds a part of `placeholder` when it runs, so that the operator need not fill it in. */
+  readonly lookup?: NonNullable<CommandPart['lookups']>[number];
+}
+
+/** A command with placeholders instead of guessed values. */
+export interface Outline {
+  readonly outline: CommandPart;
+  /** The operator has to fill one of them in. */
+  readonly isOpen: boolean;
 }
 
 /** A command that lists a server's container or pod for as long as it has not exited. */
@@ -74,6 +83,12 @@ export interface Platform extends PlatformOperations {
   readonly neighbours?: readonly string[];
   /** For a container: how to find out whether it is still there after its stop. Undefined if no command can. */
   readonly remains?: (state: ServerState) => RemainsQuery | undefined;
+  /** Runs a script in the store of a stopped container. Undefined if the files do not show a way to reach its volume. */
+  readonly inStoppedStore?: (store: string, script: string) => CommandPart | undefined;
+  /** The folder of the old release on the host; null if the files do not show it. */
+  readonly oldHome?: string | null;
+  /** Replaces the guessed values of a command. */
+  readonly outlineOf?: (part: CommandPart) => Outline;
   /** Whether the steps stop the server by scaling its workload down. */
   readonly scalesDown?: boolean;
   /** Whether the server's working folder, and so the meaning of its relative paths, is the same on both releases. */

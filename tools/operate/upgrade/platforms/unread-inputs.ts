@@ -7,6 +7,8 @@ import { parseAddress } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { adminImageOf, imageKeyOf, newImageOf } from './images.ts';
 import { buildText } from './build-text.ts';
+import { kubectl } from './kubectl.ts';
+import { setAndPod } from './operator-pods.ts';
 import { installationOf, launchOf } from './launch.ts';
 import type { PlatformContext, UnreadInput } from './platform.ts';
 import { binFolderOf, binFolderPlaceholder } from './shutdown-in-container.ts';
@@ -111,12 +113,17 @@ function binFolder(server: DeployedServer, { isUpgraded }: PlatformContext): Unr
   return [{ name: 'shutdown-command', question, placeholder: binFolderPlaceholder }];
 }
 
-function address({ name, file, container, address: guess, isHostKnown }: DeployedServer): UnreadInput[] {
+function address(server: DeployedServer): UnreadInput[] {
+  const { name, file, container, address: guess, isHostKnown } = server;
   const { host, port } = parseAddress(guess);
   const placeholder = `<host of ${name}>:${port}`;
   if (container?.workload.kind === 'operator' && host === container.name) {
-    const question = t`Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. Read them from kubectl get pods -o wide before each step.`;
-    return [{ name: 'pod-addresses', question, placeholder, guess }];
+    const question = t`Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. The commands look them up. For anything else, read them from kubectl get pods -o wide.`;
+    const [, pod] = setAndPod(server);
+    const { argv: query } = kubectl(server, 'get', 'pod', pod, '-o', 'jsonpath={.status.podIP}');
+    return [
+      { name: 'pod-addresses', question, placeholder, guess, lookup: { placeholder: `<host of ${name}>`, query } },
+    ];
   }
   if (!isHostKnown) {
     const question = t`Which host runs ${name}? No file names it, so the steps say "On ${name}". Rehearse again with --host ${shellQuoted(file.path)}=HOST.`;

@@ -3,6 +3,7 @@
 import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
 import {
+  type CommandPart,
   type FileEdit,
   type Instruction,
   type InstructionPart,
@@ -22,7 +23,7 @@ type Runnable = Extract<InstructionPart, { kind: 'command' | 'shell' }>;
 /** A command for a POSIX shell. Only a plan's own script can have several lines. */
 export function commandLine(part: Runnable): string {
   if (part.kind === 'shell') return printableLines(part.line);
-  const { argv, folder, env = {}, inherits = [], output, lastArgument, followedBy = [] } = part;
+  const { argv, folder, env = {}, inherits = [], output, lastArgument, lookups = [], followedBy = [] } = part;
   const variables = [
     ...Object.entries(env).map(([name, value]) => `${name}=${shellQuoted(value)}`),
     // With `${name?}`, the shell refuses to run the command if the variable is unset.
@@ -37,9 +38,19 @@ export function commandLine(part: Runnable): string {
   const first = simple(argv) + lookup + (output === undefined ? '' : ` > ${shellQuotedPath(output)}`);
   const success = successLineOf(part);
   const checked = success === null ? first : `${first} | grep ${shellQuoted(success)}`;
-  const list = [checked, ...followedBy.map(simple)].join('; ');
+  const list = withLookups([checked, ...followedBy.map(simple)].join('; '), lookups);
   if (folder === undefined) return list;
   return `cd ${shellQuotedPath(folder)} && ${followedBy.length === 0 ? list : `{ ${list}; }`}`;
+}
+
+/** The command does not run if a lookup fails or prints nothing. Its angle brackets put each placeholder in single quotes. */
+function withLookups(line: string, lookups: NonNullable<CommandPart['lookups']>): string {
+  const assignments = lookups.map(({ query }, i) => `host${i}=$(${query.map((word) => shellQuoted(word)).join(' ')})`);
+  const filled = lookups.reduce((text, { placeholder }, i) => {
+    const value = `"\${host${i}:?}"`;
+    return text.replaceAll(`'${placeholder}`, `${value}'`).replaceAll(placeholder, `'${value}'`);
+  }, line);
+  return [...assignments, filled].join(' && ');
 }
 
 /** The sentence that has to follow a command, if any. */

@@ -12,7 +12,7 @@ import type { Masters, ScriptStep } from '../../../lab/upgrade/script/script.ts'
 import { type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
 import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/run/plan-result.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
-import { withholdGuessesOf, type WithholdGuesses } from '../platforms/withhold-guesses.ts';
+import { type OutlineOf, outliningOf, toFillIn, withholdingGuesses } from '../platforms/withhold-guesses.ts';
 import { checksBeforeFreeze, checksBeforeStop, routeWaits } from './checks/stop-checks.ts';
 import { displayText } from './pages/display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
@@ -23,7 +23,7 @@ import { verbs, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import type { CheckedFiles, Moment } from './checks/check-subject.ts';
 import { mqadminIndex } from './checks/mqadmin-outcome.ts';
 import { testLine } from './checks/output-test.ts';
-import { folderHint } from './instruction-text.ts';
+import { folderHint, folderText } from './instruction-text.ts';
 
 /** A check as the operator reads it. */
 export interface PrintedCheck extends Pick<OperatorCheck, 'name' | 'expected' | 'remedy'> {
@@ -77,7 +77,7 @@ export function runbookStepsOf(files: CheckedFiles, masters: Masters, results: P
   const changes = files.script.map(({ number, closes = [], opens = [] }) => ({ number, closes, opens }));
   const context: StepsContext = {
     subjectOf: subjectFinderFor(files),
-    withhold: withholdGuessesOf(files),
+    outlineOf: outliningOf(files),
     masters,
     routeWaits: routeWaits(changes),
     rollbackRouteWaits: routeWaits(
@@ -95,7 +95,7 @@ export function stageTitle({ stage, members }: ScriptStep): string {
 
 interface StepsContext {
   readonly subjectOf: SubjectFinder;
-  readonly withhold: WithholdGuesses;
+  readonly outlineOf: OutlineOf;
   readonly masters: Masters;
   readonly routeWaits: ReadonlyMap<number, OperatorCheck>;
   readonly rollbackRouteWaits: ReadonlyMap<number, OperatorCheck>;
@@ -166,12 +166,12 @@ function printedWork(
   { action, hand, before, after }: Work,
   step: ScriptStep,
   [begin, end]: readonly [Moment, Moment],
-  { subjectOf, withhold }: StepsContext,
+  { subjectOf, outlineOf }: StepsContext,
   more: readonly OperatorCheck[],
 ): PrintedWork {
   const checks = (moment: Moment, conditions: readonly Condition[]) =>
     checksOf(subjectOf({ ...step, action }, moment), conditions);
-  const printed = (check: OperatorCheck) => printedCheck(check, withhold);
+  const printed = (check: OperatorCheck) => printedCheck(check, outlineOf);
   const { condition } = effectsOf(action);
   const ofWait = condition === undefined ? [] : checks(begin, [condition]);
   const awaited = ofWait.map(printed);
@@ -203,22 +203,16 @@ function withoutQueries(hand: readonly Instruction[]): Instruction[] {
     : [...hand];
 }
 
-function printedCheck(
-  { name, expected, remedy, commands, test }: OperatorCheck,
-  withhold: WithholdGuesses,
-): PrintedCheck {
-  const sources = test?.sources ?? commands;
+function printedCheck({ name, expected, remedy, commands, test }: OperatorCheck, outlineOf: OutlineOf): PrintedCheck {
+  const outlines = (test?.sources ?? commands).map(outlineOf);
+  const sources = outlines.map(({ outline }) => outline);
   const host = sources.find((source) => source.host !== null)?.host ?? null;
-  const isGuessed = withhold(sources).some(({ kind }) => kind === 'manual');
-  if (test === null || isGuessed)
-    return { name, expected, remedy, host, commands: withhold(commands), printsResult: false };
+  const isOpen = outlines.some((source) => source.isOpen);
+  const about = { name, expected, remedy, host, printsResult: test !== null && !isOpen };
+  if (test === null || (isOpen && commands.length > 0))
+    return { ...about, commands: withholdingGuesses(outlineOf)(commands) };
+  const line = testLine(name, { ...test, sources });
+  if (isOpen) return { ...about, commands: [toFillIn(line, sources.map(folderText).find(Boolean) ?? null)] };
   const hints = distinct(sources.flatMap((source) => folderHint(source) ?? [])).map(textPart);
-  return {
-    name,
-    expected,
-    remedy,
-    host,
-    commands: [...hints, { kind: 'shell', line: testLine(name, test) }],
-    printsResult: true,
-  };
+  return { ...about, commands: [...hints, { kind: 'shell', line }] };
 }

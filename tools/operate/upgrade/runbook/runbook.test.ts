@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
 import { templateOf } from '../../../lab/upgrade/verbs/verbs.ts';
-import { hasCheck, checksOf, subjectFinderFor } from './checks/checks.ts';
+import { checksOf, subjectFinderFor } from './checks/checks.ts';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
 import { instructionLines } from './instruction-text.ts';
@@ -132,14 +132,6 @@ test('a version 1 steps.json is read without loss, and parts are derived for its
 });
 
 const planSteps = () => planNames().flatMap((name) => readPlan(name).stages.flatMap(({ steps }) => steps));
-
-test('every condition that a plan or a verb can require has a check', () => {
-  // No verb or shipped plan has one of these before or after a step.
-  assert.deepEqual(
-    conditionSchema.options.filter((condition) => !hasCheck(condition)),
-    ['not online', 'not aligned', 'led by it'],
-  );
-});
 
 test('every mqadmin command in a plan or check exists and is given valid options', async () => {
   const parts = planSteps().flatMap((step) => [templateOf(step, 'broker'), step.rollback?.hand ?? []].flat());

@@ -69,16 +69,13 @@ test('each group has its own filled-in commands and tick boxes, on a page that b
   assert.equal(new Set(boxes).size, boxes.length);
 });
 
-test('every check of a running or stopping server is one command that prints its result', async () => {
+test('every check is one command that prints its result', async () => {
   const { steps } = (await night()).runbook;
   const checks = steps.flatMap(({ before, after, rollbackBefore, rollbackAfter }) =>
     [before, after, rollbackBefore, rollbackAfter].flat(),
   );
-  const unaided = checks.filter(({ printsResult }) => !printsResult);
-  // Stopped replicas are known to be aligned from the check before their stop.
-  assert.deepEqual(new Set(unaided.map(({ name }) => name)), new Set(['aligned']));
   assert.deepEqual(
-    unaided.flatMap(({ commands }) => commands),
+    checks.filter(({ printsResult }) => !printsResult),
     [],
   );
 });

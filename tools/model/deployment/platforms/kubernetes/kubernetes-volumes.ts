@@ -96,12 +96,12 @@ const targetOf = (mount: YamlTree) => normalizedPath(`/${mount.at('mountPath').t
 function volumeOf(
   name: string,
   pods: PodTemplate,
-): (Pick<Mount, 'source' | 'kind' | 'line' | 'isClaimOfSet' | 'isPerPod'> & { readonly claim: boolean }) | null {
+): (Omit<Mount, 'path' | 'target'> & { readonly claim: boolean }) | null {
   const template = pods.resource.tree
     .at('spec', 'volumeClaimTemplates')
     .items.find((one) => one.at('metadata', 'name').text === name);
   if (template !== undefined)
-    return { source: name, kind: 'volume', line: template.line, claim: false, isClaimOfSet: true };
+    return { source: name, kind: 'volume', line: template.line, claim: false, isClaimOfSet: true, claimTemplate: name };
   const volume = pods.spec.at('volumes').items.find((one) => one.at('name').text === name);
   if (volume === undefined) return null;
   const kinds = [
@@ -119,6 +119,8 @@ function volumeOf(
   const isBare = volume.entries.every(([other]) => other === 'name');
   const source = kept?.at('path').text ?? kept?.at('name').text ?? kept?.at('secretName').text ?? name;
   const claim = volume.at('persistentVolumeClaim').exists;
+  const claimName = volume.at('persistentVolumeClaim', 'claimName').text;
+  const named = claimName !== null && { claimName };
   const inline = volume.at('csi').exists && { isPerPod: true };
-  return { source, kind: isBare ? 'scratch' : kind, line: kept?.line ?? volume.line, claim, ...inline };
+  return { source, kind: isBare ? 'scratch' : kind, line: kept?.line ?? volume.line, claim, ...named, ...inline };
 }

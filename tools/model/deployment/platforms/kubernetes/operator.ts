@@ -96,7 +96,9 @@ function storeOf(spec: YamlTree, path: string): Mount[] {
   if (!mode.exists) return [];
   const kind = mode.text === 'EmptyDir' ? 'scratch' : mode.text === 'StorageClass' ? 'volume' : 'file';
   const source = kind === 'file' ? (spec.at('hostPath').text ?? '') : (mode.text ?? '');
-  return [{ path, line: mode.line, source, target: '/root/store', kind }];
+  const claimTemplate =
+    kind === 'volume' ? spec.at('volumeClaimTemplates').items[0]?.at('metadata', 'name').text : null;
+  return [{ path, line: mode.line, source, target: '/root/store', kind, ...(claimTemplate && { claimTemplate }) }];
 }
 
 /** The ConfigMap entry that all brokers of the resource start from. */

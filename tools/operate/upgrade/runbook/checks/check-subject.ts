@@ -23,6 +23,10 @@ export type Moment = 'before' | 'after';
 
 export const addressOf = ({ labels, address }: SiteMember): string => labels.address ?? address;
 
+/** Awk rules for the output of `settings`. They collect the addresses under which the brokers register in `listed`. */
+export const listedAddresses =
+  '$1 == "brokerIP1" { ip = $3 } $1 == "listenPort" { port = $3 } ip && port { listed[ip ":" port]; ip = port = "" }';
+
 /** The servers that a step's condition concerns, in their state at one moment, and the commands that query them. */
 export class CheckSubject {
   readonly files: CheckedFiles;
@@ -122,6 +126,11 @@ export class CheckSubject {
 
   status(broker: SiteMember, from: SiteMember = this.first): CommandPart {
     return this.ask(['brokerStatus', '-b', addressOf(broker)], from);
+  }
+
+  /** Its output can have secrets, so it is only a source of a test, and never a query for the operator to read. */
+  settings(broker: SiteMember): CommandPart {
+    return this.ask(['getBrokerConfig', '-b', addressOf(broker)]);
   }
 
   metadata(address: string): CommandPart {

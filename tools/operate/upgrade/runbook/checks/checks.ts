@@ -1,8 +1,9 @@
-import { t } from '../../../../base/text/language.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
-import { type Condition, conditionMeanings } from '../../../../lab/upgrade/conditions/condition.ts';
+import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script-step.ts';
+import { accountRows } from './account-checks.ts';
+import { alignmentChecks } from './alignment-checks.ts';
 import type { CheckRows, CheckRow } from './check-row.ts';
 import { CheckSubject, type Moment, type CheckedFiles } from './check-subject.ts';
 import { controllerChecks } from './controller-checks.ts';
@@ -10,6 +11,7 @@ import { fileChecks } from './file-checks.ts';
 import { logChecks } from './log-checks.ts';
 import type { OutputTest } from './output-test.ts';
 import { serverChecks } from './server-checks.ts';
+import { topicRows } from './topic-checks.ts';
 
 export interface OperatorCheck {
   /** The condition, in English, as the command prints it. */
@@ -27,9 +29,15 @@ export interface OperatorCheck {
 /** How long the operator should wait for a condition: the same as the lab's deadline. */
 export const conditionWaitMs = readProfile('documented').deadlines.online;
 
-const rows: CheckRows = { ...serverChecks, ...logChecks, ...controllerChecks, ...fileChecks };
-
-export const hasCheck = (condition: Condition): boolean => condition in rows;
+const rows: Required<CheckRows> = {
+  ...serverChecks,
+  ...alignmentChecks,
+  ...logChecks,
+  ...controllerChecks,
+  ...fileChecks,
+  'topics known': topicRows,
+  'accounts accepted': accountRows,
+};
 
 export function checkOf(
   name: string,
@@ -40,10 +48,7 @@ export function checkOf(
 }
 
 export function checksOf(subject: CheckSubject, conditions: readonly Condition[]): OperatorCheck[] {
-  return conditions.flatMap((condition) => {
-    const found = rows[condition]?.(subject) ?? [{ expected: t`Check that ${conditionMeanings()[condition]}.` }];
-    return found.map((row) => checkOf(condition, row, subject));
-  });
+  return conditions.flatMap((condition) => rows[condition](subject).map((row) => checkOf(condition, row, subject)));
 }
 
 export type SubjectFinder = (step: ScriptStep, moment: Moment) => CheckSubject;

@@ -5,13 +5,13 @@ import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { changedStoreRemedy } from '../../../../model/cluster/changed-store.ts';
 import { type CheckRows, tested, replicationRemedy } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
-import { addressOf } from './check-subject.ts';
+import { addressOf, listedAddresses } from './check-subject.ts';
 import { awkString } from './output-test.ts';
 
 const electionRemedy = () => t`Check controllerAddr, and that the controllers have a leader. Read broker.log.`;
 const hasLeader = '$1 == "#ControllerLeaderAddress" && $2 ~ /:/';
 
-export const controllerChecks: CheckRows = {
+export const controllerChecks = {
   elected: (subject) =>
     brokersByGroup(subject).map(([group, brokers]) => {
       const addresses = brokers.map(addressOf);
@@ -30,7 +30,10 @@ export const controllerChecks: CheckRows = {
       // A live master must be one of these brokers if no other runs.
       const isAlone = subject.running(group).every((replica) => brokers.includes(replica));
       const alive = '/alive=true/ && master ~ /:/ && index($0, master) { alive++ }';
-      return isAlone ? tested(row, { rules: `${rules} ${alive}`, passes: 'alive', shows: 'master' }) : row;
+      if (isAlone) return tested(row, { rules: `${rules} ${alive}`, passes: 'alive', shows: 'master' });
+      const sources = [...brokers.map((broker) => subject.settings(broker)), ...row.commands];
+      const test = { sources, rules: `${listedAddresses} ${rules}`, passes: 'master in listed', shows: 'master' };
+      return Object.assign(row, { test });
     }),
   'master elected': (subject) =>
     subject.groups.map((group) => {
@@ -75,6 +78,15 @@ export const controllerChecks: CheckRows = {
     const isRunning = stopped.map((address) => ` && leader != ${awkString(address)}`).join('');
     return [tested(row, { rules, passes: `n == ${row.commands.length} && !differ${isRunning}`, shows: 'leader' })];
   },
+  'led by it': (subject) => {
+    const addresses = subject.members.map((member) => member.labels.controllerAddress ?? addressOf(member));
+    const row = {
+      expected: t`The leader of the controllers is ${addresses.join(t` or `)}.`,
+      commands: [subject.metadata(subject.controllers[0]!)],
+    };
+    const passes = addresses.map((address) => `leader == ${awkString(address)}`).join(' || ');
+    return [tested(row, { rules: `${hasLeader} { leader = $2 }`, passes, shows: 'leader' })];
+  },
   // The response for an unknown group is empty, so another query shows that the controller answers at all.
   'group unknown': (subject) =>
     subject.groups.map((group) => ({
@@ -87,7 +99,7 @@ export const controllerChecks: CheckRows = {
         readsErrors: true,
       },
     })),
-};
+} satisfies CheckRows;
 
 function brokersByGroup({ members, groups }: CheckSubject): [group: string, brokers: readonly SiteMember[]][] {
   return groups.map((group) => {

@@ -1,83 +1,88 @@
-// The checks of a server's files. They have a command only where the path on the host is known.
+// The checks of a server's configuration and store.
 import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
 import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
 import type { CheckRows } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
-import { addressOf } from './check-subject.ts';
-import type { OutputTest } from './output-test.ts';
+import { awkString, type OutputTest } from './output-test.ts';
+import { inStore, withoutReturns } from './server-files.ts';
 
-export const fileChecks: CheckRows = {
+export const fileChecks = {
   'read from slaves': (subject) =>
     subject.groups
       .flatMap((group) => subject.running(group).filter((replica) => replica !== subject.fixedMaster(group)))
       .filter((slave) => subject.stateOf(slave).target.release === 'new')
       .map((slave) => ({
         expected: t`The configuration of ${slave.name} has slaveReadEnable=true.`,
-        test: settingTest(slave, 'slaveReadEnable', 'value == "true"', subject),
+        test: settingTest(slave, 'slaveReadEnable', true, subject),
         remedy: t`Set it, and restart the slave.`,
       })),
   'no learner': (subject) =>
     subject.members.map((member) => ({
       expected: t`The configuration of ${member.name} does not have asyncLearner=true.`,
-      test: settingTest(member, 'asyncLearner', 'NR && value != "true"', subject),
+      test: settingTest(member, 'asyncLearner', false, subject),
     })),
-  'log empty': ({ members }) =>
-    members.map((member) => ({
+  'log empty': (subject) =>
+    subject.members.map((member) => ({
       expected: t`The folder commitlog in the store of ${member.name} is empty.`,
-      test: storeTest(member, String.raw`/\/commitlog\/./`, 'NR && !found'),
+      test: storeTest(member, String.raw`/\/commitlog\/./`, '!found', subject),
     })),
-  'data in DLedger form': ({ members }) =>
-    members.map((member) => ({
+  'data in DLedger form': (subject) =>
+    subject.members.map((member) => ({
       expected: t`The store of ${member.name} has a folder dledger-… with files in data.`,
-      test: storeTest(member, String.raw`/\/dledger-[^\/]*\/data\/./`, 'found'),
+      test: storeTest(member, String.raw`/\/dledger-[^\/]*\/data\/./`, 'found', subject),
     })),
-  'no DLedger data': ({ members }) =>
-    members.map((member) => ({
+  'no DLedger data': (subject) =>
+    subject.members.map((member) => ({
       expected: t`The store of ${member.name} has no folder dledger-….`,
-      test: storeTest(member, String.raw`/\/dledger-[^\/]*\/data$/`, 'NR && !found'),
+      test: storeTest(member, String.raw`/\/dledger-[^\/]*\/data$/`, '!found', subject),
     })),
-  'no epoch file': ({ members }) =>
-    members.map((member) => ({
+  'no epoch file': (subject) =>
+    subject.members.map((member) => ({
       expected: t`The store of ${member.name} has neither epochFileCheckpoint nor epochFileCheckpoint.bak.`,
-      test: storeTest(member, String.raw`/\/epochFileCheckpoint(\.bak)?$/`, 'NR && !found'),
+      test: storeTest(member, String.raw`/\/epochFileCheckpoint(\.bak)?$/`, '!found', subject),
     })),
-  // Only the operator knows which topics and accounts there must be.
-  'topics known': ({ names }) => [
-    {
-      expected: t`config/topics.json and config/subscriptionGroup.json in the store of ${names} have all topics and consumer groups.`,
-    },
-  ],
-  'accounts accepted': (subject) => [
-    {
-      expected: t`${subject.names} lists every account of plain_acl.yml as a user, including those that you added.`,
-      commands: subject.members.map((member) => subject.ask(['listUser', '-b', addressOf(member)])),
-      remedy: t`The broker has read an outdated file. Copy the current account files into the conf folder of the new release, and restart the broker. Do not upgrade another one before that.`,
-    },
-  ],
-};
+} satisfies CheckRows;
 
-/** @param passes an awk expression about `value`, which is that of the key's last line, in lower case */
-function settingTest(member: SiteMember, key: string, passes: string, subject: CheckSubject): OutputTest | undefined {
+/** Tests a setting that is off by default. */
+function settingTest(member: SiteMember, key: string, isOn: boolean, subject: CheckSubject): OutputTest {
   const operations = operationsOf(member);
   const { file, within, pathOnHost } = operations.conf(subject.stateOf(member).isSwitched);
-  if (within !== null) return undefined;
-  const place = pathOnHost === null ? { beside: file } : {};
+  const hasFile = subject.files.serverOf?.(member)?.hasFile ?? true;
+  if ((within !== null || !hasFile) && subject.runs(member))
+    return {
+      sources: [subject.settings(member)],
+      rules: `$1 == "${key}" { value = $3 }`,
+      passes: `value == "${isOn}"`,
+    };
+  // Without a host, the commands of the steps name a manifest by the path that was given.
+  const isManifest = within !== null && subject.files.serverOf?.(member)?.container?.workload.pods !== undefined;
+  const known = isManifest ? file : pathOnHost;
+  const place = known === null ? { beside: file } : {};
+  const cat = command(operations.host, ['cat', known ?? `./${path.basename(file)}`], { ...place, readOnly: true });
+  if (within !== null) return { sources: [cat], ...embeddedSettingTest(key, isOn, isManifest ? within : null) };
   return {
-    sources: [
-      command(operations.host, ['cat', pathOnHost ?? `./${path.basename(file)}`], { ...place, readOnly: true }),
-    ],
+    sources: [cat],
     rules: String.raw`sub(/^[ \t]*${key}[ \t=:]+/, "") { sub(/\r$/, ""); value = tolower($0) }`,
-    passes,
+    passes: isOn ? 'value == "true"' : 'NR && value != "true"',
   };
 }
 
+/**
+ * Reads the manifest or Compose file from which a stopped server gets its settings.
+ * @param within the configuration's name. If it is a key of a ConfigMap, only the lines below that key are read.
+ */
+function embeddedSettingTest(key: string, isOn: boolean, within: string | null): Omit<OutputTest, 'sources'> {
+  const begins = within !== null && /^[\w.-]+$/.test(within) ? `index($0, ${awkString(within)})` : '1';
+  const section = `{ depth = match($0, /[^ ]/) } depth && depth <= top { top = 0 } !top && ${begins} { top = depth; seen++ }`;
+  const line = `top && $1 !~ /^#/ && tolower($0) ~ /${key.toLowerCase()}[^a-z0-9]+true/ { on++ }`;
+  return { rules: `${section} ${line}`, passes: isOn ? 'on' : 'seen && !on' };
+}
+
 /** @param pattern finds a path in the store */
-function storeTest(member: SiteMember, pattern: string, passes: string): OutputTest | undefined {
-  const { host, hostPath } = operationsOf(member);
-  const { store } = member.labels;
-  if (hostPath !== undefined || store === undefined) return undefined;
-  const listing = command(host, ['find', '-L', store, '-maxdepth', '3'], { readOnly: true });
-  return { sources: [listing], rules: `${pattern} { found++ }`, passes };
+function storeTest(member: SiteMember, pattern: string, passes: string, subject: CheckSubject): OutputTest | undefined {
+  const listing = inStore(member, 'find -L . -maxdepth 3 -name lost+found -prune -o -print', subject);
+  const rules = `${withoutReturns} $0 == "." { listed++ } ${pattern} { found++ }`;
+  return listing && { sources: [listing], needsSuccess: true, rules, passes: `listed && ${passes}` };
 }

@@ -29,7 +29,11 @@ test('the printed commands and the doctor find the files of controller mode at c
   const controller = 'controllerDLegerGroup=c\ncontrollerDLegerPeers=n0-ctl:9878\ncontrollerDLegerSelfId=n0\n';
   const files = { 'a-0.conf': broker(0, 'SYNC_MASTER'), 'a-1.conf': broker(1, 'SLAVE'), 'controller.conf': controller };
   const { check, rename } = commandsOf(await runbookForFiles(files, { plan }));
-  const succeeds = (line: string) => spawnSync('sh', ['-c', line], { cwd: folder.path }).status === 0;
+  const succeeds = (line: string) => {
+    const { status, stdout } = spawnSync('sh', ['-c', line], { cwd: folder.path, encoding: 'utf8' });
+    if (line === check) assert.match(stdout, status === 0 ? /^PASS: no leftovers\n$/ : /^FAIL: no leftovers$/m);
+    return status === 0;
+  };
   assert.deepEqual([check, rename].map(succeeds), [false, false], 'a missing store is not a clean one');
   const leftovers = ['meta/id', 'meta/the epochs', 'meta/the epochs.bak'];
   for (const file of leftovers) {

@@ -7,7 +7,7 @@ import { operationsOf } from '../../../../lab/upgrade/site.ts';
 
 /** Checks that the brokers that enter controller mode have no files from an earlier time in it. */
 export function leftoverChecks(script: readonly ScriptStep[]): Instruction[] {
-  const text = t`This must print nothing. If it names a file, the broker has been in controller mode before, and the upgrade could erase its commit log. In that case, first rename the files, as the rollback does under "Set aside the files of controller mode":`;
+  const text = t`This must print PASS. If it names a file, the broker has been in controller mode before, and the upgrade could erase its commit log. In that case, first rename the files, as the rollback does under "Set aside the files of controller mode":`;
   return script
     .flatMap(enteringControllerMode)
     .map((member) => ({ host: operationsOf(member).host, parts: [textPart(text), ...findLeftovers(member)] }));

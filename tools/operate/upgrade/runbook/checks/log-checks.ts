@@ -1,45 +1,21 @@
 // The checks that compare commit logs and consumer offsets.
 import { t } from '../../../../base/text/language.ts';
-import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
-import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { scheduleTopic } from '../../../../model/cluster/pending-messages.ts';
 import { type CheckRows, replicationRemedy, tested, type CheckRow } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
-import { awkString, sleep } from './output-test.ts';
+import { sleep } from './output-test.ts';
+import { inStore, withoutReturns } from './server-files.ts';
 
 const logEnd = '$1 == "commitLogMaxOffset"';
-const sameEnds = `${logEnd} { if (n++ && $3 != offset) differ++; offset = $3 }`;
+export const sameEnds = `${logEnd} { if (n++ && $3 != offset) differ++; offset = $3 }`;
 /** Reads the highest offset from the first `leaders` responses, and counts the later ones that are lower. */
 const reachedEnds = (leaders: number) =>
   leaders === 1
     ? `${logEnd} { if (++n == 1) goal = $3; else if ($3 < goal) behind++ }`
     : `${logEnd} { if (++n <= ${leaders}) { if ($3 > goal) goal = $3 } else if ($3 < goal) behind++ }`;
 
-/** The awk expression for the file in which `aligned` leaves its offset, because stopped replicas report none. */
-const offsetFile = (group: string) =>
-  `(ENVIRON["HOME"] ${awkString(`/.switchlab-aligned-${group.replaceAll(/[^\w.-]/g, '_')}`)})`;
-
-export const logChecks: CheckRows = {
-  aligned: (subject) =>
-    subject.groups.map((group) => {
-      const commands = subject.running(group).map((replica) => subject.status(replica, subject.replicas(group)[0]));
-      if (commands.length === 0)
-        return {
-          expected: t`All replicas of ${group} had the same commitLogMaxOffset when they were stopped, and nothing was sent after you checked that.`,
-        };
-      const row = {
-        expected: t`All replicas of ${group} have the same commitLogMaxOffset.`,
-        commands,
-        remedy: replicationRemedy(),
-      };
-      const passes = `n == ${commands.length} && !differ`;
-      return tested(row, {
-        rules: sameEnds,
-        atEnd: `if (${passes}) print offset > ${offsetFile(group)}`,
-        passes,
-        shows: 'offset',
-      });
-    }),
+export const logChecks = {
   'caught up': (subject) =>
     subject.groups.map((group) => {
       const { leaders, followers } = roundsOf(group, subject);
@@ -108,7 +84,7 @@ export const logChecks: CheckRows = {
         },
       };
     }),
-};
+} satisfies CheckRows;
 
 /** The replicas that can be the master, which are asked first, and those that must have caught up with it. */
 function roundsOf(group: string, subject: CheckSubject): Record<'leaders' | 'followers', SiteMember[]> {
@@ -121,15 +97,13 @@ function roundsOf(group: string, subject: CheckSubject): Record<'leaders' | 'fol
 /** A 5.x `topicStatus` fails on 4.x brokers, so the queues of the delay levels are listed in the store. */
 function pendingRow(replica: SiteMember, subject: CheckSubject): CheckRow {
   const status = subject.status(replica, replica);
-  const { host, hostPath } = operationsOf(replica);
-  const { store } = replica.labels;
+  const folders = inStore(replica, 'find ./consumequeue -maxdepth 2', subject);
   const quietSeconds = (2 * Number(subject.stateOf(replica).settings.transactionCheckInterval ?? 60_000)) / 1000;
   const remedy = t`Keep waiting, and keep transactional producers running. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. Do not continue: they would be lost with the store.`;
-  if (hostPath !== undefined || store === undefined) {
+  if (folders === undefined) {
     const expected = t`On the master of ${replica.group} (BID 0), both numbers of every scheduleMessageOffset row are equal, and for each folder N in consumequeue/${scheduleTopic} of its store there is a row scheduleMessageOffset_N+1: a delay level has none before its first delivery. Its commitLogMaxOffset stays the same for twice transactionCheckInterval, because each check writes the open transactions again.`;
     return { expected, commands: [status], remedy };
   }
-  const folders = command(host, ['find', `${store}/consumequeue`, '-maxdepth', '2'], { readOnly: true });
   const levels = `/\\/${scheduleTopic}\\/[0-9]+$/ { sub(/.*\\//, ""); levels["scheduleMessageOffset_" ($0 + 1)] } /consumequeue$/ { listed++ }`;
   const rows = '$1 ~ /^scheduleMessageOffset_/ { rows[$1]; split($3, pair, ","); if (pair[1] != pair[2]) pending++ }';
   return {
@@ -137,22 +111,10 @@ function pendingRow(replica: SiteMember, subject: CheckSubject): CheckRow {
     commands: [status],
     test: {
       sources: [folders, status, sleep(Math.ceil(quietSeconds)), status],
-      rules: `${levels} ${rows} ${sameEnds}`,
+      rules: `${withoutReturns} ${levels} ${rows} ${sameEnds}`,
       atEnd: 'for (level in levels) if (!(level in rows)) pending++',
       passes: 'listed && n == 2 && !differ && !pending',
     },
     remedy,
   };
-}
-
-/** Compares the replicas that still run with the offset that the last `aligned` check of their group has saved. */
-export function stillAlignedRow(subject: CheckSubject): CheckRow {
-  const group = subject.first.group!;
-  const row = {
-    expected: t`The commitLogMaxOffset of ${subject.names} is still the one that the other replicas had when they stopped.`,
-    commands: subject.members.map((member) => subject.status(member, subject.replicas(group)[0])),
-    remedy: t`If it has grown, start the other replicas again, and repeat the check "aligned".`,
-  };
-  const passes = `n == ${row.commands.length} && !differ && offset == saved`;
-  return tested(row, { rules: sameEnds, atEnd: `getline saved < ${offsetFile(group)}`, passes, shows: 'offset' });
 }

@@ -9,10 +9,13 @@ import { propertiesText } from '../../../../base/text/properties-text.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { runbookForFiles } from '../../testing/cases.fixture.ts';
+import { nightSite } from '../../testing/night-site.fixture.ts';
+import { passesIn } from '../testing/check-shell.fixture.ts';
 import { planForFiles } from '../../testing/planned.fixture.ts';
 import type { CheckSubject } from './check-subject.ts';
 import { subjectFinderFor, type OperatorCheck, checksOf, checkOf } from './checks.ts';
-import { stillAlignedRow } from './log-checks.ts';
+import { stillAlignedRow } from './alignment-checks.ts';
 import { testLine } from './output-test.ts';
 
 const golden = JSON.parse(
@@ -70,6 +73,8 @@ const cases: readonly (readonly [Condition, passing: readonly string[], ...faili
   ['writes forbidden', [route.replace('"perm":6', '"perm":4')], [route]],
   ['caught up', [behind, status], [status, behind], [status]],
   ['aligned', [status, status], [behind, status], [status]],
+  ['not aligned', [behind, status], [status, status], [status]],
+  ['not online', [list.replaceAll('broker-a', 'broker-b')], [list]],
   ['not written', [status, status], [behind, status], [status]],
   [
     'queues built',
@@ -95,8 +100,8 @@ const cases: readonly (readonly [Condition, passing: readonly string[], ...faili
   ],
   ['drained', ['Diff Total: 0', 'Diff Total: 0'], ['Diff Total: 0', 'Diff Total: 10']],
   ['no learner', ['brokerId=0'], ['asyncLearner=false\n asyncLearner = TRUE\r']],
-  ['no DLedger data', ['/s\n/s/commitlog'], ['/s\n/s/dledger-n0/data']],
-  ['data in DLedger form', ['/s/dledger-n0/data/000'], ['/s/dledger-n0/data']],
+  ['no DLedger data', ['.\n./commitlog'], ['.\n./dledger-n0/data']],
+  ['data in DLedger form', ['.\n./dledger-n0/data/000'], ['.\n./dledger-n0/data']],
   [
     'nothing pending',
     ['/s/consumequeue\n/s/consumequeue/SCHEDULE_TOPIC_XXXX/2', `${status}\nscheduleMessageOffset_3 : 5,5`, status],
@@ -131,9 +136,55 @@ test('each check passes on the output that it expects, and fails on any other an
 test('the last comparison before a stop uses the offset at which the logs were aligned', async () => {
   await using home = await temporaryFolder();
   const subject = await pairSubject();
-  const stillAligned = checkOf('still aligned', stillAlignedRow(subject), subject);
+  const stillAligned = checkOf('still aligned', stillAlignedRow('broker-a', subject), subject);
   assert.equal(await passes(stillAligned, [status], home.path), false);
   await passes(checksOf(subject, ['aligned'])[0]!, [behind, behind], home.path);
   assert.equal(await passes(stillAligned, [behind], home.path), true);
   assert.equal(await passes(stillAligned, [status], home.path), false);
+});
+
+test('stopped replicas are aligned only if both comparisons before their stop have passed', async () => {
+  await using home = await temporaryFolder();
+  const { files } = await runbookForFiles(nightSite(), { plan: 'cluster-to-controller-mode' });
+  const step = files.script.find(({ before, effects }) => before.includes('aligned') && effects.process !== 'stops')!;
+  const stopped = checksOf(subjectFinderFor(files)(step, 'before'), ['aligned'])[0]!;
+  const subject = await pairSubject();
+  const aligned = checksOf(subject, ['aligned'])[0]!;
+  const stillAligned = checkOf('still aligned', stillAlignedRow('broker-a', subject), subject);
+  const history = [
+    [aligned, [status, status], false],
+    [stillAligned, [status], true],
+    [stillAligned, [behind], false],
+    [stillAligned, [status], true],
+    [aligned, [status, behind], false],
+    [stillAligned, [status], false],
+  ] as const;
+  assert.equal(await passesIn(home.path, stopped), false);
+  for (const [i, [check, outputs, isAligned]] of history.entries()) {
+    await passes(check, outputs, home.path);
+    assert.equal(await passesIn(home.path, stopped), isAligned, `after check ${i}`);
+  }
+});
+
+test('a stopped replica is behind only if the log of a running one grows', async () => {
+  await using home = await temporaryFolder();
+  const { files, step } = await pairSubject();
+  const stop = files.script.find(({ number, effects }) => number > step.number && effects.process === 'stops')!;
+  const check = checksOf(subjectFinderFor(files)(stop, 'after'), ['not aligned'])[0]!;
+  assert.deepEqual(
+    check.test!.sources.map(({ argv }) => argv.at(-1)),
+    ['127.0.0.1:20208', '10', '127.0.0.1:20208'],
+  );
+  assert.equal(await passes(check, [behind, status], home.path), true);
+  assert.equal(await passes(check, [status, status], home.path), false);
+});
+
+test('a controller leads only if it is reported as the leader', async () => {
+  await using home = await temporaryFolder();
+  const { files } = await runbookForFiles(nightSite(), { plan: 'cluster-to-controller-mode' });
+  const start = files.script.find(({ members }) => members[0]!.role === 'controller')!;
+  const check = checksOf(subjectFinderFor(files)(start, 'after'), ['led by it'])[0]!;
+  const ledBy = (address: string) => metadata.replace(/(#ControllerLeaderAddress\t).*/, `$1${address}`);
+  assert.equal(await passes(check, [ledBy('ns1:9878')], home.path), true);
+  assert.equal(await passes(check, [ledBy('ns9:9878')], home.path), false);
 });

@@ -30,7 +30,8 @@ export function testLine(name: string, test: OutputTest): string {
   const { rules, passes } = test.needsSuccess ? failingOnError(test) : test;
   const lines = sources.map(commandLine);
   if (passes === undefined) return [...lines, `echo ${shellQuoted(`PASS: ${name}`)}`].join(' && ');
-  const isSimple = sources.length === 1 && sources[0]!.folder === undefined && !test.needsSuccess;
+  const isList = ({ folder, lookups }: CommandPart) => folder !== undefined || lookups !== undefined;
+  const isSimple = sources.length === 1 && !isList(sources[0]!) && !test.needsSuccess;
   const list = test.needsSuccess ? `${lines.join(' && ')} || echo ERROR` : lines.join('; ');
   const input = (isSimple ? lines[0] : `{ ${list}; }`) + (readsErrors ? ' 2>&1' : '');
   const printed = ['ok ? "PASS" : "FAIL"', awkString(name), shows ?? []].flat();

@@ -1,4 +1,5 @@
 // The checks of processes and routes.
+import { parseAddress } from '../../../../../reference-impl/base/address.ts';
 import { t } from '../../../../base/text/language.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
@@ -8,7 +9,7 @@ import { addressOf } from './check-subject.ts';
 import { exitRow } from './exit-checks.ts';
 import { sleep, type OutputTest, awkString } from './output-test.ts';
 
-export const serverChecks: CheckRows = {
+export const serverChecks = {
   serves: (subject) =>
     subject.members.map((member) => {
       const row = { expected: t`${member.name} responds.`, commands: [probeOf(member, subject)] };
@@ -22,7 +23,25 @@ export const serverChecks: CheckRows = {
     return [tested({ expected, commands: others.map((other) => probeOf(other, subject)) }, responseTest)];
   },
   stopped: (subject) => subject.members.map((member) => exitRow(member, subject)),
-  'does not serve': ({ names }) => [{ expected: t`${names} has exited, or its log ends with an error.` }],
+  'does not serve': (subject) =>
+    subject.members.map((member) => ({
+      expected: t`${member.name} refuses connections a minute after its start.`,
+      test: {
+        sources: [sleep(60), probeOf(member, subject)],
+        rules: `${responseTest.rules} /Remoting(Connect|SendRequest)Exception/ && index($0, ${awkString(`:${parseAddress(addressOf(member)).port}`)}) { refused++ }`,
+        passes: 'refused && !responds',
+        readsErrors: true,
+      },
+    })),
+  'not online': (subject) => {
+    const namesrvs = (subject.first.labels.namesrvs ?? '').split(';');
+    const row = {
+      expected: t`No NameServer lists a broker of ${subject.groupNames}.`,
+      commands: namesrvs.map((address) => subject.ask(['clusterList', '-n', address])),
+    };
+    const rules = `/^#Cluster Name/ { n++ } ${rowsOfGroups(subject)}$4 ~ /:/ { brokers++ }`;
+    return [tested(row, { rules, passes: `n == ${namesrvs.length} && !brokers` })];
+  },
   online: (subject) => {
     const { groups } = subject.step;
     const brokers = groups.flatMap((group) => subject.running(group)).length;
@@ -54,7 +73,7 @@ export const serverChecks: CheckRows = {
       return tested(row, { rules: '/"perm": *[0145]/ { closed++ }', passes: 'closed' });
     }),
   'routes refreshed': () => [{ expected: t`Writes have been forbidden for 30 s.`, test: { sources: [sleep(30)] } }],
-};
+} satisfies CheckRows;
 
 const responseTest = {
   rules: '/^(#Cluster Name|#ControllerGroup|brokerVersionDesc)/ { responds++ }',

@@ -1,14 +1,12 @@
 // Checks that the runbook adds before a step. The plan omits them because a rehearsal knows these facts, but an operator must look them up.
 import { t } from '../../../../base/text/language.ts';
 import { changesProcess } from '../../../../lab/upgrade/effects.ts';
-import type { Masters, ScriptStep } from '../../../../lab/upgrade/script/script-step.ts';
+import type { Masters } from '../../../../lab/upgrade/script/script-step.ts';
 import { roleModeOf } from '../../../../lab/upgrade/site.ts';
-import { stepsOn } from '../../plan/steps-on.ts';
-import { tested } from './check-row.ts';
+import { hasSavedOffset, stillAlignedRow } from './alignment-checks.ts';
 import type { CheckSubject } from './check-subject.ts';
-import { addressOf } from './check-subject.ts';
+import { addressOf, listedAddresses } from './check-subject.ts';
 import { type OperatorCheck, checkOf, checksOf } from './checks.ts';
-import { stillAlignedRow } from './log-checks.ts';
 import { awkString, sleep } from './output-test.ts';
 
 /** @param subject in the state before the step */
@@ -37,22 +35,24 @@ function notMaster(subject: CheckSubject, masters: Masters): OperatorCheck[] {
   if (next?.effects.process !== 'starts') return [];
   const expected = t`${member.name} is not the ${mode === 'dledger' ? 'leader' : 'master'}, which has BID 0. If it is, swap it with ${master.name} in the remaining steps, and in their rollback.`;
   const row = { expected, commands: [subject.clusterList], remedy: t`Swap the two brokers, as the step says.` };
-  const test = { rules: `$4 == ${awkString(addressOf(member))} && $3 > 0 { slave++ }`, passes: 'slave' };
-  return [checkOf('not the master', subject.isListedByAddress(member) ? tested(row, test) : row, subject)];
+  const isListed = subject.isListedByAddress(member);
+  const isMember = isListed ? `$4 == ${awkString(addressOf(member))}` : `${listedAddresses} ($4 in listed)`;
+  const sources = isListed ? row.commands : [subject.settings(member), ...row.commands];
+  const test = { sources, rules: `${isMember} && $3 > 0 { slave++ }`, passes: 'slave' };
+  return [checkOf('not the master', { ...row, test }, subject)];
 }
 
-/** Stopped brokers report no offsets, so the stop before a step that needs equal logs is the last chance to compare. */
+/**
+ * Stopped brokers report no offsets, so the stop before a step that needs equal logs is the last chance to compare them.
+ * Without a saved offset, the check of that step compares the stores instead.
+ */
 function lastComparison(subject: CheckSubject): OperatorCheck[] {
-  const { step, files, first } = subject;
+  const { step, files } = subject;
   const next = files.script[step.number];
   if (next === undefined || next.effects.process === 'stops' || !next.before.includes('aligned')) return [];
-  const comparesLogs = ({ number, effects, before, after }: ScriptStep) =>
-    number <= step.number && [effects.condition, ...before, ...after].includes('aligned');
-  const hasSavedOffset =
-    subject.groups.length === 1 &&
-    subject.replicas(first.group!).some((replica) => stepsOn(files.script, replica).some(comparesLogs));
-  const row = stillAlignedRow(subject);
-  return [checkOf('still aligned', hasSavedOffset ? row : { ...row, test: undefined }, subject)];
+  return step.groups
+    .filter((group) => hasSavedOffset(group, step.number, subject))
+    .map((group) => checkOf('still aligned', stillAlignedRow(group, subject), subject));
 }
 
 /**

@@ -5,7 +5,8 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { until } from '../../../../base/waiting/until.ts';
-import type { CommandPart, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { commandLine } from '../../runbook/instruction-text.ts';
 import { SimulatedContainer } from '../stand-ins/container.fixture.ts';
 import type { Restart, StandIn, StandInFactory, UsersFiles } from '../stand-ins/stand-in.fixture.ts';
 import type { StandInServerProcess } from '../stand-ins/user-process.fixture.ts';
@@ -74,7 +75,11 @@ async function serversOf(manifests: readonly string[], volumes: PodVolumes, file
   return new Map<string, Server>(
     pods.map(({ workload, index, service, joins }, i) => {
       const options = { name: service.name, host: hosts[i]!, service, ownPort: 0, isReachedItself: true, joins };
-      return [service.name, { workload, index, container: new SimulatedContainer(options, files), mayStart: joins }];
+      // Nothing connects to this address: like a host name, it is replaced by a local port.
+      const ip = `192.0.2.${i + 1}`;
+      files.addresses.alias(ip, hosts[i]!);
+      const container = new SimulatedContainer(options, files);
+      return [service.name, { workload, index, container, ip, mayStart: joins }];
     }),
   );
 }
@@ -110,17 +115,13 @@ class Cluster implements StandIn {
     if (this.failure !== null) throw this.failure;
   }
 
-  async run({ argv: [program, ...args] }: CommandPart): Promise<string> {
+  async run(part: CommandPart): Promise<string> {
+    if (part.lookups !== undefined) return await this.#shell(commandLine(part));
+    const [program, ...args] = part.argv;
     if (program !== 'kubectl') throw new Error(`${program}: command not found beside kubectl`);
     const { plane, kubelet, folder } = this.#parts;
     const kubectl = () => plane.kubectl(args, folder, kubelet.signal);
     return args.includes('--for=condition=Ready') ? await this.#awaitPod(args.at(-1)!, kubectl) : await kubectl();
-  }
-
-  /** The operator's pods have no fixed addresses, so the reader fills them in. Here, a server's name is its host. */
-  async doByHand({ text }: ManualWork): Promise<void> {
-    const outline = /kubectl .* updateBrokerConfig .*/.exec(text)?.[0];
-    if (outline !== undefined) await this.#shell(outline.replaceAll(/<host of ([^>]+)>/g, '$1'));
   }
 
   async runCheck(line: string): Promise<string> {

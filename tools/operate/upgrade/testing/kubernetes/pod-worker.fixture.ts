@@ -16,6 +16,8 @@ const relistMs = 1000;
 /** A RocketMQ server, whose state persists when its pod is replaced. */
 export interface PodServer {
   readonly container: SimulatedContainer;
+  /** The address in its pod's status. */
+  readonly ip: string;
   /** Until this is true, its pod stays pending. */
   mayStart: boolean;
 }
@@ -118,6 +120,7 @@ export class PodWorker {
     const state = phase === 'Running' ? { running: {} } : { terminated: { exitCode: 0 } };
     const status = {
       phase,
+      podIP: this.#around.servers.get(serverNameOf(this.pod))?.ip,
       conditions: [{ type: 'Ready', status: ready ? 'True' : 'False', lastTransitionTime: new Date() }],
       containerStatuses: [{ name, image, ready, state }],
     };
