@@ -39,7 +39,8 @@ export function outlining(inputs: readonly UnreadInput[]): OutlineOf {
     };
     if (used.size === 0) return unchanged(part);
     const lookups = [...used].flatMap(({ lookup }) => lookup ?? []);
-    return { outline: lookups.length === 0 ? outline : { ...outline, lookups }, isOpen: lookups.length < used.size };
+    const all = [...(part.lookups ?? []), ...lookups];
+    return { outline: all.length === 0 ? outline : { ...outline, lookups: all }, isOpen: lookups.length < used.size };
   };
 }
 

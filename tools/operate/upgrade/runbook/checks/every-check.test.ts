@@ -10,6 +10,7 @@ import { imageKeyOf } from '../../platforms/images.ts';
 import { platformIn } from '../../platforms/platform.ts';
 import { casesFolder, runbookFor } from '../../testing/cases.fixture.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
+import { instructionText } from '../instruction-text.ts';
 import type { Runbook } from '../runbook.ts';
 
 const releases = ['4.9.7', '5.1.0', '5.1.4', '5.3.1', '5.3.3', '5.5.1'];
@@ -67,7 +68,7 @@ test(
         const asked = open.filter(({ question }) => runbook.decisions.some((decision) => decision.includes(question)));
         const isStartUnknown = asked.some(({ name }) => name === 'container-start');
         for (const { name, commands } of withoutCommand(runbook)) {
-          const text = JSON.stringify(commands);
+          const text = instructionText({ host: null, parts: commands }).replaceAll(String.raw`'\''`, "'");
           const isAsked = asked.some(({ placeholder, lookup }) => !lookup && placeholder && text.includes(placeholder));
           if (!isAsked && !(isStartUnknown && name === 'stopped')) lacking.add(`${site}, ${plan.name}: ${name}`);
         }

@@ -4,10 +4,10 @@ import { t } from '../../../../base/text/language.ts';
 import { processPattern } from '../../../../lab/upgrade/instructions/exit-wait.ts';
 import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { ServerState } from '../../../../lab/upgrade/instructions/operations.ts';
-import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import { operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
-import { type Platform, platformIn } from '../../platforms/platform.ts';
+import { platformIn } from '../../platforms/platform.ts';
 import { hasProxy } from '../warnings/unprotected-proxies.ts';
 import type { CheckRow } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
@@ -37,8 +37,10 @@ export function exitRow(member: SiteMember, subject: CheckSubject): CheckRow {
 /** Undefined if the files do not show how the server runs. */
 function exitTest(member: SiteMember, subject: CheckSubject): OutputTest | undefined {
   const platform = platformIn(member);
-  if (platform?.neighbours !== undefined) return processTest(member, platform, subject);
-  const remains = platform?.remains?.(stateAtStop(member, subject));
+  // A controller that leaves a NameServer has no files yet, and is the only one on its host.
+  if (platform === null) return processTest(member, [], subject);
+  if (platform.neighbours !== undefined) return processTest(member, platform.neighbours, subject);
+  const remains = platform.remains?.(stateAtStop(member, subject));
   if (remains === undefined) return undefined;
   const { listing, line } = remains;
   const pattern = line === undefined ? 'NF' : `$0 == ${awkString(line)}`;
@@ -61,10 +63,10 @@ function stateAtStop(member: SiteMember, subject: CheckSubject): ServerState {
 }
 
 /** Tells a server from others of its role by its configuration file or, if its start files name none, by their number. */
-function processTest(member: SiteMember, platform: Platform, subject: CheckSubject): OutputTest {
-  const sources = [command(platform.host, ['ps', 'axww'], { readOnly: true })];
+function processTest(member: SiteMember, neighbourNames: readonly string[], subject: CheckSubject): OutputTest {
+  const sources = [command(operationsOf(member).host, ['ps', 'axww'], { readOnly: true })];
   const ofRole = `/${processPattern(member.role)}/`;
-  const neighbours = subject.files.members.filter(({ name }) => platform.neighbours!.includes(name));
+  const neighbours = subject.files.members.filter(({ name }) => neighbourNames.includes(name));
   const confOf = (server: SiteMember) =>
     platformIn(server)?.conf(subject.stateOf(server).isSwitched).pathOnHost ?? null;
   const names = [member, ...neighbours].map(confOf).map((file) => file && path.posix.basename(file));

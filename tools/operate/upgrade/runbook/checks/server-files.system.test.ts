@@ -30,6 +30,7 @@ function checkFor(files: CheckedFiles, condition: Condition, state: 'running' | 
 /** Runs the script of `exec`, `run` or `--overrides`, with the container's folders below the working folder. */
 const containerTool = String.raw`#!${process.execPath}
 const words = process.argv.slice(2);
+if (words.includes('get')) return console.log('{"kubernetes.io/hostname":"n1"}');
 require('node:fs').writeFileSync('called', words.join(' '));
 const overrides = /^--overrides=(.*)/.exec(words.at(-1));
 const script = overrides ? JSON.parse(overrides[1]).spec.containers[0].command[2] : words.at(-1);
@@ -49,6 +50,7 @@ const containers = [
   [dockerRun('--rm'), 'stopped', /^run --rm -v mq:\/data:ro /],
   ['statefulsets', 'running', /exec .* -- sh -c /],
   ['statefulsets', 'stopped', /"readOnly":true.*"claimName":"store-\S+-0"/],
+  ['host-path', 'stopped', /"hostPath":\{"path":"\/srv\/master".*"nodeSelector":\{"kubernetes.io\/hostname":"n1"\}/],
   ['operator', 'stopped', /"claimName":"broker-storage-orders-0-master-0"/],
 ] as const;
 
@@ -61,8 +63,8 @@ test('the store of a running or stopped container is read where it is, and a mis
     const check = { ...printed, test: { ...printed.test!, sources } };
     for (const name of ['docker', 'kubectl']) writeProgram(folder.path, name, containerTool);
     const store = files.members.find(({ role }) => role === 'broker')!.labels.store!;
-    const isOnClaim = call.source.includes('claimName');
-    const place = isOnClaim ? 'root/volume/a/sub/path/store' : store.replace(/^\//, 'root/').replace(/^~/, '.');
+    const isOnVolume = sources[0]!.argv.includes('store-check');
+    const place = isOnVolume ? 'root/volume/a/sub/path/store' : store.replace(/^\//, 'root/').replace(/^~/, '.');
     assert.equal(await passesIn(folder.path, check), false, `${call}`);
     assert.match(readFileSync(path.join(folder.path, 'called'), 'utf8'), call);
     writeFiles(folder.path, { [`${place}/config/topics.json`]: '{}' });
