@@ -2375,8 +2375,8 @@
   "从 {0} 中删除这些行："
 "Edit {0} as shown. If the file already has a line for the same key, replace it:":
   "按如下所示编辑 {0}。如果文件中已有同名配置项，请替换那一行："
-"This must print nothing. If it names a file, prepare the copy of that file again:":
-  "此命令不应有任何输出。如果它列出了文件，请重新预备该文件的拷贝："
+"This must print only PASS. After FAIL, prepare the copy of that file again, and repeat this:":
+  "此命令必须只输出 PASS。出现 FAIL 时，请重新预备该文件的拷贝，再执行一次："
 "Prepare a copy of {0} for the new release. The number of changed lines must be {1}:":
   "为新版本预备 {0} 的拷贝。改动的行数必须是 {1}："
 "Prepare a copy of {0}. Only these keys may differ: {1}.":

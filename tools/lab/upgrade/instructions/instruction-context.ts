@@ -7,6 +7,8 @@ import type { Effects } from '../effects.ts';
 export interface InstructionContext {
   readonly effects: Effects;
   readonly operations: PlatformOperations;
+  /** Those of the server that the placeholders with `master.` describe. */
+  readonly masterOperations?: PlatformOperations | undefined;
   readonly values: PlaceholderValues;
   readonly state: ServerState;
   /** The plan upgrades this server at some step. */

@@ -12,6 +12,7 @@ import { logCopyCommands } from './log-copy.ts';
 import { type KeyChange, shownChanges } from './key-changes.ts';
 import { fillPlaceholders } from './placeholders.ts';
 import type { InstructionContext } from './instruction-context.ts';
+import type { HostPath } from './operations.ts';
 import { fillCommandLine } from './legacy-sentences.ts';
 import { shellQuoted, switchlabArguments } from '../../../base/text/own-command.ts';
 import { reversedChanges } from './reversed-changes.ts';
@@ -48,15 +49,17 @@ function onHost(
   paths: readonly string[],
   context: InstructionContext,
 ): InstructionPart[] {
-  const { values, operations } = context;
+  const { values } = context;
   const names = paths.map((otherPath) => otherPath.slice(1, -1));
-  const places = names.map((name) => (/^master\.|^conf$/.test(name) ? null : operations.hostPath!(values[name] ?? '')));
+  const places = names.map((name) => hostPathFor(name, context));
   const beside = places.find((place) => place?.beside !== undefined)?.beside;
-  // A shell line cannot specify its working folder.
-  if (places.every((place) => place?.path) && (beside === undefined || !('shell' in part))) {
+  // A shell line cannot specify its working folder, and a command has only one.
+  const isKnown = places.every((place) => place?.path && (place.beside ?? beside) === beside);
+  if (isKnown && (beside === undefined || !('shell' in part))) {
     const hostPaths = Object.fromEntries(names.map((name, i) => [name, places[i]!.path!]));
-    return filledParts(part, { ...context, values: { ...values, ...hostPaths } }).map((filledPart) =>
-      filledPart.kind === 'command' && beside !== undefined ? Object.assign(filledPart, { beside }) : filledPart,
+    return filledParts(withMasterHost(part, context), { ...context, values: { ...values, ...hostPaths } }).map(
+      (filledPart) =>
+        filledPart.kind === 'command' && beside !== undefined ? Object.assign(filledPart, { beside }) : filledPart,
     );
   }
   const ownerOf = (name: string) => values[name.startsWith('master.') ? 'master.name' : 'name'];
@@ -87,6 +90,23 @@ function onHost(
       values.store,
     ),
   ];
+}
+
+/** @param name a placeholder for a path in the container of the server or its master */
+function hostPathFor(name: string, { values, operations, masterOperations }: InstructionContext): HostPath | null {
+  if (name.endsWith('conf')) return null;
+  if (!name.startsWith('master.')) return operations.hostPath!(values[name] ?? '');
+  const place = masterOperations?.hostPath?.(values[name] ?? '') ?? null;
+  if (masterOperations?.host === operations.host) return place;
+  // A path on another host is of use only if it is absolute, and the host has a name.
+  return masterOperations?.host == null || place?.beside !== undefined ? null : place;
+}
+
+/** A master's files are on the host of its container, which can be the one that the command runs on. */
+function withMasterHost(part: Exclude<Written, string>, { operations, masterOperations }: InstructionContext): Written {
+  const host = masterOperations?.host ?? null;
+  const prefix = host === null || host === operations.host ? '' : `${host}:`;
+  return 'run' in part ? { ...part, run: part.run.map((word) => word.replace('{master.host}:', () => prefix)) } : part;
 }
 
 const withoutGlob = (word: string) => (word.includes('*') ? shellQuoted(word) : word);

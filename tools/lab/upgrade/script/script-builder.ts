@@ -257,11 +257,13 @@ export class ScriptBuilder {
     if (changes.length > 0 && !isPrecaution)
       state.change(member, { settings: changedSettings(state.of(member).settings, changes) });
     applyEffects(member, context);
+    const master = masters.get(member.replaces ?? member.group ?? '');
     return {
       effects,
       changes,
       state: { isSwitched: state.of(member).isSwitched, isWholeGroup: !isRolling },
       operations: operationsOf(member),
+      masterOperations: master && operationsOf(master),
       // Commands for a NameServer or controller use the first group.
       values: { ...displayValuesOf(state.site, member, masters), group: member.group ?? groups[0] ?? '' },
       isUpgraded: this.#upgraded.has(member),

@@ -24,6 +24,14 @@ test("a command on a container's store uses the host path of its bind mount", as
   assert.match(textOf('copy'), /run: rsync -aS --delete <host of broker-a>:<store of broker-a>\/ /);
 });
 
+test('a copy between the bind mounts of one Docker host is filled in', async () => {
+  const compose = composeFiles['compose.yaml']!.replaceAll(/"(broker-a[\w-]*):\/home/g, '"/srv/$1:/home');
+  const { partsOf } = await runbookForFiles({ ...composeFiles, ...controller, 'compose.yaml': compose }, plan);
+  const parts = partsOf('copy', 'broker-a-s');
+  assert.equal(commandsAmong(parts)[0], 'rsync -aS --delete /srv/broker-a/ /srv/broker-a-s/');
+  assert.doesNotMatch(JSON.stringify(parts), /</);
+});
+
 test('a relative bind mount stays relative to the Compose file', async () => {
   const { backup } = await mounted('./data/s');
   assert.deepEqual(backup[1], {

@@ -28,7 +28,8 @@ export function besideOf(part: FileChange | Copy): string | undefined {
 
 function copyCommands({ task, of }: Copy): string[] {
   const { locate, file, copy } = placeOf(of);
-  if (task === 'check') return [...locate, `find -L ${file} -cnewer ${copy}`];
+  const isCurrent = `newer=$(find -L ${file} -cnewer ${copy}) && [ -z "$newer" ]`;
+  if (task === 'check') return [...locate, `{ ${isCurrent} && echo PASS: ${file} || ! echo FAIL: ${file}; }`];
   return [...locate, `cp -p ${file} ${copy}`, `${sedOf(of)} ${copy}`, `diff ${file} ${copy}`];
 }
 

@@ -88,7 +88,7 @@ export function fileCommandCaption(part: FileChange | Extract<InstructionPart, {
   const name = change.kind === 'edit' ? displayText(path.basename(change.file)) : settingsPlace(change);
   if (part.kind === 'copy') {
     if (part.task === 'check')
-      return t`This must print nothing. If it names a file, prepare the copy of that file again:`;
+      return t`This must print only PASS. After FAIL, prepare the copy of that file again, and repeat this:`;
     return change.kind === 'edit'
       ? t`Prepare a copy of ${name} for the new release. The number of changed lines must be ${change.lines.length}:`
       : t`Prepare a copy of ${name}. Only these keys may differ: ${change.changes.map(({ key }) => key).join(', ')}.`;

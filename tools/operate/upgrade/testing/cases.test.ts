@@ -161,7 +161,7 @@ test('servers at different loopback addresses share a machine, so none is stoppe
 test('for stopped replicas, the precondition refers to the earlier comparison of their logs', async () => {
   const { runbook } = await runbookFor(controllerMode);
   const { before } = runbook.steps.find(({ title }) => title.startsWith('Switch the release'))!;
-  assert.match(before.at(-1)!.expected, /had the same commitLogMaxOffset when they were stopped/);
+  assert.match(before.at(-1)!.expected, /"still aligned" passed before the last replica of broker-a stopped/);
 });
 
 test('an ExecStop that runs mqshutdown through a script is removed too, and the doctor reports each one', async () => {

@@ -29,10 +29,11 @@ for (const host of ['a0', 'a1'])
     const withCrLf = 'a1/rocketmq-broker.service';
     writeFiles(folder.path, { ...files, [withCrLf]: files[withCrLf]!.replaceAll('\n', '\r\n') });
     const { written } = await dryRun([folder.path], { configure: ['slaveReadEnable=true'] });
-    const page = `${String(written.get('runbook.md'))}${String(written.get('window.md'))}<details>${String(written.get('rollback.md'))}</details>`;
+    const page = String(written.get('runbook.md'));
+    const between = (from: string, to: string) => page.slice(page.indexOf(from), page.indexOf(to));
     const cwd = path.join(folder.path, host);
-    const paste = async (from: string, to: string) => {
-      const tasks = page.slice(page.indexOf(from), page.indexOf(to)).split(/^(?=- \[ \]|#)/m);
+    const paste = async (text: string) => {
+      const tasks = text.split(/^(?=- \[ \]|#)/m);
       const blocks = tasks.filter((task) => task.includes(`**On ${host}**`)).flatMap(codeBlocksIn);
       const script = blocks
         .join('\n')
@@ -47,18 +48,19 @@ for (const host of ['a0', 'a1'])
     const original = installed();
     const upgraded = settingsIn(names.map((name) => String(written.get(`new-conf/${host}/${name}`))).join(''));
     assert.partialDeepStrictEqual(upgraded, { allAckInSyncStateSet: 'true', slaveReadEnable: 'true' });
-    const prepare = () => paste('Prepare the files', 'Just before step 1');
-    const outdated = () => paste('Just before step 1', '## Maintenance window');
+    const prepare = () => paste(between('Prepare the files', 'Just before step 1'));
+    const outdated = () => paste(between('Just before step 1', '## Maintenance window'));
 
     await prepare();
-    assert.deepEqual([installed(), await outdated()], [original, '']);
+    assert.deepEqual(installed(), original);
+    assert.match(await outdated(), /^PASS: .*\nPASS: .*$/);
     appendFileSync(path.join(cwd, 'broker.conf'), '# a later edit\n');
-    assert.equal(await outdated(), './broker.conf');
+    assert.match(await outdated(), /^FAIL: \.\/broker\.conf$/m);
     await prepare();
 
-    const atStart = settingsIn(await paste('## Maintenance window', '## Verification'));
+    const atStart = settingsIn(await paste(String(written.get('window.md'))));
     assert.deepEqual(atStart, { ...upgraded, ...(host === 'a0' && { brokerPermission: '4' }) });
     assert.deepEqual(installed(), upgraded);
-    await paste('<details>', '</details>');
+    await paste(String(written.get('rollback.md')));
     assert.deepEqual(installed(), original);
   });
