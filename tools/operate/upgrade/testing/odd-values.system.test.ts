@@ -60,18 +60,25 @@ test('hostile configuration values cannot inject commands or terminal escapes in
   for (const text of [all, textOf('runbook.md'), textOf('runbook.html'), textOf('window.md'), textOf('window.html')]) {
     assert.doesNotMatch(text, controlCharacter);
     assert.doesNotMatch(text, /^::/m);
-    assert.match(text, /\(5订单-ax\)/);
+    assert.match(text, /5订单-ax/);
   }
+  for (const text of [all, textOf('window.md'), textOf('window.html')]) assert.match(text, /\(5订单-ax\)/);
   const files = readdirSync(results, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const shared = files.filter(({ parentPath }) => !parentPath.includes('new-conf'));
   const texts = shared.map(({ parentPath, name }) => readFileSync(path.join(parentPath, name), 'utf8'));
   assert.ok(![all, ...texts].some((text) => text.includes('hidden-word')));
 
-  const commands = (textOf('runbook.md') + textOf('window.md'))
+  const lines = (textOf('runbook.md') + textOf('window.md'))
     .match(/(?<=^`{3,}sh\n)(.* &&\n)*.*/gm)!
-    .flatMap((block) => block.split(' &&\n'))
-    .map((line) => line.replaceAll(' > ', ' '));
+    .flatMap((block) => block.split(' &&\n'));
+  const checks = lines.filter((line) => line.includes(' | awk '));
+  const commands = lines.filter((line) => !checks.includes(line)).map((line) => line.replaceAll(' > ', ' '));
   await using empty = await temporaryFolder();
+  await using home = await temporaryFolder();
+  // The checks run whole. They reach no server, because the folder has no bin/mqadmin.
+  const input = ['sleep() { :; }', ...checks.map((line) => `{ ${line}; } </dev/null`)].join('\n');
+  const { stdout } = await execa('sh', { input, cwd: empty.path, env: { HOME: home.path }, reject: false });
+  assert.equal(stdout.match(/^(PASS|FAIL): /gm)?.length, checks.length);
   const words = new Set((await argumentsOf(commands, empty.path)).flat());
   assert.deepEqual(readdirSync(empty.path), []);
   const expected = [

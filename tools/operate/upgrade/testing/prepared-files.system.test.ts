@@ -20,6 +20,7 @@ const standIns = `systemctl() {
 }
 sh() { [ "$2" != updateBrokerConfig ] || { echo rewritten=true >> broker.conf; echo "# update broker config success, $4"; }; }`;
 
+const isServerCheck = (block: string) => /\| awk |^sleep /m.test(block);
 const settingsIn = (text: string) => Object.fromEntries(parseAllProperties(text).map(({ key, value }) => [key, value]));
 
 for (const host of ['a0', 'a1'])
@@ -34,7 +35,10 @@ for (const host of ['a0', 'a1'])
     const cwd = path.join(folder.path, host);
     const paste = async (text: string) => {
       const tasks = text.split(/^(?=- \[ \]|#)/m);
-      const blocks = tasks.filter((task) => task.includes(`**On ${host}**`)).flatMap(codeBlocksIn);
+      const blocks = tasks
+        .filter((task) => task.includes(`**On ${host}**`))
+        .flatMap(codeBlocksIn)
+        .filter((block) => !isServerCheck(block));
       const script = blocks
         .join('\n')
         .replaceAll(/^```.*/gm, '')

@@ -20,7 +20,8 @@ export interface OutputTest {
   readonly needsSuccess?: boolean;
 }
 
-export const awkString = (text: string): string => `"${text.replaceAll(/["\\]/g, String.raw`\$&`)}"`;
+export const awkString = (text: string): string =>
+  `"${text.replaceAll(/["\\]/g, String.raw`\$&`).replaceAll('\n', String.raw`\n`)}"`;
 
 export const sleep = (seconds: number): CommandPart => command(null, ['sleep', String(seconds)], { readOnly: true });
 
