@@ -26,7 +26,7 @@ inputs:
     description: File that lists the known issues that the build still has, absolute or relative to the workspace; empty for those of its release.
     default: ''
   simulate:
-    description: How long to run `campaign --simulated` on the target afterwards, such as 60m; empty for no simulation. With `fail-on` set to new, give it 60m, because an unfinished comparison fails with exit code 2. Needs JDK 25. It varies the profile itself, and its result is not part of the merged report.
+    description: Runs `campaign --simulated` on the target afterwards; empty for no simulation. With `fail-on` set to new, `true` compares the build with its baseline, and ends with the verdict. A time such as 60m also searches at random until it is up; a comparison that is unfinished then fails with exit code 2. Needs JDK 25. It varies the profile itself, and its result is not part of the merged report.
     default: ''
   shard:
     description: i/n for shard i of n. The merge action combines the shards.
@@ -37,6 +37,13 @@ inputs:
 runs:
   using: composite
   steps:
+    - if: ${{ inputs.simulate != '' }}
+      uses: actions/cache/restore@v5
+      id: cache
+      with:
+        path: ~/.cache/rocketmq-switchlab/gate
+        key: switchlab-gate-${{ inputs.shard }}-${{ github.run_id }}
+        restore-keys: switchlab-gate-${{ inputs.shard }}-
     - id: judge
       shell: bash
       working-directory: ${{ github.action_path }}
@@ -75,9 +82,16 @@ runs:
         if [ -n "$SIMULATE" ]; then
           echo "simulation=$(pwd -P)/test-results/simulated-$name" >> "$GITHUB_OUTPUT"
           if [[ "$FAIL_ON" == *new* ]]; then common+=(--fail-on new ${BASELINE:+--baseline "$BASELINE"}); fi
-          npm run campaign -- --simulated "${common[@]}" --for "$SIMULATE" --name "simulated-$name" || status=$((status == 0 ? $? : status))
+          if [ "$SIMULATE" != true ]; then common+=(--for "$SIMULATE"); fi
+          npm run campaign -- --simulated "${common[@]}" --name "simulated-$name" || status=$((status == 0 ? $? : status))
         fi
         exit "$status"
+    # A separate step, because a job that fails would not save the baseline's runs.
+    - if: ${{ !cancelled() && inputs.simulate != '' }}
+      uses: actions/cache/save@v5
+      with:
+        path: ~/.cache/rocketmq-switchlab/gate
+        key: ${{ steps.cache.outputs.cache-primary-key }}
     - if: ${{ !cancelled() }}
       uses: actions/upload-artifact@v7
       with:

@@ -82,9 +82,12 @@ async function campaign(options: CampaignOptions): Promise<number> {
   const cells = wantedCells(options);
   const name = options.name ?? campaignName(new Date());
   if (options.simulated) {
-    const seconds = runsGate(options) && program.getOptionValueSource('for') === 'default' ? gateSeconds : options.for;
+    const skipsSearch = runsGate(options) && program.getOptionValueSource('for') === 'default';
     const target = await resolveTargets(options.target);
-    return await runSimulated({ ...options, name, target, for: seconds }, interrupted);
+    return await runSimulated(
+      { ...options, name, target, ...(skipsSearch && { for: gateSeconds }) },
+      { interrupted, skipsSearch },
+    );
   }
   if ((options.replay ?? options.knownFailing ?? options.failOn ?? options.baseline ?? options.faults) !== undefined)
     throw new SetupError('--replay, --faults, --fail-on, --baseline and --known-failing need --simulated.');

@@ -93,15 +93,21 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
   });
 
   test('a known loss is new unless the baseline has it too', async (t) => {
+    await using folder = await temporaryFolder();
     const runnerOf = async (release: string) =>
       new Runner({ build: await buildSimulator(parseOneTarget(release)), issues: simulatedIssues(), stop: t.signal });
     await using build = await runnerOf('5.5.1');
     await using other = await runnerOf('5.3.3');
     const known = await build.run({ ...loneMaster, actions: loneMaster.actions.slice(-2) });
     const worseThan = async (baseline: Runner) =>
-      (await compareSchedule(known, { build, baseline }, { replay: String, confirm: String }, 0.01)).worse.map(
-        ({ symptom }) => symptom,
-      );
+      (
+        await compareSchedule(
+          known,
+          { build, baseline },
+          { replay: String, confirm: String },
+          { level: 0.01, folder: folder.path },
+        )
+      ).worse.map(({ symptom }) => symptom);
     assert.equal(known.verdict, 'deviates');
     assert.deepEqual(await worseThan(build), []);
     assert.ok((await worseThan(other)).includes('no-acknowledged-loss'));

@@ -39,7 +39,8 @@ import { replayResult } from '../../suite/campaign/simulated/replay-result.ts';
 import { replayExitCodes } from '../../suite/campaign/simulated/verdict.ts';
 import { type GatedBuild, levelOf, runGate } from '../../suite/campaign/gate/gate.ts';
 import type { ScenarioCommand } from '../../suite/campaign/gate/scenario-cases.ts';
-import { buildLines, gateExitCode, gateVerdict, gateSummary } from '../../suite/campaign/gate/summary.ts';
+import { buildLines, gateExitCode, gateNextStep, gateVerdict, gateSummary } from '../../suite/campaign/gate/summary.ts';
+import { loneLossBlock } from '../../suite/campaign/gate/lone-losses.ts';
 import { baselineBuild, findBaseline } from '../../suite/conformance/verdict/named-baseline.ts';
 import { resultText } from '../../base/text/result.ts';
 import { campaignNextStep } from '../../suite/campaign/outcome.ts';
@@ -68,7 +69,7 @@ export function withSimulationOptions(program: Command): void {
     .addOption(
       new Option(
         '--fail-on <what>',
-        'with --simulated: fail only if the build is worse than the baseline; --for defaults to 60m',
+        'with --simulated: fail only if the build is worse than the baseline; add --for to search at random afterwards',
       )
         .choices(['new'])
         .conflicts('replay'),
@@ -80,7 +81,7 @@ export function withSimulationOptions(program: Command): void {
     .option('--known-failing <file>', 'with --simulated: only the known issues in this file explain failures');
 }
 
-/** The default of `--for` in a run with the gate, which is inconclusive unless it finishes. */
+/** The time limit of the gate without `--for`. The gate is inconclusive unless it finishes. */
 export const gateSeconds = 60 * 60;
 
 /** The grid and the gate's scenarios have clusters and faults of their own, so they do not run with the user's. */
@@ -88,10 +89,10 @@ export function runsGate({ failOn, conf, faults, profile }: CampaignOptions): bo
   return failOn !== undefined && (conf ?? faults ?? profile) === undefined;
 }
 
-/** Returns the exit code. Throws `SetupError`. */
+/** Returns the exit code. With `skipsSearch`, the run ends with the gate's verdict. Throws `SetupError`. */
 export async function runSimulated(
   options: CampaignOptions & { readonly name: string },
-  interrupted: AbortSignal,
+  { interrupted, skipsSearch }: { readonly interrupted: AbortSignal; readonly skipsSearch: boolean },
 ): Promise<number> {
   const {
     conf,
@@ -152,7 +153,8 @@ export async function runSimulated(
     baseline && runsGate(options)
       ? await runGate({
           builds: { build: own, baseline },
-          folder: path.join(folder, 'violation-0'),
+          folder,
+          fillsCache: options.baseline !== undefined && baseline.target.name === target.name,
           shard,
           workers,
           commands,
@@ -164,12 +166,14 @@ export async function runSimulated(
       : undefined;
   const ofGate = gate === undefined ? 0 : gateExitCode(gate);
   const secondsLeft = options.for - (gate?.durationMs ?? 0) / 1000;
-  if (gate !== undefined && ofGate !== 1 && !stop.aborted)
+  const isOver = skipsSearch || ofGate === 1;
+  const losses = [...(gate?.losses ?? [])];
+  if (gate !== undefined && !isOver && !stop.aborted)
     screen.say(`${gateVerdict(gate)} A random search uses the remaining time.`);
   await searchInSimulation({
     ...setup,
     build: tunedFor(secondsLeft, build),
-    stop: ofGate === 1 ? AbortSignal.abort() : stop,
+    stop: isOver ? AbortSignal.abort() : stop,
     journal,
     identity,
     origin: {
@@ -186,6 +190,7 @@ export async function runSimulated(
       ...baseline.setup,
       build: tunedFor(secondsLeft / 2, baseline.setup.build),
       level: levelOf(shard),
+      onLosses: (texts) => losses.push(...texts),
     },
     schedules: schedulesOf(seed, shard, space),
     workers,
@@ -195,11 +200,17 @@ export async function runSimulated(
   screen.end();
   const hasSearch = gate === undefined || journal.entries.length > 0;
   const exitCodes = [ofGate, hasSearch ? simulatedExitCode(journal) : 0];
-  const next = campaignNextStep(exitCodes.includes(1), switchlabCommand('campaign', commandLine(options)));
+  const again = (more?: Partial<CampaignOptions>) => switchlabCommand('campaign', commandLine({ ...options, ...more }));
+  const next =
+    gate !== undefined && !hasSearch
+      ? gateNextStep(gate, { again: again(skipsSearch ? { for: undefined } : {}), search: again({ for: gateSeconds }) })
+      : campaignNextStep(exitCodes.includes(1), again());
   const search = hasSearch ? simulatedSummary(journal, commands) : undefined;
   const outcome = (isWhole: boolean) => {
     const summary =
-      gate === undefined ? search! : gateSummary(gate, search && { ...search, exitCode: exitCodes[1]! }, isWhole);
+      gate === undefined
+        ? { ...search!, details: [loneLossBlock(losses), ...(search!.details ?? [])] }
+        : gateSummary({ ...gate, losses }, search && { ...search, exitCode: exitCodes[1]! }, isWhole);
     return resultText({ ...summary, evidence: [...aboutBuilds, ...(summary.evidence ?? [])], next });
   };
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome(true)}\n`);
@@ -232,7 +243,7 @@ async function prepareBaseline(
   options: CampaignOptions,
   tested: Target,
   interrupted: AbortSignal,
-): Promise<GatedBuild & { readonly digest: string; readonly note?: string }> {
+): Promise<GatedBuild & { readonly target: Target; readonly digest: string; readonly note?: string }> {
   const { target: list, fixes, note } = baselineBuild(options.baseline && findBaseline(options.baseline), tested);
   const target = simulatedAmong(list);
   assertSimulatable(target, fixes);
@@ -241,6 +252,7 @@ async function prepareBaseline(
   return {
     setup: { build, ...issuesOf(target, { fixes }), stop: interrupted, interrupted },
     requested: requestedBuild(list, { fixes }),
+    target,
     digest: buildDigest(target.jars!),
     note,
   };

@@ -142,7 +142,7 @@ test('the merge action works with one downloaded shard and with several', async 
 test('the action simulates with the same expected failures, even after a failed gate, and fails if either does', async () => {
   await using folder = await temporaryFolder();
   const runWith = async (SIMULATE: string, conformance: number, campaign: number) => {
-    const script = `conformance=${conformance} campaign=${campaign}\nnpm() { echo "$*"; return \${!2}; }\n${actions.get('action.yml')!.runs.steps[0]!.run}`;
+    const script = `conformance=${conformance} campaign=${campaign}\nnpm() { echo "$*"; return \${!2}; }\n${actions.get('action.yml')!.runs.steps.find(({ run }) => run)!.run}`;
     const env = {
       SIMULATE,
       TARGET: '5.5.1',
@@ -159,10 +159,24 @@ test('the action simulates with the same expected failures, even after a failed 
   const simulation =
     'run campaign -- --simulated --target 5.5.1 --seed 7 --shard 1/2 --known-failing /known.txt --fail-on new --for 10m --name simulated-gate-shard-1-of-2';
   assert.deepEqual(await runWith('', 0, 1), [0, undefined]);
+  assert.deepEqual(await runWith('true', 0, 0), [0, simulation.replace(' --for 10m', '')]);
   for (const [gate, simulated, exitCode] of [
     [0, 0, 0],
     [1, 0, 1],
     [0, 2, 2],
   ] as const)
     assert.deepEqual(await runWith('10m', gate, simulated), [exitCode, simulation]);
+});
+
+test("the example workflow compares a pull request with its merge base, and saves that commit's runs on a push", async () => {
+  const { on, jobs } = parse(read('examples/gate.yml')) as Workflow & { on: object };
+  assert.deepEqual(Object.keys(on), ['pull_request', 'push']);
+  const simulation = jobs.simulation!.steps;
+  const { run } = simulation.find((step) => step.run?.includes('npm'))!;
+  const env = { GITHUB_WORKSPACE: '/w', BASE: 'base' };
+  const { stdout } = await execa('bash', ['-ec', `npm() { echo "$*"; }\n${run}`], { env });
+  assert.match(stdout, /--fail-on new --target dist:\/w\/build --baseline dist:\/w\/base --name simulation$/);
+  const caches = simulation.filter(({ uses }) => uses?.startsWith('actions/cache/'));
+  assert.match(String(caches[0]!.with!['restore-keys']), /base\.outputs\.commit/);
+  assert.match(caches[1]!.uses!, /save/);
 });

@@ -112,6 +112,8 @@ export interface HistoryVerdict {
   /** The class of each message at the end. */
   readonly fates: ReadonlyMap<string, Fate>;
   readonly account: MessageAccount;
+  /** The keys of the acknowledged messages that are stored more than once. */
+  readonly duplicates: ReadonlySet<string>;
   /** Each violation, with the time and type of its reading. */
   readonly findings: readonly {
     readonly atMs: number;
@@ -141,6 +143,7 @@ export function judgeHistory({ acknowledged, readings }: History): HistoryVerdic
   return {
     fates,
     account,
+    duplicates,
     findings,
     lacksAnswer,
     checked: judge.checked,

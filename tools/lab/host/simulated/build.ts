@@ -23,6 +23,10 @@ export interface SimulatorBuild {
   readonly failpoints: readonly string[];
   /** Identifies the jars, the simulator's Java code and the JDK. */
   readonly digest: string;
+  /** Like `digest`, but without the jars. */
+  readonly simulatorDigest: string;
+  /** The file for `readInventory`. */
+  readonly inventory: string;
   /** What the build lacks, although it can be simulated. */
   readonly notes: readonly string[];
 }
@@ -63,7 +67,8 @@ export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
     .map((jar) => path.join(target.jars!, jar));
   const base = await buildBase(jdk);
   const locations = failpointLocations(inheritedRelease(target)!);
-  const digest = digestOf([...javaSources('engine'), ...jars], path.basename(path.dirname(base)), locations);
+  const simulatorDigest = digestOf(javaSources('engine'), path.basename(path.dirname(base)), locations);
+  const digest = digestOf(jars, simulatorDigest);
   const folder = await cached(digest, async (into) => {
     const run = toolRunner(jdk, `${target.name} does not fit the simulator, which is tested with 5.3.3 and 5.5.1`);
     const options = [...withKernel(base), '-cp', pathOf(`${base}/rewriter`, `${into}/engine`, ...jars)];
@@ -72,6 +77,7 @@ export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
       ...options,
       'switchlab.rewriter.Rewriter',
       `${into}/rewritten.jar`,
+      `${into}/inventory.tsv`,
       locations,
       ...jars,
     ]);
@@ -94,6 +100,8 @@ export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
         ? []
         : [`The code of these failpoints was not found, so no thread is held there: ${[...missing].join(', ')}.`],
     digest,
+    simulatorDigest,
+    inventory: `${folder}/inventory.tsv`,
   };
 }
 

@@ -6,6 +6,8 @@ export interface Step {
   readonly commands: readonly Command[];
   /** Since the simulation began. An urgent event ends the step earlier. */
   readonly untilMs: number;
+  /** Asks for `executed`. */
+  readonly isLast?: boolean;
 }
 
 export interface StepResult {
@@ -13,6 +15,8 @@ export interface StepResult {
   /** The number of scheduling decisions so far. */
   readonly eventCount: number;
   readonly events: readonly SimulatorEvent[];
+  /** The methods that the simulation has executed, as in `RunTrace`. */
+  readonly executed?: string;
 }
 
 /** Selects the traffic from one machine to another. `port` is the listening port, at either end. An absent field matches all. */

@@ -78,22 +78,23 @@ export class Simulation implements AsyncDisposable {
         clock.runDueTimers();
       }
       this.tell({ do: 'end' });
-      await this.#step(0);
+      await this.#step(0, true);
     } finally {
       for (const restore of this.#restorers) restore();
     }
   }
 
-  async #step(untilMs: number): Promise<readonly SimulatorEvent[]> {
-    const step = { commands: this.#commands.splice(0), untilMs };
+  async #step(untilMs: number, isLast?: true): Promise<readonly SimulatorEvent[]> {
+    const step = { commands: this.#commands.splice(0), untilMs, isLast };
     const result = this.failure
       ? undefined
       : await this.#simulator.step(step).catch((thrown: SimulatorError) => this.#fail(thrown));
-    const { nowMs = untilMs, eventCount, events = [] } = result ?? {};
+    const { nowMs = untilMs, eventCount, events = [], executed } = result ?? {};
     this.clock.elapsedMs = nowMs;
     this.#hash.update(
       JSON.stringify([nowMs, eventCount, events.map((one) => (one.kind === 'received' ? one.socket : one))]),
     );
+    if (executed !== undefined) this.#simulator.lastTrace = { digest: this.digest, executed };
     return events;
   }
 

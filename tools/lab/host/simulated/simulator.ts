@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { type Folder, temporaryFolder } from '../../machine/folders.ts';
 import { emptyOwned } from '../../machine/ownership.ts';
 import type { SimulatorBuild } from './build.ts';
+import type { RunTrace } from './inventory.ts';
 import type { Step, StepResult } from './protocol.ts';
 
 /** The simulator failed, so the simulation says nothing about the servers. */
@@ -81,6 +82,8 @@ export const ofThread: { simulator?: Simulator; failure?: SimulatorError } = {};
 /** A JVM that runs one simulation after another. It cannot be used after an error. */
 export class Simulator implements AsyncDisposable {
   readonly build: SimulatorBuild;
+  /** Of the last simulation that ended without an error. */
+  lastTrace: RunTrace | undefined;
   readonly #folder: Folder;
   readonly #child;
   readonly #closed: Promise<void>;

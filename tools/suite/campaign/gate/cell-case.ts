@@ -1,14 +1,24 @@
-import { scenarioOf } from '../schedule.ts';
-import { type Commands, writeEvidence } from '../simulated/evidence.ts';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { displayPath } from '../../../base/paths/user-folder.ts';
+import { type Commands, writeEvidence, writeSchedule } from '../simulated/evidence.ts';
 import type { Case } from './build-runs.ts';
+import { cellResult } from './cell-result.ts';
 import type { Cell } from './grid.ts';
 import { observationOfRun } from './symptoms.ts';
 
-const onlyCounted =
-  'No check fails in this run, so both commands below can pass. Only the simulation counts broken promises.';
+const onlyCounted = 'No check fails in this run, so the commands below can pass. Only the gate counts this symptom.';
 
 export function cellCase(name: string, cell: Cell, commands: Commands): Case {
+  const replay = (attempt: number, folder: string) => {
+    const schedule = cell.scheduleFor(attempt);
+    const file = path.join(folder, `schedule-${schedule.seed}.json`);
+    mkdirSync(folder, { recursive: true });
+    writeSchedule(file, schedule);
+    return commands.replay(displayPath(file));
+  };
   return {
+    replay,
     async run(runner, attempt) {
       const judged = await runner.run(cell.scheduleFor(attempt));
       return observationOfRun(judged, judged.run && cell.missedBy?.(judged.run));
@@ -16,13 +26,10 @@ export function cellCase(name: string, cell: Cell, commands: Commands): Case {
     async show(runner, attempt, folder) {
       const schedule = cell.scheduleFor(attempt);
       const { run, error } = await runner.run(schedule);
-      const gherkin = scenarioOf(schedule, name).split('\n').slice(1);
-      if (run === undefined) return [...gherkin, `With seed ${schedule.seed}: ${error}`];
-      return [
-        ...gherkin,
-        ...(run.violations.length === 0 ? [onlyCounted] : []),
-        ...writeEvidence(folder, run, commands),
-      ];
+      if (run === undefined) return error!;
+      const result = cellResult(name, run, folder);
+      const pointers = [...(result.verdict === 'pass' ? [onlyCounted] : []), ...writeEvidence(folder, run, commands)];
+      return { result, pointers, profile: schedule.profile, seed: schedule.seed };
     },
   };
 }

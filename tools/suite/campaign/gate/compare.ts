@@ -3,7 +3,7 @@
 // Attempt 0 of each case only chooses the suspects. They are tested on later attempts, whose seeds are new, so that the choice does not bias
 // the test. Its level is divided among the suspects and the looks at them (Bonferroni's correction).
 import { chanceOfRanks, type Samples } from './rank-test.ts';
-import { isFarWorse, isOrdinary, type Observation } from './symptoms.ts';
+import { isEqualRun, isFarWorse, isOrdinary, type Observation } from './symptoms.ts';
 
 export interface ObservedBuild {
   /** Runs each of these attempts of each case, unless it has run before. After `stop`, it begins no further one. */
@@ -43,6 +43,7 @@ const looks = [
   [2, 1],
   [5, 0.8],
   [8, 0.5],
+  [10, 0.5],
   [12, 0.25],
   [16, 0.12],
   [32, 0.03],
@@ -53,20 +54,31 @@ const absentSeeds = 5;
 /** Further runs of the baseline clear most accidents, and cost nothing once they are cached. */
 const screeningAttempts = [0, -1, -2];
 
+interface CompareOptions {
+  /** How many suspects are examined at a time. */
+  readonly width?: number;
+  /** How often the caller compares, with more cases each time. */
+  readonly rounds?: number;
+  /** False if further cases follow. Those so far were chosen by the baseline's runs, which would bias a test of these runs. */
+  readonly isWhole?: boolean;
+}
+
 /**
  * Compares cases whose attempt 0 has run on both builds. It examines the strongest suspects first, and ends once one is confirmed.
- * @param level the greatest probability of a false alarm
- * @param width how many suspects are examined at a time
+ * @param level the greatest probability of a false alarm, in all rounds together
  */
 export async function compareBuilds(
-  cases: readonly string[],
+  allCases: readonly string[],
   builds: Builds,
   level: number,
-  width = 1,
+  { width = 1, rounds = 1, isWhole = true }: CompareOptions = {},
 ): Promise<Comparison> {
+  const cases = allCases.filter(
+    (name) => !isEqualRun(builds.build.observed(name, 0)!, builds.baseline.observed(name, 0)!),
+  );
   const symptomsOf = (name: string) => Object.keys(builds.build.observed(name, 0)!.symptoms);
   // A symptom that is rare in each case shows only in the whole, which nobody has chosen.
-  const overall = [...new Set(cases.flatMap(symptomsOf))].map((symptom) =>
+  const overall = [...new Set(isWhole ? cases.flatMap(symptomsOf) : [])].map((symptom) =>
     differenceOf({ symptom, cases }, [0], builds),
   );
   const worse = overall.filter((one) => matters(one) && one.chance <= level / 2 / overall.length);
@@ -75,16 +87,27 @@ export async function compareBuilds(
   const open = suspects.map((difference) => ({ difference, look: 0 }));
   const undecided: Difference[] = [];
   const confirmed = new AbortController();
+  const advance = async (difference: Difference, look: number) => {
+    const next = await lookAt(difference, looks[look]!, builds, confirmed.signal);
+    if (next === undefined) return;
+    if (matters(next) && next.chance <= level / 2 / rounds / suspects.length / looks.length) {
+      worse.push(next);
+      confirmed.abort();
+    } else if (look === looks.length - 1) undecided.push(next);
+    else open.push({ difference: next, look: look + 1 });
+  };
+  // A suspect that every new seed has shown gets all workers, because it will probably end the run.
+  let favorite: Promise<void> | undefined;
   const examine = async () => {
     while (open.length > 0 && !confirmed.signal.aborted) {
+      if (favorite !== undefined) {
+        await favorite;
+        continue;
+      }
       const { difference, look } = open.sort((a, b) => byYield(a.difference, b.difference)).shift()!;
-      const next = await lookAt(difference, looks[look]!, builds, confirmed.signal);
-      if (next === undefined) continue;
-      if (matters(next) && next.chance <= level / 2 / suspects.length / looks.length) {
-        worse.push(next);
-        confirmed.abort();
-      } else if (look === looks.length - 1) undecided.push(next);
-      else open.push({ difference: next, look: look + 1 });
+      const looking = advance(difference, look);
+      if (look > 0 && isUnanimous(difference)) favorite = looking.finally(() => (favorite = undefined));
+      await (favorite ?? looking);
     }
   };
   await Promise.all(Array.from({ length: width }, examine));
@@ -153,9 +176,12 @@ function countsOf(build: ObservedBuild, name: string, symptom: string, attempts:
 }
 
 const matters = ({ symptom, samples }: Difference) => isFarWorse(symptom, samples);
+const isUnanimous = ({ samples }: Difference) =>
+  samples.every(({ build, baseline }) => Math.min(...build) > Math.max(...baseline));
 const casesOf = (suspects: readonly Suspect[]) => [...new Set(suspects.flatMap(({ cases }) => cases))];
 /** The evidence that each run has given so far. A pool of one harmed case and many accidents is costly to confirm. */
 const yieldOf = ({ chance, cases, attempts }: Difference) =>
   Math.round((-10 * Math.log2(chance)) / cases.length / attempts.length);
-const byYield = (a: Difference, b: Difference) => yieldOf(b) - yieldOf(a) || byChance(a, b);
+const byYield = (a: Difference, b: Difference) =>
+  yieldOf(b) - yieldOf(a) || a.cases.length - b.cases.length || byChance(a, b);
 const byChance = (a: Difference, b: Difference) => a.chance - b.chance;

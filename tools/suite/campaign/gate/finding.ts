@@ -1,30 +1,63 @@
 import { tableLines } from '../../../base/text/table.ts';
 import { counted } from '../../../base/text/units.ts';
+import type { BuildRuns } from './build-runs.ts';
+import type { Changes } from './changes.ts';
 import type { Difference } from './compare.ts';
 import { type Samples, sumOf } from './rank-test.ts';
-import type { BuildRuns } from './build-runs.ts';
+import { type ShownBuild, stepLines, withSymptom, writePage } from './shown-run.ts';
 
 const casesShown = 5;
+const changesShown = 8;
+
+interface FindingOptions {
+  readonly runs: BuildRuns;
+  readonly build: ShownBuild;
+  readonly changes: Changes;
+  /** Receives the evidence. */
+  readonly folder: string;
+}
 
 /** The clearest run of the first difference, after both builds' counts. */
 export async function findingLines(
   [first, ...others]: readonly Difference[],
-  build: BuildRuns,
-  folder: string,
+  { runs, build, changes, folder }: FindingOptions,
 ): Promise<string[]> {
-  const { symptom, attempts } = first!;
-  const [name, { build: own, baseline }] = clearestCases(first!)[0]!;
-  const gains = own.map((count, i) => count - baseline[i]!);
-  const attempt = attempts[gains.indexOf(Math.max(...gains))]!;
-  const { resembles, untested } = build.observed(name, attempt)!;
-  const further = [...new Set(others.map((one) => one.symptom))].filter((other) => other !== symptom);
-  return [
+  const { symptom } = first!;
+  const { name, attempt, ...counts } = clearestRun(first!);
+  const observed = runs.observed(name, attempt)!;
+  const { resembles, untested } = observed;
+  const further = [...new Set(others.map((other) => other.symptom))].filter((other) => other !== symptom);
+  const heading = [
     ...differenceLines(first!),
     ...(further.length === 0 ? [] : [`Also worse: ${further.join('; ')}.`]),
     ...(resembles.length === 0 ? [] : [`It resembles ${resembles.join(', ')}.`]),
     ...(untested === undefined ? [] : [untested]),
     '',
-    ...(await build.show(name, attempt, folder)),
+  ];
+  const executed = changes.executedIn(observed, runs.firstRuns);
+  const suspected = [
+    ...(observed.trace === undefined
+      ? listLines('Changed methods:', changes.methods)
+      : listLines('Changed methods that this run executed:', executed)),
+    ...listLines('Other changes:', [
+      ...changes.declarations.map((type) => `the declarations of ${type}`),
+      ...changes.everywhere,
+    ]),
+  ];
+  const shown = await runs.show(name, attempt, folder);
+  if (typeof shown === 'string')
+    return [...heading, `${name}: ${shown}`, ...suspected, `To replay it: ${runs.replayOf(name, attempt, folder)}`];
+  const result = withSymptom(shown.result, { symptom, ...counts });
+  const clues = [
+    ...(executed.length === 0 ? [] : [`Changed methods that this run executed: ${executed.join('; ')}.`]),
+    `To replay it exactly: ${runs.replayOf(name, attempt, folder)}`,
+  ];
+  return [
+    ...heading,
+    ...stepLines(result),
+    ...suspected,
+    writePage({ ...shown, result }, { build, clues, folder }),
+    ...shown.pointers,
   ];
 }
 
@@ -40,10 +73,23 @@ export function differenceLines(difference: Difference): string[] {
   ];
 }
 
+/** The run of the clearest case that is furthest from the baseline, with both counts. */
+export function clearestRun(difference: Difference) {
+  const [name, { build, baseline }] = clearestCases(difference)[0]!;
+  const gains = build.map((count, i) => count - baseline[i]!);
+  const best = gains.indexOf(Math.max(...gains));
+  return { name, attempt: difference.attempts[best]!, build: build[best]!, baseline: baseline[best]! };
+}
+
 /** Those first in which the build was worse with the most seeds. */
 function clearestCases({ cases, samples }: Difference): (readonly [string, Samples])[] {
   const lead = ({ build, baseline }: Samples) => sumOf(build.map((count, i) => Math.sign(count - baseline[i]!)));
   return cases
     .map((name, i) => [name, samples[i]!] as const)
     .sort(([, a], [, b]) => lead(b) - lead(a) || sumOf(a.baseline) - sumOf(b.baseline));
+}
+
+function listLines(title: string, items: readonly string[]): string[] {
+  const more = items.length > changesShown ? [`and ${items.length - changesShown} more`] : [];
+  return items.length === 0 ? [] : [title, ...[...items.slice(0, changesShown), ...more].map((item) => `- ${item}`)];
 }

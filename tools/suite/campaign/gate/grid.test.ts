@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { writeSchedule } from '../simulated/evidence.ts';
+import { readSchedule } from '../simulated/schedule-file.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
 import { gridCells } from './grid.ts';
@@ -24,6 +27,23 @@ test('a cell repeats its schedules, and no two cells or attempts share a seed', 
   const schedules = () => [...gridCells().values()].flatMap((cell) => [cell.scheduleFor(0), cell.scheduleFor(1)]);
   assert.deepEqual(schedules(), schedules());
   assert.equal(new Set(schedules().map(({ seed }) => seed)).size, 2 * cells.size);
+});
+
+test('each layout, state and event meets brokers with and without brokerId=-1', () => {
+  for (const position of [0, 1, 2])
+    for (const [part, same] of Map.groupBy(cells, ([name]) => name.split(' / ')[position])) {
+      const ids = new Set(same.map(([, cell]) => cell.scheduleFor(0).settings.brokerId));
+      assert.deepEqual(ids, new Set(['-1', undefined]), part);
+    }
+});
+
+test('--replay accepts the schedule of every cell', async () => {
+  await using folder = await temporaryFolder();
+  const file = `${folder.path}/schedule.json`;
+  for (const [name, cell] of cells) {
+    writeSchedule(file, cell.scheduleFor(1));
+    assert.deepEqual(readSchedule(file), cell.scheduleFor(1), name);
+  }
 });
 
 /** What happens after the first action of a state. */

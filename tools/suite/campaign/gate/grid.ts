@@ -3,7 +3,13 @@ import { hash } from 'node:crypto';
 import { lastingFaultsStep } from '../../../lab/actions/faults/recovery-check.ts';
 import { faultOf, type Operation, plannedSwitch } from '../action.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
-import { outsiderElection, retries, type SimulatedSchedule, smallBufferBytes } from '../simulated/vocabulary.ts';
+import {
+  outsiderElection,
+  quickStartIdentity,
+  retries,
+  type SimulatedSchedule,
+  smallBufferBytes,
+} from '../simulated/vocabulary.ts';
 import { command, housekeepingMs, type Moment, recovery, states, wait } from './states.ts';
 
 /** A schedule that can run with any number of seeds. */
@@ -51,14 +57,15 @@ const events: Readonly<Record<string, (hasOutsider: boolean) => Operation[]>> = 
 
 /**
  * The cells by name, in an order that gives any part some of each layout, state and event. The first layout, which is the recommended one,
- * meets every event in every state. The others cost twice as much, and meet one event in each state.
+ * meets every event in every state. The others cost twice as much, and meet one event in each state. Half of the cells of each
+ * layout have `quickStartIdentity`.
  */
 export function gridCells(): Map<string, Cell> {
   const cells = Object.keys(layouts).flatMap((layout, i) =>
     Object.keys(states).flatMap((state, j) =>
-      Object.keys(events)
-        .filter((_, k, { length }) => i === 0 || k === (i + j) % length)
-        .map((event) => cellOf(layout, state, event)),
+      Object.keys(events).flatMap((event, k, { length }) =>
+        i === 0 || k === (i + j) % length ? [cellOf(layout, state, event, (j + (i === 0 ? k : i)) % 2 === 0)] : [],
+      ),
     ),
   );
   return new Map(cells.sort(([a], [b]) => seedOf(a, 0) - seedOf(b, 0)));
@@ -69,7 +76,7 @@ export function seedOf(name: string, attempt: number): number {
   return hash('sha1', `${name} ${attempt}`, 'buffer').readUInt32BE();
 }
 
-function cellOf(layout: string, state: string, event: string): [string, Cell] {
+function cellOf(layout: string, state: string, event: string, isQuickStart: boolean): [string, Cell] {
   const [name, { actions, isReached, hasOutsider = false }] = [[layout, state, event].join(' / '), states[state]!];
   const scheduleFor = (attempt: number): SimulatedSchedule => {
     const seed = seedOf(name, attempt);
@@ -79,7 +86,7 @@ function cellOf(layout: string, state: string, event: string): [string, Cell] {
       ...layouts[layout]!,
       seed,
       profile: 'tuned',
-      settings: { ...commonSettings, ...layouts[layout]!.settings },
+      settings: { ...commonSettings, ...layouts[layout]!.settings, ...(isQuickStart && quickStartIdentity) },
       socketBufferBytes: smallBufferBytes,
       // Known issues make a third of the cells wait for this deadline. It is that of the profile on real processes.
       recoveryMs: 60_000,

@@ -1,13 +1,20 @@
+import { mkdirSync, mkdtempSync } from 'node:fs';
+import path from 'node:path';
+import { judgeHistory } from '../../../lab/judge/judge.ts';
+import { readHistory } from '../../../lab/run/history-file.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { locationKey } from '../../../lab/settings/endings.ts';
+import { locationKey, pinnedEnding } from '../../../lab/settings/endings.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
 import { assessorOf } from '../../conformance/verdict/assess-results.ts';
-import { pinnedEnding } from '../../../lab/settings/endings.ts';
 import { chosenEndings } from '../../conformance/selection/ending-plan.ts';
 import { type ConformanceRequest, tagsOf } from '../../conformance/request.ts';
 import { selectScenarios } from '../../conformance/selection/select-scenarios.ts';
+import { withEvidence } from '../../report/evidence.ts';
 import { gateTag } from '../../report/gate-faults.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
+import type { ScenarioResult } from '../../report/types.ts';
+import { type RepeatCounts, repeatsByKind } from '../simulated/repeats.ts';
+import type { Runner } from '../simulated/runner.ts';
 import type { Case } from './build-runs.ts';
 import { observationOfRun, observationOfScenario } from './symptoms.ts';
 import { seedOf } from './grid.ts';
@@ -23,7 +30,6 @@ export type ScenarioCommand = (
 /** Both builds need the same profile, although their targets can have different defaults. */
 const profile = 'tuned';
 const plain = { guest: null, roles: {}, client: null, labDefect: null, isSimulated: true, profile } as const;
-const keywords: Readonly<Record<string, string>> = { Context: 'Given', Action: 'When', Outcome: 'Then' };
 
 /** The gate's scenarios on one build, by id. */
 export async function scenarioCases(build: RequestedBuild, command: ScenarioCommand): Promise<Map<string, Case>> {
@@ -40,35 +46,51 @@ export async function scenarioCases(build: RequestedBuild, command: ScenarioComm
     confirm: false,
   };
   const assess = assessorOf(targets, request);
-  const caseOf = (scenario: DefinedScenario, ending = pinnedEnding(scenario) ?? ('none' as const)): Case => ({
-    async run(runner, attempt) {
-      await using folder = await temporaryFolder();
-      const own = {
-        seed: seedOf(scenario.id!, attempt),
-        runFolder: folder.path,
-        endings: chosenEndings([scenario], ending),
-      };
-      const settings = { ...plain, ...own, target: build.target, toxiproxyUrl: null, computing: 1 };
-      const run = await runner.runScenario({ place: locationKey(scenario), settings });
-      return typeof run === 'string'
-        ? observationOfRun({ error: run })
-        : observationOfScenario(assess([run.result], folder.path)[0]!, run.sifted);
-    },
-    async show(_runner, attempt) {
-      const options = { seed: seedOf(scenario.id!, attempt), ending, profile };
-      return [
-        `  Scenario: ${scenario.name}`,
-        ...scenario.steps.flatMap(stepLines),
-        `To replay it: ${command(scenario.id!, { ...options, simulated: true })}`,
-        `To try it on real processes: ${command(scenario.id!, options)}`,
-      ];
-    },
-  });
+  const caseOf = (scenario: DefinedScenario, ending = pinnedEnding(scenario) ?? ('none' as const)): Case => {
+    const optionsOf = (attempt: number) => ({ seed: seedOf(scenario.id!, attempt), ending, profile });
+    const replay = (attempt: number) => command(scenario.id!, { ...optionsOf(attempt), simulated: true });
+    const runIn = (runFolder: string, runner: Runner, attempt: number) => {
+      const chosen = { seed: optionsOf(attempt).seed, runFolder, endings: chosenEndings([scenario], ending) };
+      const settings = { ...plain, ...chosen, target: build.target, toxiproxyUrl: null, computing: 1 };
+      return runner.runScenario({ place: locationKey(scenario), settings });
+    };
+    return {
+      replay,
+      async run(runner, attempt) {
+        await using folder = await temporaryFolder();
+        const run = await runIn(folder.path, runner, attempt);
+        if (typeof run === 'string') return observationOfRun({ error: run });
+        const result = assess([run.result], folder.path)[0]!;
+        return observationOfScenario(result, { ...run, repeated: storedRepeats(result, folder.path) });
+      },
+      async show(runner, attempt, folder) {
+        mkdirSync(folder, { recursive: true });
+        // A new folder, because the ledger of an earlier finding would be continued.
+        const runFolder = mkdtempSync(path.join(folder, 'run-'));
+        const run = await runIn(runFolder, runner, attempt);
+        if (typeof run === 'string') return run;
+        const result = withEvidence(run.result, runFolder);
+        const evidence = result.evidence && path.join(path.basename(runFolder), result.evidence);
+        const pointers = [
+          `To replay it: ${replay(attempt)}`,
+          `To try it on real processes: ${command(scenario.id!, optionsOf(attempt))}`,
+        ];
+        return {
+          ...optionsOf(attempt),
+          result: { ...result, evidence, plannedEnding: ending },
+          pointers,
+        };
+      },
+    };
+  };
   const scenarios = await selectScenarios(request.features, tagsOf(request, targets));
-  return new Map(scenarios.map((one) => [one.id!, caseOf(one)]));
+  return new Map(scenarios.map((scenario) => [scenario.id!, caseOf(scenario)]));
 }
 
-function stepLines({ type, text, argument }: DefinedScenario['steps'][number]): string[] {
-  const rows = (argument?.dataTable?.rows ?? []).map(({ cells }) => cells.map(({ value }) => value).join(' | '));
-  return [`    ${keywords[type ?? ''] ?? '*'} ${text}`, ...rows.map((row) => `      | ${row} |`)];
+/** The messages that were stored more than once. */
+function storedRepeats({ messages, evidence }: ScenarioResult, runFolder: string): RepeatCounts {
+  if (messages?.duplicated === undefined || evidence === null) return {};
+  const history = readHistory(path.join(runFolder, evidence));
+  const sends = history.readings.flatMap((reading) => (reading.type === 'messages' ? reading.sends : []));
+  return repeatsByKind(judgeHistory(history).duplicates, sends);
 }

@@ -6,6 +6,8 @@ import { resultText } from '../../../base/text/result.ts';
 const nothing: PartResult = {
   cases: ['a', 'b', 'c', 'd'],
   compared: [],
+  equal: [],
+  leftOut: [],
   untested: [],
 };
 const resultOf = ({ undecided = [], finding = [], ...grid }: Partial<PartResult & GateResult>) => ({
@@ -17,7 +19,10 @@ const resultOf = ({ undecided = [], finding = [], ...grid }: Partial<PartResult 
   baseline: '5.5.1',
   grid: { ...nothing, ...grid },
   scenarios: { ...nothing, cases: [] },
-  unusedClasses: ['x.Y'],
+  losses: [],
+  isUnchanged: false,
+  everywhere: [],
+  unusedMethods: ['x.Y.z'],
 });
 const missed = (name: string) => ({ name, reason: 'The group did not reach the state.' });
 const unsupported = (name: string) => ({ name, reason: 'It needs real processes.', isUnsupported: true as const });
@@ -28,6 +33,8 @@ for (const [what, part, exitCode] of [
   ['one of four cases without a result', { compared: ['a', 'b', 'c'], untested: [missed('d')] }, 0],
   ['cases that cannot be simulated', { compared: ['a'], untested: ['b', 'c', 'd'].map(unsupported) }, 0],
   ['a finding in its first case', { compared: ['a'], finding: ['lost'] }, 1],
+  ['cases that cannot differ', { compared: ['a'], leftOut: ['b', 'c', 'd'] }, 0],
+  ['a case that neither ran nor was left out', { leftOut: ['b', 'c', 'd'] }, 2],
   ['a case that did not run', { compared: ['a', 'b', 'c'] }, 2],
   ['half of its cases without a result', { compared: ['a', 'b'], untested: ['c', 'd'].map(missed) }, 2],
   ['no case that can be simulated', { untested: nothing.cases.map(unsupported) }, 2],
@@ -44,11 +51,29 @@ test('a run whose time ended says what it covered', () => {
   );
 });
 
-test('an interrupted run says so, and only a finished one lists the changed classes that nothing loaded', () => {
+test('an interrupted run says so, and only a finished one lists the changed methods that nothing executed', () => {
   const text = textOf({ ...resultOf({ compared: ['a'] }), wasInterrupted: true });
   assert.match(text, /because the run was interrupted/);
   assert.doesNotMatch(text, /ended|x\.Y/);
-  assert.match(textOf(resultOf({ compared: nothing.cases })), /executed:\n- x\.Y/);
+  assert.match(
+    textOf(resultOf({ compared: nothing.cases })),
+    /changed methods:\n- x\.Y\.z[^]*Not tested: 1 changed method/,
+  );
+});
+
+test('a change that no case executes is called untested, and equal builds are called equal', () => {
+  const result = resultOf({ leftOut: nothing.cases });
+  assert.match(textOf(result), /Result: .* so the change is not tested[^]*execute no change: 4/);
+  assert.match(textOf({ ...result, isUnchanged: true }), /Result: This build has the same code as 5\.5\.1/);
+});
+
+test('every loss that only the build has is printed, above a finding and also without one', () => {
+  const losses = Array.from({ length: 30 }, (_, i) => `- case ${i}`);
+  for (const finding of [[], ['The finding']]) {
+    const text = textOf({ ...resultOf({ compared: nothing.cases, finding }), losses });
+    assert.ok(text.includes([losses.join('\n'), ...finding].join('\n\n')));
+    assert.match(text, /Only this build lost messages in 30 runs/);
+  }
 });
 
 test('the result has the digests of both builds, and says if they are equal', () => {

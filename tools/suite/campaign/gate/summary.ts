@@ -1,5 +1,6 @@
 import { counted, durationText } from '../../../base/text/units.ts';
-import type { CommandResult } from '../../../base/text/result.ts';
+import type { CommandResult, NextStep } from '../../../base/text/result.ts';
+import { loneLossBlock } from './lone-losses.ts';
 
 /** A case that ran, but tested nothing on one of the builds. */
 export interface UntestedCase {
@@ -13,6 +14,10 @@ export interface UntestedCase {
 export interface PartResult {
   readonly cases: readonly string[];
   readonly compared: readonly string[];
+  /** Those of `compared` that had the baseline's history. */
+  readonly equal: readonly string[];
+  /** They did not run on the build, because they cannot differ. */
+  readonly leftOut: readonly string[];
   readonly untested: readonly UntestedCase[];
 }
 
@@ -24,10 +29,16 @@ export interface GateResult {
   /** This and the next are lines of the summary. */
   readonly undecided: readonly string[];
   readonly finding: readonly string[];
+  /** A text for each run in which only the build lost messages. */
+  readonly losses: readonly string[];
   readonly durationMs: number;
   readonly wasInterrupted: boolean;
-  /** The changed classes that no case loaded. */
-  readonly unusedClasses: readonly string[];
+  /** No instruction, declaration, resource or library differs. */
+  readonly isUnchanged: boolean;
+  /** The changes because of which no case is left out. */
+  readonly everywhere: readonly string[];
+  /** The changed methods that no case executed. */
+  readonly unusedMethods: readonly string[];
 }
 
 const namesShown = 5;
@@ -38,27 +49,48 @@ const untestedShareMax = 0.25;
 export function gateExitCode({ grid, scenarios, undecided, finding }: GateResult, ofSearch = 0): 0 | 1 | 2 {
   if (finding.length > 0 || ofSearch === 1) return 1;
   if (undecided.length > 0 || ofSearch === 2) return 2;
-  if (grid.compared.length + scenarios.compared.length === 0) return 2;
+  if (testedIn(grid) + testedIn(scenarios) === 0) return 2;
   return isFinished(grid) && isFinished(scenarios) ? 0 : 2;
 }
 
+const testedIn = ({ compared, leftOut }: PartResult) => compared.length + leftOut.length;
+
 function isFinished(part: PartResult): boolean {
   const withoutResult = part.untested.filter(({ isUnsupported }) => !isUnsupported).length;
-  return casesLeftIn(part).length === 0 && withoutResult <= untestedShareMax * (part.compared.length + withoutResult);
+  return casesLeftIn(part).length === 0 && withoutResult <= untestedShareMax * (testedIn(part) + withoutResult);
 }
 
-function casesLeftIn({ cases, compared, untested }: PartResult): string[] {
-  const ran = new Set([...compared, ...untested.map(({ name }) => name)]);
+function casesLeftIn({ cases, compared, leftOut, untested }: PartResult): string[] {
+  const ran = new Set([...compared, ...leftOut, ...untested.map(({ name }) => name)]);
   return cases.filter((name) => !ran.has(name));
 }
 
 export function gateVerdict(result: GateResult, ofSearch?: number): string {
   const { baseline } = result;
   return [
-    `No compared cell or scenario is worse than on ${baseline}, in simulation.`,
+    passText(result),
     `This build is worse than ${baseline}, in simulation.`,
     `The comparison with ${baseline} is inconclusive.`,
   ][gateExitCode(result, ofSearch)]!;
+}
+
+function passText({ baseline, grid, scenarios, isUnchanged }: GateResult): string {
+  if (isUnchanged) return `This build has the same code as ${baseline}, so there is nothing to compare.`;
+  return grid.compared.length + scenarios.compared.length === 0
+    ? `No cell or scenario executes what has changed since ${baseline}, so the change is not tested.`
+    : `No compared cell or scenario is worse than on ${baseline}, in simulation.`;
+}
+
+/** After a run without a random search. @param commands repeat the run, or add the search to it */
+export function gateNextStep(result: GateResult, { again, search }: Record<'again' | 'search', string>): NextStep {
+  const steps: NextStep[] = [
+    ['To also search at random for an hour:', search],
+    ['Look for the cause in the changes above. To compare again after a fix:', again],
+    ['Resolve what is listed above. To continue:', again],
+  ];
+  if (gateExitCode(result) === 0 && result.losses.length > 0)
+    return ['Replay the losses above. To also search at random for an hour:', search];
+  return steps[gateExitCode(result)]!;
 }
 
 /** Says which two builds are compared. @param baseline has a `note` if it is not the one that the user named */
@@ -74,14 +106,14 @@ type Summary = Omit<CommandResult, 'next'>;
 
 /**
  * @param search the result of the random search, if it ran
- * @param isWhole names every case and class, instead of the first few
+ * @param isWhole names every case and method, instead of the first few
  */
 export function gateSummary(
   result: GateResult,
   search?: Summary & { readonly exitCode: number },
   isWhole = false,
 ): Summary {
-  const { grid, scenarios, suspects, undecided, finding, durationMs, unusedClasses } = result;
+  const { grid, scenarios, suspects, undecided, finding, losses, durationMs, everywhere } = result;
   const list = (title: string, names: readonly string[]) => {
     const shown = isWhole ? names : names.slice(0, namesShown);
     const more = shown.length < names.length ? [`${names.length - shown.length} more in outcome.txt`] : [];
@@ -89,6 +121,9 @@ export function gateSummary(
   };
   const untested = [...grid.untested, ...scenarios.untested];
   const left = [grid, scenarios].flatMap(casesLeftIn);
+  // A case that is left may still execute them.
+  const unusedMethods = left.length > 0 || finding.length > 0 ? [] : result.unusedMethods;
+  const total = (kind: 'equal' | 'leftOut') => grid[kind].length + scenarios[kind].length;
   const whyLeft = result.wasInterrupted ? 'the run was interrupted' : 'the time of --for ended';
   const gaps = [
     list(
@@ -96,14 +131,12 @@ export function gateSummary(
       untested.map(({ name, reason }) => `${name}: ${reason}`),
     ),
     list(`Not compared, because ${whyLeft}. The same command continues with them:`, left),
-    // A case that is left may still load them.
-    list(
-      'Changed classes that no cell or scenario loaded, and so none executed:',
-      left.length > 0 ? [] : unusedClasses,
-    ),
+    list('No case was left out, because these changes can affect any:', everywhere),
+    list('Not tested, because no cell or scenario executes these changed methods:', unusedMethods),
   ];
   return {
     details: [
+      loneLossBlock(losses),
       ...(finding.length > 0 ? [finding.join('\n')] : gaps),
       ...(undecided.length === 0 ? [] : [['Possibly worse:', ...undecided].join('\n')]),
       ...(search?.details ?? []),
@@ -111,9 +144,14 @@ export function gateSummary(
     verdict: gateVerdict(result, search?.exitCode),
     evidence: [
       `Compared: ${grid.compared.length} of ${counted(grid.cases.length, 'cell')} of the grid, and ${scenarios.compared.length} of ${counted(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Rerun with new seeds: ${counted(suspects, 'suspect')}.`,
+      `With the baseline's history: ${total('equal')} of these. Left out, because they execute no change: ${total('leftOut')}.`,
+      ...(losses.length === 0
+        ? []
+        : [`Only this build lost messages in ${counted(losses.length, 'run')}, listed above.`]),
       ...(search === undefined ? [] : [`Random search: ${search.verdict}`, ...(search.evidence ?? [])]),
     ],
     notTested: [
+      ...(unusedMethods.length === 0 ? [] : [counted(unusedMethods.length, 'changed method')]),
       ...(untested.length + left.length === 0 ? [] : [`${untested.length + left.length} of the cells and scenarios`]),
       ...(search?.notTested ?? ['real processes']),
     ],

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { repeatsByKind } from '../simulated/repeats.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
-import { observationOfRun } from './symptoms.ts';
+import { isEqualRun, isFarWorse, observationOfRun } from './symptoms.ts';
 
 const clean = {
   violations: [],
   allowed: 0,
-  repeated: 0,
+  repeated: {},
   brokenPromises: {},
   schedule: { actions: [] },
   played: [],
@@ -24,7 +25,37 @@ test('losses count even if they match a known issue, or the settings allow them'
   assert.deepEqual(observationOfRun({ run, knownIssues: ['lone-master-acknowledges'] }), {
     symptoms: { 'no-acknowledged-loss': 14, 'messages lost as the settings allow': 7 },
     resembles: ['lone-master-acknowledges'],
+    lost: { 'no-acknowledged-loss': 4 },
   });
+});
+
+test('the ids of a check are counted together, and each alone', () => {
+  const violations = ['behind', 'differs'].map((id) => ({ check: 'replica-queues', id }));
+  assert.deepEqual(observationOfRun({ run: runWith({ violations }) }).symptoms, {
+    'replica-queues': 2,
+    'replica-queues (behind)': 1,
+    'replica-queues (differs)': 1,
+  });
+});
+
+test('repeats of one kind are not hidden by those of another', () => {
+  const sends = [{ key: 'a' }, { key: 't', kind: 'timer' }] as const;
+  const symptomsOf = (timers: number) => {
+    const repeated = repeatsByKind([...'a'.repeat(51).split(''), ...'t'.repeat(timers).split('')], sends);
+    return observationOfRun({ run: runWith({ repeated }) }).symptoms;
+  };
+  const worse = Object.entries(symptomsOf(35)).filter(([symptom, count]) =>
+    isFarWorse(symptom, [{ build: [count], baseline: [symptomsOf(2)[symptom]!] }]),
+  );
+  assert.deepEqual(worse, [['repeated timer messages', 35]]);
+});
+
+test('runs are equal only if both their digests and their symptoms are', () => {
+  const run = { symptoms: { lost: 1 }, resembles: [], trace: { digest: 'a', executed: '' } };
+  assert.ok(isEqualRun(run, { ...run }));
+  assert.ok(!isEqualRun(run, { ...run, symptoms: {} }));
+  assert.ok(!isEqualRun(run, { ...run, trace: { digest: 'b', executed: '' } }));
+  assert.ok(!isEqualRun({ ...run, trace: undefined }, { ...run, trace: undefined }));
 });
 
 test('a run that crashed or missed its state is a symptom, and not a clean run', () => {

@@ -1,11 +1,17 @@
 // Reduces a run to counts that two builds can be compared by. Known issues take nothing away from them.
+import { isDeepStrictEqual } from 'node:util';
+import type { ViolatedInvariant } from '../../../base/failure.ts';
 import { masterObservations } from '../../../lab/assertions/roles/lost-masters.ts';
+import type { RunTrace } from '../../../lab/host/simulated/inventory.ts';
+import { isLoss } from '../../../lab/judge/checks.ts';
+import type { SendKind } from '../../../lab/judge/history/ledger.ts';
 import { recoveryMs } from '../../../lab/judge/recovery.ts';
 import { failureParts } from '../../../model/known-issues/signature.ts';
 import { failedSteps } from '../../report/decide.ts';
 import { detailsOfStep } from '../../report/failure-details.ts';
-import type { ScenarioResult } from '../../report/types.ts';
+import type { ScenarioResult, StepResult } from '../../report/types.ts';
 import { reasonOf } from '../../report/verdict.ts';
+import type { RepeatCounts } from '../simulated/repeats.ts';
 import type { JudgedRun } from '../simulated/runner.ts';
 import { writeStopsOf } from '../simulated/write-stops.ts';
 import { type Samples, sumOf } from './rank-test.ts';
@@ -15,6 +21,10 @@ export interface Observation {
   readonly symptoms: Readonly<Record<string, number>>;
   /** The known issues that the symptoms resemble. */
   readonly resembles: readonly string[];
+  /** The number of protected messages that were lost, by check. Absent if none was. */
+  readonly lost?: Readonly<Record<string, number>>;
+  /** Absent after an error of the simulator. */
+  readonly trace?: RunTrace;
   /** Why the run does not test its case. */
   readonly untested?: string;
   /** The case needs what the simulator or the build lacks. */
@@ -27,10 +37,28 @@ type Count = readonly [symptom: string, count: number];
 
 const allowedLoss = 'messages lost as the settings allow';
 const outage = 'seconds without writes';
-const repeats = 'repeated messages';
+const repeatsOf = (kind: string) => `repeated ${kind} messages`;
 
+/** After a failover, a consumer gets the last seconds of its queues again, so a busy kind has a larger margin. */
+const repeatMargins: Readonly<Record<SendKind, number>> = {
+  ordinary: 25,
+  batch: 25,
+  large: 10,
+  ordered: 10,
+  quiet: 10,
+  delayed: 10,
+  timer: 15,
+  scheduled: 10,
+  transactional: 10,
+  pop: 10,
+  retry: 10,
+};
 /** Timing alone changes these counts of a run by about this much. */
-const margins: Readonly<Record<string, number>> = { [allowedLoss]: 5, [outage]: 3, [repeats]: 50 };
+const margins: Readonly<Record<string, number>> = {
+  [allowedLoss]: 5,
+  [outage]: 3,
+  ...Object.fromEntries(Object.entries(repeatMargins).map(([kind, margin]) => [repeatsOf(kind), margin])),
+};
 /** A harmless change of timing can make a known race somewhat more frequent. */
 const factor = 2;
 
@@ -46,58 +74,88 @@ export function isFarWorse(symptom: string, cases: readonly Samples[]): boolean 
 /** Whether a correct build has the symptom too. */
 export const isOrdinary = (symptom: string): boolean => symptom in margins;
 
+/** The digest leaves out the bytes that the lab reads, and a build's own list of known issues adds symptoms, so these must agree too. */
+export function isEqualRun(build: Observation, baseline: Observation): boolean {
+  const digest = build.trace?.digest;
+  return (
+    digest !== undefined && digest === baseline.trace?.digest && isDeepStrictEqual(build.symptoms, baseline.symptoms)
+  );
+}
+
 /** @param missed why a run with a verdict does not test its case */
 export function observationOfRun(
-  { run, error, cause, knownIssues = [] }: Partial<JudgedRun>,
+  { run, trace, error, cause, knownIssues = [] }: Partial<JudgedRun>,
   missed?: string,
 ): Observation {
-  if (run === undefined || run.startFailure !== undefined) return { ...observationOf([], [], error), hasError: true };
+  if (run === undefined || run.startFailure !== undefined)
+    return { ...observationOf([], [], error), hasError: true, ...(trace && { trace }) };
   const { violations, sifted = [], allowed, repeated, brokenPromises, schedule, played, sends } = run;
   const stopsMs = writeStopsOf(schedule.actions, played, sends).map(
     ([, ms]) => ms ?? schedule.recoveryMs ?? recoveryMs,
   );
   const returned = cause?.key?.fields?.like;
   const counts: Count[] = [
-    ...[...violations, ...sifted].map(countOf),
+    ...[...violations, ...sifted].flatMap(countsOf),
     ...Object.entries(brokenPromises),
     [allowedLoss, allowed],
-    [repeats, repeated],
+    ...repeatCounts(repeated),
     [outage, Math.round(Math.max(0, ...stopsMs) / 1000)],
     ...(returned === undefined ? [] : [[`failures like ${returned}, which the build should not have`, 1] as const]),
   ];
-  return observationOf(counts, knownIssues, error ?? missed);
+  return { ...observationOf(counts, knownIssues, error ?? missed), ...lossesIn(violations), ...(trace && { trace }) };
 }
 
-export function observationOfScenario(result: ScenarioResult, sifted: readonly SiftedViolation[]): Observation {
+export function observationOfScenario(
+  result: ScenarioResult,
+  { sifted, repeated, trace }: { sifted: readonly SiftedViolation[]; repeated: RepeatCounts; trace: RunTrace },
+): Observation {
   const { verdict, steps, messages, observations, knownIssues = [] } = result;
   const valuesOf = (note: string) => observations.flatMap(({ what, value }) => (what === note ? [value] : []));
   const awayMs = valuesOf(masterObservations.away).filter((ms) => typeof ms === 'number');
-  const failures = failedSteps(steps).flatMap((step) =>
-    failureParts(detailsOfStep(step)).map(
-      ({ check, id, count }): Count => [
-        check ? nameOf(check, id) : `failures of ${id ?? `"${step.text}"`}`,
-        count ?? 1,
-      ],
-    ),
-  );
   const counts: Count[] = [
-    ...failures,
-    ...sifted.map(countOf),
+    ...countsOfSteps(steps),
+    ...sifted.flatMap(countsOf),
     [allowedLoss, messages?.allowed ?? 0],
-    [repeats, messages?.duplicated ?? 0],
+    ...repeatCounts(repeated),
     [outage, Math.round(Math.max(0, ...awayMs) / 1000)],
   ];
   const untested = ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined;
   const hasError = verdict !== 'unsupported' && failedSteps(steps).some((step) => detailsOfStep(step).kind === 'error');
   return {
     ...observationOf(counts, knownIssues, untested),
+    ...lossesIn(failedSteps(steps).flatMap((step) => failureParts(detailsOfStep(step)))),
+    trace,
     ...(hasError && { hasError }),
     ...(verdict === 'unsupported' && { isUnsupported: true }),
   };
 }
 
-const countOf = ({ check, id, count }: SiftedViolation): Count => [nameOf(check, id), count ?? 1];
-const nameOf = (check: string, id?: string) => (id === undefined ? check : `${check} (${id})`);
+export function symptomsOfSteps(steps: readonly StepResult[]): string[] {
+  return countsOfSteps(steps).map(([symptom]) => symptom);
+}
+
+function countsOfSteps(steps: readonly StepResult[]): Count[] {
+  return failedSteps(steps).flatMap((step) =>
+    failureParts(detailsOfStep(step)).flatMap(({ check, id, count }): Count[] =>
+      check ? countsOf({ check, id, count }) : [[`failures of ${id ?? `"${step.text}"`}`, count ?? 1]],
+    ),
+  );
+}
+
+/** One bug can violate a check under several ids, so they are pooled. Each also counts alone, or a known issue of one would hide the others. */
+function countsOf({ check, id, count = 1 }: ViolatedInvariant): Count[] {
+  return [check, ...(id === undefined ? [] : [`${check} (${id})`])].map((symptom) => [symptom, count]);
+}
+
+function repeatCounts(repeated: RepeatCounts): Count[] {
+  return Object.entries(repeated).map(([kind, count]) => [repeatsOf(kind), count]);
+}
+
+function lossesIn(violations: readonly Partial<ViolatedInvariant>[]): Pick<Observation, 'lost'> {
+  const lost: Record<string, number> = {};
+  for (const { check, count = 1 } of violations.filter(isLoss)) lost[check!] = (lost[check!] ?? 0) + count;
+  return Object.keys(lost).length === 0 ? {} : { lost };
+}
 
 /** A build that keeps a case from being tested is worse than one that does not. */
 function observationOf(counts: readonly Count[], resembles: readonly string[], untested?: string): Observation {

@@ -15,8 +15,9 @@ export interface Commands {
   readonly confirm: (feature: string, profile: string) => string;
 }
 
-const files = { story: 'story.txt', schedule: 'schedule.json', feature: 'scenario.feature' };
-const serverFiles = '{{namesrv,controller,broker-a}-[0-9].{log,conf},clients.log}';
+export const featureFile = 'scenario.feature';
+const files = { story: 'story.txt', schedule: 'schedule.json', feature: featureFile };
+const serverFiles = '{{namesrv,controller,broker-a}-[0-9].{log,conf},clients.log,cluster.json,log-ends.ndjson}';
 const logLinesShown = 8;
 
 /** Replaces the evidence of an earlier run in the folder. Returns the lines that say where it is, and how to repeat the run. */
@@ -31,7 +32,7 @@ export function writeEvidence(folder: string, run: SimulatedRun, commands: Comma
     copyFileSync(path.join(run.folder, name), place(name));
   writeFileSync(place('attempts.jsonl'), lines(run.sends));
   writeFileSync(place('timeline.ndjson'), lines(run.timeline));
-  writeFileSync(place(files.schedule), `${JSON.stringify(schedule, null, 1)}\n`);
+  writeSchedule(place(files.schedule), schedule);
   if (missing.length === 0) writeFileSync(place(files.feature), featureOf({ ...run, schedule }));
   const pointers = [
     `Logs and history: ${displayPath(folder)}`,
@@ -53,6 +54,10 @@ export function writeEvidence(folder: string, run: SimulatedRun, commands: Comma
   ];
   writeFileSync(place(files.story), `${story.join('\n')}\n`);
   return pointers;
+}
+
+export function writeSchedule(file: string, schedule: SimulatedSchedule): void {
+  writeFileSync(file, `${JSON.stringify(schedule, null, 1)}\n`);
 }
 
 export function readStory(folder: string): string[] {

@@ -1,4 +1,4 @@
-// The worker thread of a `Runner`. It answers each schedule or scenario with its result, or with the text of the simulator's error. Null ends it.
+// The worker thread of a `Runner`. It answers each schedule or scenario with its result and trace, or with the text of the simulator's error. Null ends it.
 import { on } from 'node:events';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
@@ -11,6 +11,8 @@ const port = parentPort!;
 const simulator = await Simulator.start(workerData as SimulatorBuild);
 
 async function answer(order: SimulatedSchedule | ScenarioOrder): Promise<void> {
+  // A scenario can end before it begins a simulation.
+  simulator.lastTrace = { digest: '', executed: '' };
   // A search runs no scenario, and need not load Cucumber.
   const run =
     'place' in order
@@ -20,7 +22,7 @@ async function answer(order: SimulatedSchedule | ScenarioOrder): Promise<void> {
     if (thrown instanceof SimulatorError) return thrown.message;
     throw thrown;
   });
-  port.postMessage(result);
+  port.postMessage(typeof result === 'string' ? result : { ...result, trace: simulator.lastTrace });
 }
 
 for await (const [order] of on(port, 'message')) {

@@ -4,6 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { moduleExtension } from '../../../base/paths/project-root.ts';
 import { fullDiskText } from '../../../base/system-errors.ts';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
+import type { RunTrace } from '../../../lab/host/simulated/inventory.ts';
 import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
 import type { SimulatedRun } from './simulate.ts';
 import { type SimulatedVerdict, verdictOf } from './verdict.ts';
@@ -25,7 +26,10 @@ export interface SimulatedSetup {
 export interface JudgedRun extends SimulatedVerdict {
   /** Absent after an error of the simulator, and on a full disk. */
   readonly run?: SimulatedRun;
+  readonly trace?: RunTrace;
 }
+
+type Traced<Result> = Result & { readonly trace: RunTrace };
 
 /** Runs and judges one schedule at a time, and replaces its simulator after an error. A simulation needs a thread of its own, whose clock it replaces. */
 export class Runner implements AsyncDisposable {
@@ -44,15 +48,15 @@ export class Runner implements AsyncDisposable {
     const fullDisk = fullDiskText();
     if (fullDisk !== null) return { verdict: 'inconclusive', cause: null, error: fullDisk };
     if (typeof run === 'string') return { verdict: 'inconclusive', cause: null, error: run };
-    return { ...verdictOf(run, this.#setup.issues, this.#setup.ruledOut), run };
+    return { ...verdictOf(run, this.#setup.issues, this.#setup.ruledOut), run, trace: run.trace };
   }
 
   /** Returns a text after an error of the simulator. Throws the reason of `stop`. */
-  runScenario(order: ScenarioOrder): Promise<ScenarioRun | string> {
-    return this.#ask(order);
+  runScenario(order: ScenarioOrder): Promise<Traced<ScenarioRun> | string> {
+    return this.#ask<ScenarioRun>(order);
   }
 
-  async #ask<Result>(order: SimulatedSchedule | ScenarioOrder): Promise<Result | string> {
+  async #ask<Result>(order: SimulatedSchedule | ScenarioOrder): Promise<Traced<Result> | string> {
     const { build, stop, interrupted } = this.#setup;
     stop.throwIfAborted();
     this.#ended.signal.throwIfAborted();
@@ -62,7 +66,7 @@ export class Runner implements AsyncDisposable {
     const [result] = (await once(worker, 'message', { signal: interrupted }).catch((thrown: unknown) => {
       if (interrupted?.aborted) stop.throwIfAborted();
       throw thrown;
-    })) as [Result | string];
+    })) as [Traced<Result> | string];
     if (typeof result === 'string') await this.#stopThread();
     return result;
   }

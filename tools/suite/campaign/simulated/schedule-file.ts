@@ -16,6 +16,7 @@ import {
   heldThread,
   layouts,
   profiles,
+  quickStartIdentity,
   simulatedCommands,
   retries,
   roleEvents,
@@ -31,7 +32,7 @@ const settingsOf = (role: Role) =>
   settingsSchemaOf(role)
     .superRefine((given, context) => {
       for (const [key, value] of Object.entries(given))
-        if (!isSimulatedSetting(key, String(value)))
+        if (!isSimulatedSetting(key, String(value)) && quickStartIdentity[key] !== String(value))
           context.addIssue({
             code: 'custom',
             path: [key],

@@ -12,14 +12,20 @@ import type { SimulatedSchedule } from './vocabulary.ts';
 import { writeStopsOf } from './write-stops.ts';
 import { compareSchedule } from '../gate/compare-schedule.ts';
 import { differenceLines } from '../gate/finding.ts';
+import { lossFolder } from '../gate/lone-losses.ts';
 
 interface SearchOptions extends SimulatedSetup {
   readonly journal: CampaignJournal;
   readonly schedules: Iterator<SimulatedSchedule, never>;
   /** A digest of all that decides a seed's result. */
   readonly identity: string;
-  /** With it, only the comparison with this build makes a finding. `level` is the greatest probability of a false alarm. */
-  readonly baseline?: SimulatedSetup & { readonly level: number };
+  /** With it, only the comparison with this build makes a finding. */
+  readonly baseline?: SimulatedSetup & {
+    /** The greatest probability of a false alarm. */
+    readonly level: number;
+    /** Receives the lines about runs in which only the build lost messages. */
+    readonly onLosses: (lines: readonly string[]) => void;
+  };
   readonly origin: SimulatedOrigin;
   readonly workers: number;
   readonly commands: Commands;
@@ -87,7 +93,7 @@ class Search {
     const startedMs = Date.now();
     const own = await runner.run(schedule);
     const judged: ComparedRun = ofBaseline === undefined ? own : await this.#compared(own, runner, ofBaseline);
-    const { run, isInherited, comparison: _lines, ...verdict } = judged;
+    const { run, isInherited, comparison: _lines, trace: _trace, ...verdict } = judged;
     const { violations = [], played = [], sends = [], digest, unchecked, allowed, allowedAfter } = run ?? {};
     const injected = injectedIn(played);
     const finding = verdict.verdict === 'fail' && !isInherited ? this.#findingFor(judged) : undefined;
@@ -127,13 +133,17 @@ class Search {
     // The shares 1/2, 1/6, 1/12 and so on add up to 1, however long the search runs.
     const number = ++this.#comparisons;
     const level = this.#options.baseline!.level / number / (number + 1);
-    const { commands, interrupted } = this.#options;
-    const comparison = await compareSchedule(judged, { build, baseline }, commands, level).catch((thrown: unknown) => {
-      // A signal must not discard a failure that has been seen.
-      if (interrupted?.aborted && verdict === 'fail')
-        return { worse: [], undecided: [], untested: 'It was interrupted.' };
-      throw thrown;
-    });
+    const { commands, interrupted, journal } = this.#options;
+    const folder = path.join(journal.folder, lossFolder);
+    const comparison = await compareSchedule(judged, { build, baseline }, commands, { level, folder }).catch(
+      (thrown: unknown) => {
+        // A signal must not discard a failure that has been seen.
+        if (interrupted?.aborted && verdict === 'fail')
+          return { worse: [], undecided: [], losses: [], untested: 'It was interrupted.' };
+        throw thrown;
+      },
+    );
+    this.#options.baseline!.onLosses(comparison.losses);
     const [[worst], [open]] = [comparison.worse, comparison.undecided];
     if (worst === undefined)
       return {

@@ -5,6 +5,7 @@ import { type Simulator, SimulatorError } from '../../../lab/host/simulated/simu
 import { type Action, faultKind, isFault } from '../action.ts';
 import { type AllowedCounts, allowedCounts } from '../allowed-losses.ts';
 import { Player } from './play/player.ts';
+import { type RepeatCounts, repeatsByKind } from './repeats.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
@@ -21,6 +22,8 @@ export interface PlayedAction {
   readonly isDone: boolean;
   /** Of each replica, just before the action. */
   readonly logEnds?: Readonly<Record<string, number>>;
+  /** What a check found. */
+  readonly violations?: readonly Violation[];
 }
 
 export interface SimulatedRun {
@@ -41,8 +44,8 @@ export interface SimulatedRun {
   /** The number of messages that were lost as the settings allow. */
   readonly allowed: number;
   readonly allowedAfter: AllowedCounts;
-  /** The number of deliveries of messages that had been processed already. */
-  readonly repeated: number;
+  /** The deliveries of messages that had been processed already. */
+  readonly repeated: RepeatCounts;
   readonly brokenPromises: Readonly<Record<string, number>>;
   readonly endMs: number;
   readonly digest: string;
@@ -82,7 +85,7 @@ async function runOn(
     const nothing = { violations: [], played: [], timeline: [], sends: [], unchecked: 0, allowed: 0, allowedAfter: {} };
     return {
       ...nothing,
-      repeated: 0,
+      repeated: {},
       brokenPromises: {},
       startFailure: errorText(thrown).split('\n')[0],
       endMs: Date.now(),
@@ -102,7 +105,10 @@ async function runOn(
     unproved: trial.history.unproved,
     allowed: allowed.length,
     allowedAfter: allowedCounts(allowed),
-    repeated: repeatedRows(group.workload.deliveries).length,
+    repeated: repeatsByKind(
+      repeatedRows(group.workload.deliveries).map(({ key }) => key),
+      sends,
+    ),
     brokenPromises: group.brokenPromises,
     endMs: Date.now(),
   };
@@ -124,6 +130,7 @@ async function playAll(
       isDone: action.kind === 'check' || (await player.play(action)),
     });
     const violations = action.kind === 'check' ? await group.recover() : [];
+    if (violations.length > 0) played.push({ ...played.pop()!, violations });
     if (violations.some((one) => !outlastsDamage || isLoss(one) || one.check === 'recovery'))
       return [...damage, ...violations];
     damage.push(...violations.filter(({ check, id }) => !damage.some((one) => one.check === check && one.id === id)));

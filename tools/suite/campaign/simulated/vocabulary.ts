@@ -19,6 +19,8 @@ export interface SimulatedSchedule extends Schedule {
 }
 
 export const profiles = ['documented', 'tuned'];
+/** What Apache's quick-start files for controller mode set. Without them, a broker has the id 0 and a master's role until a controller answers. */
+export const quickStartIdentity: Readonly<Record<string, string>> = { brokerId: '-1', brokerRole: 'SLAVE' };
 /** The workload fills a buffer of this size within a second, as that of production fills a real one. */
 export const smallBufferBytes = 8_192;
 

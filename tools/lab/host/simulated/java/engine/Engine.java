@@ -42,9 +42,10 @@ public final class Engine {
     Class.forName("java.lang.VirtualThread");
     FileChannel.open(Path.of(".")).close();
     FileImage.prepare();
+    Class.forName(Executions.class.getName());
   }
 
-  private static void serve() throws IOException {
+  private static void serve() throws IOException, ReflectiveOperationException {
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     OutputStream output = new FileOutputStream(FileDescriptor.out);
     for (String line = input.readLine(); line != null; line = input.readLine()) {
@@ -59,6 +60,7 @@ public final class Engine {
               Scheduler.eventCount(),
               "events",
               World.current().takeEvents());
+      if (step.getBooleanValue("isLast")) answer.put("executed", Executions.take());
       output.write((answer + "\n").getBytes(UTF_8));
     }
   }

@@ -11,6 +11,7 @@ import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodElement;
 import java.lang.classfile.MethodModel;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -19,7 +20,7 @@ import java.util.Set;
  * @param placed receives the names of the failpoints that were found
  */
 record ClassRewriter(
-    Hooks hooks, StaticFields statics, List<Failpoint> failpoints, Set<String> placed) {
+    Hooks hooks, StaticFields statics, Inventory inventory, List<Failpoint> failpoints, Set<String> placed) {
   /** The simulator's JVM verifies no bytecode, so it needs no stack maps. */
   static final ClassFile FILES =
       ClassFile.of(
@@ -42,19 +43,20 @@ record ClassRewriter(
   }
 
   byte[] rewrite(ClassModel model, Level level) {
+    Map<MethodModel, Integer> rows = inventory.rowsOf(model);
     return FILES.transformClass(
         model,
         (builder, element) -> {
           switch (element) {
             case FieldModel field when statics.hasHolder(model) && StaticFields.moves(field) -> {}
             case MethodModel method when method.code().isPresent() ->
-                rewrite(builder, model, method, level);
+                rewrite(builder, model, method, level, rows.get(method));
             default -> builder.with(element);
           }
         });
   }
 
-  private void rewrite(ClassBuilder builder, ClassModel model, MethodModel method, Level level) {
+  private void rewrite(ClassBuilder builder, ClassModel model, MethodModel method, Level level, Integer row) {
     String original = method.methodName().stringValue();
     String name =
         original.equals(CLASS_INIT_NAME) && statics.hasHolder(model)
@@ -71,7 +73,7 @@ record ClassRewriter(
               case AccessFlags _ -> {}
               case CodeModel body ->
                   copy.withCode(
-                      code -> new MethodRewriter(this, level, method, name, code).emit(body));
+                      code -> new MethodRewriter(this, level, method, name, code).emit(body, row));
               default -> copy.with(element);
             }
           }

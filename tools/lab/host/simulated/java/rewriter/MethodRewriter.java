@@ -39,6 +39,7 @@ final class MethodRewriter {
   private static final ClassDesc MONITOR = ClassDesc.of("switchlab.kernel.Monitor");
   private static final ClassDesc LOOPS = ClassDesc.of("switchlab.kernel.BusyLoops");
   private static final ClassDesc HOLDS = ClassDesc.of("switchlab.engine.Holds");
+  private static final ClassDesc EXECUTIONS = ClassDesc.of("switchlab.engine.Executions");
 
   /** The methods at which a random hold can stop a thread: those of servers, except accessors. */
   private static final Pattern HOLDABLE =
@@ -82,8 +83,11 @@ final class MethodRewriter {
         context.failpoints().stream().filter(point -> point.method().equals(fullName)).toList();
   }
 
-  void emit(CodeModel body) {
+  /** The row is that of the inventory, or null. A body that is replaced never counts as executed. */
+  void emit(CodeModel body, Integer row) {
     emitReplacement();
+    if (row != null)
+      code.loadConstant(row).invokestatic(EXECUTIONS, "enter", MethodTypeDesc.of(CD_void, CD_int));
     if (level == Level.SERVER && HOLDABLE.matcher(fullName).matches()) {
       emitHold("atMethod", owner.asSymbol().displayName() + "." + method.methodName());
     }

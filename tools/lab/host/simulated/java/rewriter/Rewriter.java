@@ -1,5 +1,7 @@
 package switchlab.rewriter;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.lang.classfile.ClassModel;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -23,8 +26,8 @@ import switchlab.rewriter.ClassRewriter.Level;
  * Writes a jar of rewritten classes, and prints the failpoints that it has placed.
  *
  * <pre>
- * Rewriter OUTPUT                      the JDK's classes
- * Rewriter OUTPUT FAILPOINTS JAR...    those of a build. Spaces separate the failpoints.
+ * Rewriter OUTPUT                                the JDK's classes
+ * Rewriter OUTPUT INVENTORY FAILPOINTS JAR...    those of a build. Spaces separate the failpoints.
  * </pre>
  */
 public final class Rewriter {
@@ -56,6 +59,7 @@ public final class Rewriter {
 
   private final Hooks hooks = new Hooks();
   private final StaticFields statics = new StaticFields();
+  private final Inventory inventory = new Inventory();
   private final Map<String, Input> inputs = new TreeMap<>();
 
   private record Input(ClassModel model, Level level) {}
@@ -68,10 +72,12 @@ public final class Rewriter {
     rewriter.hooks.add(KERNEL_HOOKS, isJdk);
     if (isJdk) rewriter.readJdk();
     else rewriter.hooks.add(ENGINE_HOOKS, true);
-    for (int i = 2; i < args.length; i++) rewriter.readJar(args[i]);
+    for (int i = 3; i < args.length; i++) rewriter.readJar(args[i]);
+    var rows = CompletableFuture.supplyAsync(rewriter.inventory::rows);
     rewriter.write(
         Path.of(args[0]),
-        isJdk ? List.of() : Stream.of(args[1].split(" ")).map(Failpoint::parse).toList());
+        isJdk ? List.of() : Stream.of(args[2].split(" ")).map(Failpoint::parse).toList());
+    if (!isJdk) Files.write(Path.of(args[1]), rows.join());
     for (String method : rewriter.hooks.missing()) System.err.println("missing method: " + method);
     System.exit(rewriter.hooks.missing().isEmpty() ? 0 : 1);
   }
@@ -93,13 +99,14 @@ public final class Rewriter {
     try (ZipFile zip = new ZipFile(jar)) {
       for (ZipEntry entry : Collections.list(zip.entries())) {
         String name = entry.getName().replace(".class", "");
-        if (!entry.getName().endsWith(".class") || inputs.containsKey(name)) continue;
-        boolean isServer = SERVER.matcher(name).matches();
+        boolean isClass = entry.getName().endsWith(".class");
+        boolean isServer = isClass && SERVER.matcher(name).matches();
+        if (!isServer) inventory.addFile(jar, entry);
+        if (!isClass || inputs.containsKey(name)) continue;
         if (!isServer && !LIBRARY.matcher(name).matches()) continue;
-        add(
-            name,
-            zip.getInputStream(entry).readAllBytes(),
-            isServer ? Level.SERVER : Level.LIBRARY);
+        byte[] bytes = zip.getInputStream(entry).readAllBytes();
+        add(name, bytes, isServer ? Level.SERVER : Level.LIBRARY);
+        if (isServer) inventory.addClass(name, bytes, inputs.get(name).model());
         if (isServer || STATEFUL.matcher(name).matches()) statics.add(inputs.get(name).model());
       }
     }
@@ -110,9 +117,13 @@ public final class Rewriter {
   }
 
   private void write(Path output, List<Failpoint> failpoints) throws IOException {
-    ClassRewriter rewriter = new ClassRewriter(hooks, statics, failpoints, new TreeSet<>());
+    ClassRewriter rewriter = new ClassRewriter(hooks, statics, inventory, failpoints, new TreeSet<>());
     try (var jar = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(output)))) {
       jar.setLevel(Deflater.BEST_SPEED);
+      if (!inventory.isEmpty()) {
+        jar.putNextEntry(new ZipEntry("switchlab/rows.txt"));
+        jar.write(inventory.numberRows().getBytes(UTF_8));
+      }
       for (var entry : inputs.entrySet()) {
         ClassModel model = entry.getValue().model();
         jar.putNextEntry(new ZipEntry(entry.getKey() + ".class"));

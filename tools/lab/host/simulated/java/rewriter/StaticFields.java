@@ -62,6 +62,8 @@ final class StaticFields {
     String field = access.name().stringValue();
     ClassDesc holder = holderOf(classes.get(access.owner().asInternalName()), field);
     if (holder == null) return false;
+    // The original instruction loads this class, and the gate relies on the list of loaded ones.
+    code.ldc(access.owner()).pop();
     ClassDesc type = access.typeSymbol();
     code.invokestatic(holder, "get", MethodTypeDesc.of(holder));
     if (access.opcode() == Opcode.GETSTATIC) code.getfield(holder, field, type);

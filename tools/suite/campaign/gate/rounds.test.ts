@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Runner } from '../simulated/runner.ts';
+import { BuildRuns, type Case } from './build-runs.ts';
+import { Changes } from './changes.ts';
+import { inventoryOf, traceOf } from './inventory.fixture.ts';
+import { loneLossLines, observeCounterparts } from './lone-losses.ts';
+import { Rounds } from './rounds.ts';
+import { RunCache } from './run-cache.ts';
+import type { Observation } from './symptoms.ts';
+
+type Behavior = (cell: number, attempt: number) => Partial<Observation>;
+
+const names = Array.from({ length: 100 }, (_, i) => String(i));
+const changes = new Changes(inventoryOf({ 'p.A.run()V': 2 }), inventoryOf({ 'p.A.run()V': 1 }));
+const loss = { symptoms: { 'no-acknowledged-loss': 2 }, lost: { 'no-acknowledged-loss': 2 } };
+
+function buildOf(behavior: Behavior) {
+  const log: string[] = [];
+  const caseOf = (name: string): Case => ({
+    run: async (_, attempt) => {
+      log.push(`${name}/${attempt}`);
+      return { symptoms: {}, resembles: [], ...behavior(Number(name), attempt) };
+    },
+    show: () => assert.fail(),
+    replay: (attempt) => `replay ${name}/${attempt}`,
+  });
+  const cases = new Map(names.map((name) => [name, caseOf(name)]));
+  return { log, runs: new BuildRuns({ cases, runners: [{}, {}] as Runner[], cache: new RunCache() }) };
+}
+
+async function compare(ofBuild: Behavior, ofBaseline: Behavior, isCached = true) {
+  const build = buildOf(ofBuild);
+  const baseline = buildOf(ofBaseline);
+  if (isCached) await baseline.runs.observe(names, [0]);
+  const builds = { build: build.runs, baseline: baseline.runs };
+  const rounds = new Rounds(names, builds, { changes, level: 0.01, workers: 2, stop: new AbortController().signal });
+  await rounds.run();
+  return { rounds, builds, log: build.log, baselineLog: baseline.log };
+}
+
+test('only the cases that execute the change run on the build, whether or not the baseline is cached', async () => {
+  const stock: Behavior = (cell) => ({ trace: traceOf([Number(cell % 40 === 10)]) });
+  for (const isCached of [true, false]) {
+    const { rounds, log } = await compare(stock, stock, isCached);
+    assert.deepEqual(log, ['10/0', '50/0', '90/0']);
+    assert.equal(rounds.leftOut.length, 97);
+  }
+});
+
+test('the case that executes the change most often runs first, and its regression ends the run', async () => {
+  const stock: Behavior = (cell) => ({ trace: traceOf([cell === 77 ? 2 : 1]) });
+  const { rounds, log } = await compare((cell) => ({ ...stock(cell, 0), ...(cell === 77 && loss) }), stock);
+  assert.deepEqual(rounds.last.worse[0]?.cases, ['77']);
+  assert.equal(log[0], '77/0');
+  assert.ok(log.length <= 16, String(log));
+});
+
+test('an empty cache does not delay a plain regression', async () => {
+  const { rounds, baselineLog } = await compare(
+    () => loss,
+    () => ({}),
+    false,
+  );
+  assert.equal(rounds.last.worse.length, 1);
+  assert.ok(baselineLog.length < 40);
+});
+
+test("a run with the baseline's digest is not repeated, although other seeds lack its symptom", async () => {
+  const withDigest =
+    (digest: string): Behavior =>
+    (cell, attempt) => ({ trace: traceOf([1], digest), ...(cell === 3 && attempt === 0 && loss) });
+  assert.equal((await compare(withDigest('a'), withDigest('a'))).log.length, 100);
+  assert.ok((await compare(withDigest('b'), withDigest('a'))).log.length > 100);
+});
+
+test('a symptom that is rare in each case, and never recurs in it, is found once all have run', async () => {
+  const { rounds } = await compare(
+    (cell, attempt) => (cell % 6 === 0 && attempt === 0 ? loss : {}),
+    () => ({}),
+  );
+  assert.equal(rounds.last.worse[0]?.cases.length, 100);
+});
+
+test('a loss that only the build has is kept with its replay, although new seeds pass', async () => {
+  const other = { symptoms: { 'timer-delivered': 1 }, lost: { 'timer-delivered': 1 } };
+  const ofBuild: Record<string, Partial<Observation>> = { '1/0': loss, '1/2': other, '1/3': other, '2/0': loss };
+  const ofBaseline: typeof ofBuild = { '1/3': other, '2/0': loss };
+  const { rounds, builds } = await compare(
+    (cell, attempt) => ofBuild[`${cell}/${attempt}`] ?? {},
+    (cell, attempt) => ofBaseline[`${cell}/${attempt}`] ?? {},
+  );
+  await observeCounterparts(builds);
+  assert.deepEqual(rounds.last.worse, []);
+  assert.deepEqual(loneLossLines(builds, ''), [
+    '- 1: 2 in no-acknowledged-loss\n  replay 1/0',
+    '- 1: 1 in timer-delivered\n  replay 1/2',
+  ]);
+});

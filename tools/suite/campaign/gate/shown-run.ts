@@ -1,0 +1,108 @@
+// Presents the run of a finding: its steps with what each failed one expected and observed, and its page.
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { displayPath } from '../../../base/paths/user-folder.ts';
+import { type Check, violationsIn } from '../../../lab/judge/checks.ts';
+import { auditStep, failedSteps, failedWith, failureFieldsOf } from '../../report/decide.ts';
+import { detailsOfStep, violationParts } from '../../report/failure-details.ts';
+import { renderHtml } from '../../report/html/page.ts';
+import { checkDescriptions } from '../../report/text/check-descriptions.ts';
+import { plainFailure } from '../../report/text/plain-failure.ts';
+import { readableJson, shortened } from '../../report/text/readable-json.ts';
+import { reportSchema, type RunReport, type ScenarioResult, type StepResult } from '../../report/types.ts';
+import { symptomsOfSteps } from './symptoms.ts';
+
+/** A run that was repeated for its evidence. */
+export interface ShownRun {
+  /** Its `evidence` is relative to the finding's folder. Known issues are not applied. */
+  readonly result: ScenarioResult;
+  readonly profile: string;
+  readonly seed: number;
+  /** Say how to repeat it. */
+  readonly pointers: readonly string[];
+}
+
+export type ShownBuild = Pick<RunReport, 'target' | 'fixes' | 'knownFailing'>;
+
+interface PageOptions {
+  readonly build: ShownBuild;
+  /** Sentences that follow the reason of the failure. */
+  readonly clues: readonly string[];
+  readonly folder: string;
+}
+
+/** A symptom's counts with the seed of the run. */
+export interface ShownSymptom {
+  readonly symptom: string;
+  readonly build: number;
+  readonly baseline: number;
+}
+
+const textLengthMax = 400;
+
+/** Fails the final audit for a symptom that no step reports, such as a count of repeated messages. */
+export function withSymptom(result: ScenarioResult, { symptom, build, baseline }: ShownSymptom): ScenarioResult {
+  if (symptomsOfSteps(result.steps).includes(symptom)) return result;
+  const seen = `this build has ${build}`;
+  const expected = `the count of "${symptom}" is about ${baseline}, as on the baseline`;
+  const audit = auditStep(result.startedMs + result.durationMs);
+  const steps = [...result.steps, failedWith(audit, { kind: 'assertion', message: seen, expected, seen }, 'fail')];
+  return { ...result, steps, verdict: 'fail', ...failureFieldsOf(failedSteps(steps)[0]!) };
+}
+
+export function stepLines(result: ScenarioResult): string[] {
+  const { name, steps, asked } = result;
+  const failed = failedSteps(steps);
+  const settings = new Set(asked.map(({ key, value }) => `${key}=${value}`));
+  const linesOf = (step: StepResult) => {
+    const text = step.kind === 'Hook' ? 'The final audit' : `${step.keyword.trim()} ${step.text}`;
+    if (failed.includes(step)) return [`  ✗ ${text}`, ...failureLines(step, result)];
+    return step.kind === 'Hook' ? [] : `  ${step.status === 'PASSED' ? '✓' : '-'} ${text}`;
+  };
+  return [
+    `Scenario: ${name}`,
+    ...(settings.size === 0 ? [] : [`  Settings: ${[...settings].join(', ')}`]),
+    ...steps.flatMap(linesOf),
+  ];
+}
+
+/** Returns the line that names the page. */
+export function writePage({ result, profile, seed }: ShownRun, { build, clues, folder }: PageOptions): string {
+  const file = path.join(folder, 'report.html');
+  const whole: RunReport = {
+    ...build,
+    profile,
+    seed,
+    schema: reportSchema,
+    run: path.basename(folder),
+    simulated: true,
+    guest: null,
+    selection: { features: [result.id ?? result.uri], tags: null },
+    shard: null,
+    startedMs: result.startedMs,
+    durationMs: result.durationMs,
+    versions: {},
+    ending: result.plannedEnding,
+    scenarios: [{ ...result, clues }],
+  };
+  writeFileSync(file, renderHtml(whole, [], folder));
+  return `The failure's page: ${displayPath(file)}`;
+}
+
+function failureLines(step: StepResult, { broken }: ScenarioResult): string[] {
+  const details = detailsOfStep(step);
+  const checks = new Set(violationsIn(details).map(({ check }) => check));
+  const violations = [...checks].flatMap((check) => broken.find((violation) => violation.check === check) ?? []);
+  const ofCheck = violations.map((violation) => {
+    const { summary, singular, examples } = violationParts(violation);
+    const example = examples[0] === undefined ? '' : ` (first: ${readableJson(examples[0])})`;
+    const expected = checkDescriptions[violation.check as Check]?.[0] ?? `the check "${violation.check}" passes`;
+    return { expected, seen: (singular ?? summary) + example };
+  });
+  const fallback = { expected: step.kind === 'Outcome' ? step.text : 'the step succeeds' };
+  const phase = details.phase === undefined ? '' : `, when ${details.phase}`;
+  return (ofCheck.length > 0 ? ofCheck : [plainFailure(details, fallback)]).flatMap(({ expected, seen }) => [
+    `      Expected: ${expected}${phase}`,
+    `      Observed: ${shortened(seen, textLengthMax)}`,
+  ]);
+}
