@@ -61,6 +61,8 @@ interface CompareOptions {
   readonly rounds?: number;
   /** False if further cases follow. Those so far were chosen by the baseline's runs, which would bias a test of these runs. */
   readonly isWhole?: boolean;
+  /** Runs of the baseline. Among equally strong suspects, a symptom that few of them have is examined first. */
+  readonly usual?: readonly Observation[];
 }
 
 /**
@@ -71,7 +73,7 @@ export async function compareBuilds(
   allCases: readonly string[],
   builds: Builds,
   level: number,
-  { width = 1, rounds = 1, isWhole = true }: CompareOptions = {},
+  { width = 1, rounds = 1, isWhole = true, usual = [] }: CompareOptions = {},
 ): Promise<Comparison> {
   const cases = allCases.filter(
     (name) => !isEqualRun(builds.build.observed(name, 0)!, builds.baseline.observed(name, 0)!),
@@ -84,6 +86,9 @@ export async function compareBuilds(
   const worse = overall.filter((one) => matters(one) && one.chance <= level / 2 / overall.length);
   if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects: 0 };
   const suspects = await suspectsIn(cases, builds);
+  const countIn = ({ symptom }: Suspect) => usual.filter(({ symptoms }) => symptom in symptoms).length;
+  const byPromise = (a: Difference, b: Difference) =>
+    yieldOf(b) - yieldOf(a) || countIn(a) - countIn(b) || a.cases.length - b.cases.length || byChance(a, b);
   const open = suspects.map((difference) => ({ difference, look: 0 }));
   const undecided: Difference[] = [];
   const confirmed = new AbortController();
@@ -104,7 +109,7 @@ export async function compareBuilds(
         await favorite;
         continue;
       }
-      const { difference, look } = open.sort((a, b) => byYield(a.difference, b.difference)).shift()!;
+      const { difference, look } = open.sort((a, b) => byPromise(a.difference, b.difference)).shift()!;
       const looking = advance(difference, look);
       if (look > 0 && isUnanimous(difference)) favorite = looking.finally(() => (favorite = undefined));
       await (favorite ?? looking);
@@ -182,6 +187,4 @@ const casesOf = (suspects: readonly Suspect[]) => [...new Set(suspects.flatMap((
 /** The evidence that each run has given so far. A pool of one harmed case and many accidents is costly to confirm. */
 const yieldOf = ({ chance, cases, attempts }: Difference) =>
   Math.round((-10 * Math.log2(chance)) / cases.length / attempts.length);
-const byYield = (a: Difference, b: Difference) =>
-  yieldOf(b) - yieldOf(a) || a.cases.length - b.cases.length || byChance(a, b);
 const byChance = (a: Difference, b: Difference) => a.chance - b.chance;

@@ -31,7 +31,7 @@ export async function findingLines(
     ...differenceLines(first!),
     ...(further.length === 0 ? [] : [`Also worse: ${further.join('; ')}.`]),
     ...(resembles.length === 0 ? [] : [`It resembles ${resembles.join(', ')}.`]),
-    ...(untested === undefined ? [] : [untested]),
+    ...(untested === undefined ? [] : [`The run below did not go as planned. ${untested}`]),
     '',
   ];
   const executed = changes.executedIn(observed, runs.firstRuns);

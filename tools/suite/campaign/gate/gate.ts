@@ -97,6 +97,7 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
     suspects: rounds.last.suspects,
     losses: loneLossLines(runs, path.join(options.folder, lossFolder)),
     isUnchanged: changes.isEmpty,
+    ...(options.fillsCache && { cached: runs.baseline.firstRuns.filter(({ hasError }) => !hasError).length }),
     everywhere: changes.everywhere,
     unusedMethods: changes.unexecutedIn(runs.build.firstRuns),
     durationMs: Date.now() - startedMs,

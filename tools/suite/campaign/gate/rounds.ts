@@ -49,11 +49,13 @@ export class Rounds {
       await build.observe(next, [0], stop);
       const ran = next.filter((name) => build.observed(name, 0) !== undefined);
       const soFar = [...this.done, ...ran];
-      const isWhole = ran.length === waiting.length && this.#baselineRuns().length === this.#cases.length;
+      const usual = this.#baselineRuns();
+      const isWhole = ran.length === waiting.length && usual.length === this.#cases.length;
       this.last = await compareBuilds(soFar, this.#builds, level, {
         width: workers,
         rounds: roundEnds.length,
         isWhole,
+        usual,
       });
       for (const difference of this.last.undecided) this.undecided.set(difference.symptom, difference);
       this.done = soFar;

@@ -8,7 +8,7 @@ import { detailsOfStep, violationParts } from '../../report/failure-details.ts';
 import { renderHtml } from '../../report/html/page.ts';
 import { checkDescriptions } from '../../report/text/check-descriptions.ts';
 import { plainFailure } from '../../report/text/plain-failure.ts';
-import { readableJson, shortened } from '../../report/text/readable-json.ts';
+import { readableJson, shortened, valueLengthMax } from '../../report/text/readable-json.ts';
 import { reportSchema, type RunReport, type ScenarioResult, type StepResult } from '../../report/types.ts';
 import { symptomsOfSteps } from './symptoms.ts';
 
@@ -95,7 +95,8 @@ function failureLines(step: StepResult, { broken }: ScenarioResult): string[] {
   const violations = [...checks].flatMap((check) => broken.find((violation) => violation.check === check) ?? []);
   const ofCheck = violations.map((violation) => {
     const { summary, singular, examples } = violationParts(violation);
-    const example = examples[0] === undefined ? '' : ` (first: ${readableJson(examples[0])})`;
+    const row = readableJson(examples[0] ?? '');
+    const example = row === '' || row.length > valueLengthMax ? '' : ` (first: ${row})`;
     const expected = checkDescriptions[violation.check as Check]?.[0] ?? `the check "${violation.check}" passes`;
     return { expected, seen: (singular ?? summary) + example };
   });

@@ -35,6 +35,8 @@ export interface GateResult {
   readonly wasInterrupted: boolean;
   /** No instruction, declaration, resource or library differs. */
   readonly isUnchanged: boolean;
+  /** The number of cases that have run on the baseline, if the purpose was to cache them. */
+  readonly cached?: number;
   /** The changes because of which no case is left out. */
   readonly everywhere: readonly string[];
   /** The changed methods that no case executed. */
@@ -113,7 +115,7 @@ export function gateSummary(
   search?: Summary & { readonly exitCode: number },
   isWhole = false,
 ): Summary {
-  const { grid, scenarios, suspects, undecided, finding, losses, durationMs, everywhere } = result;
+  const { grid, scenarios, suspects, undecided, finding, losses, durationMs, everywhere, cached } = result;
   const list = (title: string, names: readonly string[]) => {
     const shown = isWhole ? names : names.slice(0, namesShown);
     const more = shown.length < names.length ? [`${names.length - shown.length} more in outcome.txt`] : [];
@@ -145,6 +147,7 @@ export function gateSummary(
     evidence: [
       `Compared: ${grid.compared.length} of ${counted(grid.cases.length, 'cell')} of the grid, and ${scenarios.compared.length} of ${counted(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Rerun with new seeds: ${counted(suspects, 'suspect')}.`,
       `With the baseline's history: ${total('equal')} of these. Left out, because they execute no change: ${total('leftOut')}.`,
+      ...(cached === undefined ? [] : [`The cache has the first runs of ${counted(cached, 'case')} on the baseline.`]),
       ...(losses.length === 0
         ? []
         : [`Only this build lost messages in ${counted(losses.length, 'run')}, listed above.`]),

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { auditNotes } from '../../../lab/audit/notes.ts';
+import { failedStepWith } from '../../report/fixture/failed.ts';
+import type { ScenarioResult } from '../../report/types.ts';
 import { repeatsByKind } from '../simulated/repeats.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
-import { isEqualRun, isFarWorse, observationOfRun } from './symptoms.ts';
+import { isEqualRun, isFarWorse, observationOfRun, observationOfScenario } from './symptoms.ts';
 
 const clean = {
   violations: [],
@@ -66,4 +69,25 @@ test('a run that crashed or missed its state is a symptom, and not a clean run',
     untested: 'crashed',
     hasError: true,
   });
+});
+
+const scenarioWith = (fields: object, sifted: readonly { check: 'replies' }[] = []) =>
+  observationOfScenario({ verdict: 'pass', steps: [], observations: [], ...fields } as unknown as ScenarioResult, {
+    sifted,
+    repeated: {},
+    trace: { digest: '', executed: '' },
+  });
+
+test('what the final audit sets aside is a symptom, and resembles its known issue', () => {
+  const observations = [{ what: auditNotes.knownIssue, value: 'replies-lost-after-reconnect' }];
+  const { symptoms, resembles } = scenarioWith({ observations }, [{ check: 'replies' }]);
+  assert.deepEqual(symptoms, { replies: 1 });
+  assert.deepEqual(resembles, ['replies-lost-after-reconnect']);
+});
+
+test('a scenario that missed its situation can be cached, unlike one with another error', () => {
+  const hasError = (id: string) =>
+    scenarioWith({ steps: [failedStepWith({ kind: 'error', id, message: '' })] }).hasError;
+  assert.equal(hasError('situation'), undefined);
+  assert.equal(hasError('full-disk-of-the-lab'), true);
 });

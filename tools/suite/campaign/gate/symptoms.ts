@@ -1,6 +1,7 @@
 // Reduces a run to counts that two builds can be compared by. Known issues take nothing away from them.
 import { isDeepStrictEqual } from 'node:util';
 import type { ViolatedInvariant } from '../../../base/failure.ts';
+import { auditNotes } from '../../../lab/audit/notes.ts';
 import { masterObservations } from '../../../lab/assertions/roles/lost-masters.ts';
 import type { RunTrace } from '../../../lab/host/simulated/inventory.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
@@ -39,18 +40,18 @@ const allowedLoss = 'messages lost as the settings allow';
 const outage = 'seconds without writes';
 const repeatsOf = (kind: string) => `repeated ${kind} messages`;
 
-/** After a failover, a consumer gets the last seconds of its queues again, so a busy kind has a larger margin. */
+/** After a failover, a release repeats more of some kinds than of others. */
 const repeatMargins: Readonly<Record<SendKind, number>> = {
-  ordinary: 25,
-  batch: 25,
+  ordinary: 20,
+  batch: 10,
   large: 10,
   ordered: 10,
   quiet: 10,
-  delayed: 10,
-  timer: 15,
+  delayed: 20,
+  timer: 20,
   scheduled: 10,
   transactional: 10,
-  pop: 10,
+  pop: 20,
   retry: 10,
 };
 /** Timing alone changes these counts of a run by about this much. */
@@ -112,6 +113,8 @@ export function observationOfScenario(
   const { verdict, steps, messages, observations, knownIssues = [] } = result;
   const valuesOf = (note: string) => observations.flatMap(({ what, value }) => (what === note ? [value] : []));
   const awayMs = valuesOf(masterObservations.away).filter((ms) => typeof ms === 'number');
+  // The final audit sets their violations aside, so they fail no scenario, but they are symptoms.
+  const ofAudit = valuesOf(auditNotes.knownIssue).map(String);
   const counts: Count[] = [
     ...countsOfSteps(steps),
     ...sifted.flatMap(countsOf),
@@ -120,9 +123,13 @@ export function observationOfScenario(
     [outage, Math.round(Math.max(0, ...awayMs) / 1000)],
   ];
   const untested = ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined;
-  const hasError = verdict !== 'unsupported' && failedSteps(steps).some((step) => detailsOfStep(step).kind === 'error');
+  // The seed alone decides whether a scenario misses its situation.
+  const errors = failedSteps(steps)
+    .map(detailsOfStep)
+    .filter(({ kind, id }) => kind === 'error' && id !== 'situation');
+  const hasError = verdict !== 'unsupported' && errors.length > 0;
   return {
-    ...observationOf(counts, knownIssues, untested),
+    ...observationOf(counts, [...new Set([...knownIssues, ...ofAudit])], untested),
     ...lossesIn(failedSteps(steps).flatMap((step) => failureParts(detailsOfStep(step)))),
     trace,
     ...(hasError && { hasError }),

@@ -15,7 +15,9 @@ const unused = { jar: 'controller', type: 'controller/impl/JRaftControllerStateM
 const gate = (target: string, output: string, ...more: string[]) =>
   startCommand([...line, '--target', target, '--output', output, ...more]);
 
-test('the gate fails a build that never fails over, and shows both counts, the failed step and the change', { skip }, async () => {
+test('the gate fails a build that never fails over, and shows both counts, the failed step and the change', {
+  skip,
+}, async () => {
   await using folder = await temporaryFolder();
   const target = await defectiveBuild(folder.path, noFailover);
   // This shard is one scenario, and the cell in which the master of a healthy pair is killed.
@@ -50,27 +52,34 @@ test('the gate compares a snapshot with the nearest release, and names the chang
   );
 });
 
-test('the cases that the gate leaves out have the history of the baseline, and without --for no search follows', { skip }, async () => {
+test('the cases that the gate leaves out have the history of the baseline, and without --for no search follows', {
+  skip,
+}, async () => {
   await using folder = await temporaryFolder();
   const target = await defectiveBuild(folder.path, unused);
   const run = () => gate(target, `${folder.path}/out`, '--shard', '7/40');
   const first = await run();
   assert.equal(first.exitCode, 0, first.all);
-  const [, leftOut] = /the change is not tested[^]*execute no change: ([4-6])\./.exec(first.stdout) ?? assert.fail(first.all);
+  const [, leftOut] =
+    /the change is not tested[^]*execute no change: ([4-6])\./.exec(first.stdout) ?? assert.fail(first.all);
   assert.doesNotMatch(first.stdout, /Random search/);
   // A new resource makes every case run.
   writeFileSync(`${folder.path}/resource.txt`, '');
   const jar = `${target.slice('dist:'.length)}/lib/rocketmq-controller-5.5.1.jar`;
   await execa('jar', ['--update', '--file', jar, '-C', folder.path, 'resource.txt']);
-  assert.match((await run()).stdout, new RegExp(`resources of rocketmq-controller[^]*0 suspects[^]*history: ${leftOut} of these`));
+  assert.match(
+    (await run()).stdout,
+    new RegExp(`resources of rocketmq-controller[^]*0 suspects[^]*history: ${leftOut} of these`),
+  );
 });
 
-test('equal builds end the gate at once, unless --baseline names the build itself, which fills the cache', { skip }, async () => {
+test('equal builds end the gate at once, unless --baseline names the build itself, which fills the cache', {
+  skip,
+}, async () => {
   await using folder = await temporaryFolder();
   const { exitCode, stdout } = await gate('5.5.1', `${folder.path}/out`);
   assert.equal(exitCode, 0);
   assert.match(stdout, /has the same code as apache:5\.5\.1[^]*0 of 98 cells/);
-  // Only a run can find that this shard's scenario needs real processes.
-  const filled = await gate('5.5.1', `${folder.path}/out`, '--baseline', '5.5.1', '--shard', 'SHARD/98');
-  assert.match(filled.stdout, /Without a result:[^]*needs real processes[^]*has the same code/);
+  const filled = await gate('5.5.1', `${folder.path}/out`, '--baseline', '5.5.1', '--shard', '25/98');
+  assert.match(filled.stdout, /has the same code[^]*cache has the first runs of 2 cases/);
 });

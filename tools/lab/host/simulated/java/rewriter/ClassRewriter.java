@@ -20,7 +20,11 @@ import java.util.Set;
  * @param placed receives the names of the failpoints that were found
  */
 record ClassRewriter(
-    Hooks hooks, StaticFields statics, Inventory inventory, List<Failpoint> failpoints, Set<String> placed) {
+    Hooks hooks,
+    StaticFields statics,
+    Inventory inventory,
+    List<Failpoint> failpoints,
+    Set<String> placed) {
   /** The simulator's JVM verifies no bytecode, so it needs no stack maps. */
   static final ClassFile FILES =
       ClassFile.of(
@@ -56,7 +60,8 @@ record ClassRewriter(
         });
   }
 
-  private void rewrite(ClassBuilder builder, ClassModel model, MethodModel method, Level level, Integer row) {
+  private void rewrite(
+      ClassBuilder builder, ClassModel model, MethodModel method, Level level, Integer row) {
     String original = method.methodName().stringValue();
     String name =
         original.equals(CLASS_INIT_NAME) && statics.hasHolder(model)

@@ -71,7 +71,9 @@ final class Fingerprints {
 
   /** A lambda is numbered among those of its own method. */
   String stableName(String owner, String method) {
-    return method.indexOf('$') < 0 ? method : stableNames.getOrDefault(owner + "." + method, method);
+    return method.indexOf('$') < 0
+        ? method
+        : stableNames.getOrDefault(owner + "." + method, method);
   }
 
   String ofCode(MethodModel method) {
@@ -217,11 +219,7 @@ final class Fingerprints {
 
   /** Fastjson reads them from the debug information, to match them with the keys of an object. */
   private static List<String> parameterNames(MethodModel constructor) {
-    return constructor
-        .code()
-        .orElseThrow()
-        .findAttributes(Attributes.localVariableTable())
-        .stream()
+    return constructor.code().orElseThrow().findAttributes(Attributes.localVariableTable()).stream()
         .flatMap(table -> table.localVariables().stream())
         .filter(variable -> variable.startPc() == 0)
         .map(variable -> variable.name().stringValue())

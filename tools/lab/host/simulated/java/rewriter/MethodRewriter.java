@@ -83,7 +83,9 @@ final class MethodRewriter {
         context.failpoints().stream().filter(point -> point.method().equals(fullName)).toList();
   }
 
-  /** The row is that of the inventory, or null. A body that is replaced never counts as executed. */
+  /**
+   * The row is that of the inventory, or null. A body that is replaced never counts as executed.
+   */
   void emit(CodeModel body, Integer row) {
     emitReplacement();
     if (row != null)

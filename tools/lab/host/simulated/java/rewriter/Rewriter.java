@@ -117,7 +117,8 @@ public final class Rewriter {
   }
 
   private void write(Path output, List<Failpoint> failpoints) throws IOException {
-    ClassRewriter rewriter = new ClassRewriter(hooks, statics, inventory, failpoints, new TreeSet<>());
+    ClassRewriter rewriter =
+        new ClassRewriter(hooks, statics, inventory, failpoints, new TreeSet<>());
     try (var jar = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(output)))) {
       jar.setLevel(Deflater.BEST_SPEED);
       if (!inventory.isEmpty()) {
