@@ -139,8 +139,9 @@ export function gateSummary(
   return {
     details: [
       loneLossBlock(losses),
-      ...(finding.length > 0 ? [finding.join('\n')] : gaps),
+      ...(finding.length > 0 ? [] : gaps),
       ...(undecided.length === 0 ? [] : [['Possibly worse:', ...undecided].join('\n')]),
+      finding.join('\n'),
       ...(search?.details ?? []),
     ],
     verdict: gateVerdict(result, search?.exitCode),
